@@ -2,6 +2,105 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ar" sourcelanguage="en">
 <context>
+    <name>ClusterPage</name>
+    <message>
+        <source>The live state of the nodes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2 running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Deploy page, and changes nothing. Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Send test event sends one event to each receiver, and reads it back from the event store and the index. The arrows show how far it has come.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Send &amp;test event</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open &amp;dashboard</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Open console</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes are not checked</source>
+        <translation type="unfinished">لم تُفحص العقد</translation>
+    </message>
+    <message>
+        <source>Checking connects over SSH and changes nothing.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the address and folder of each node first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Observed at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Checking the nodes...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Chec&amp;k again</source>
+        <translation type="unfinished">إ&amp;عادة الفحص</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k nodes</source>
+        <translation type="unfinished">ف&amp;حص العقد</translation>
+    </message>
+    <message>
+        <source>Starting</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restarting</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart %1?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server stops, and does no work until it has started again. This can take several minutes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Restart</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">إلغاء</translation>
+    </message>
+    <message>
+        <source>End of the log of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server has not written a log.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -481,10 +580,6 @@
     <message>
         <source>Set &quot;%1&quot; there, or this value on all others</source>
         <translation>اكتب «%1» هناك، أو اكتب القيمة الحالية هنا على كل العقد الأخرى</translation>
-    </message>
-    <message>
-        <source>All nodes must have the same.</source>
-        <translation>يجب أن تكون القيمة واحدة على كل العقد.</translation>
     </message>
     <message>
         <source>A plan cannot contain the value &quot;%1&quot;</source>
@@ -1407,84 +1502,8 @@
         <translation>لا يتحول %1 إلى عنوان على هذا الجهاز</translation>
     </message>
     <message>
-        <source>The name server does not respond for %1</source>
-        <translation>محوّل الأسماء على هذا الجهاز لا يجيب عن %1</translation>
-    </message>
-    <message>
-        <source>Each node gets the line “%1 %2” in its hosts file</source>
-        <translation>تحصل كل عقدة على السطر «%1 %2» من ملف hosts في الرزمة</translation>
-    </message>
-    <message>
         <source>Check the spelling, or add its address to the hosts table of the plan</source>
         <translation>تحقق من الإملاء، أو أضف عنوانه إلى جدول المضيفين في الخطة</translation>
-    </message>
-    <message>
-        <source>It is this computer itself</source>
-        <translation>يعني هذا الجهاز نفسه</translation>
-    </message>
-    <message>
-        <source>%1 is %2 in the plan, but resolves to %3 on this computer</source>
-        <translation>%1 هو %2 في الخطة ويتحول إلى %3 على هذا الجهاز</translation>
-    </message>
-    <message>
-        <source>Correct the plan, or the hosts file or name server of this computer</source>
-        <translation>أحدهما خاطئ: صحّح الخطة، أو ملف hosts أو خادم الأسماء لهذا الجهاز</translation>
-    </message>
-    <message>
-        <source>%1 resolves to %2</source>
-        <translation>%1 يتحول إلى %2</translation>
-    </message>
-    <message>
-        <source>Not tested: it does not resolve here</source>
-        <translation>لم يُجرَّب: لا يتحول إلى عنوان هنا</translation>
-    </message>
-    <message>
-        <source>%1 has no reverse DNS entry</source>
-        <translation>لا يعيد %1 إلى أي اسم</translation>
-    </message>
-    <message>
-        <source>HBase and HDFS need it. Add it to the name server, or add the line “%1 %2” to the hosts file of each host</source>
-        <translation>يبحث HBase وHDFS عن أجهزتهما في الاتجاهين: أضف سجلًا عكسيًا إلى خادم الأسماء، أو أضف السطر «%1 %2» إلى ملف hosts على كل جهاز</translation>
-    </message>
-    <message>
-        <source>The reverse DNS entry of %1 is %2, not %3</source>
-        <translation>%1 يعيد إلى %2، لا إلى %3</translation>
-    </message>
-    <message>
-        <source>Put the name from the plan first in the hosts file, or in the reverse DNS entry</source>
-        <translation>ضع الاسم الذي تستخدمه الخطة أولًا في سطر ملف hosts، أو في السجل العكسي لخادم الأسماء</translation>
-    </message>
-    <message>
-        <source>The reverse DNS entry of %1 is %2</source>
-        <translation>%1 يعيد إلى %2</translation>
-    </message>
-    <message>
-        <source>In the plan, %1 has the loopback address %2</source>
-        <translation>الخطة نفسها تعطي %1 عنوان الاسترجاع %2</translation>
-    </message>
-    <message>
-        <source>This is correct only if everything runs on one host</source>
-        <translation>لا يوصل إلا إلى الجهاز نفسه: صحيح فقط إذا كان كل شيء يعمل على جهاز واحد</translation>
-    </message>
-    <message>
-        <source>%1 resolves to the loopback address %2 on this computer, but is %3 in the plan</source>
-        <translation>%1 يتحول إلى عنوان الاسترجاع %2 على هذا الجهاز؛ وتذكر الخطة %3</translation>
-    </message>
-    <message>
-        <source>Replace the line of %1 in /etc/hosts with “%2 %1”. Otherwise other hosts cannot reach its server</source>
-        <translation>استبدل سطر %1 في /etc/hosts بالسطر «%2 %1»: الخادم الذي يأخذ عنوانه منه لا يصل إليه أحد غيره</translation>
-    </message>
-    <message>
-        <source>%1 resolves to the loopback address %2</source>
-        <translation>%1 يتحول إلى عنوان الاسترجاع %2</translation>
-    </message>
-    <message>
-        <source>On each node, this is the node itself. Use a name or address that the others can reach</source>
-        <translation>على كل عقدة يعني ذلك العقدة نفسها: استخدم الاسم أو العنوان الذي تصل إليه به العقد الأخرى</translation>
-    </message>
-    <message>
-        <source>It is not a loopback address</source>
-        <translation>ليس عنوان استرجاع</translation>
     </message>
     <message>
         <source>Stopped</source>
@@ -1509,18 +1528,6 @@
     <message>
         <source>Find it with “ss -ltnp” and stop it, or use another port or port offset for %1</source>
         <translation>اعرف من يشغلها بالأمر «ss -ltnp»؛ أوقفه، أو أعطِ %1 منفذًا آخر أو إزاحة منافذ أخرى</translation>
-    </message>
-    <message>
-        <source>Name to address</source>
-        <translation>من الاسم إلى العنوان</translation>
-    </message>
-    <message>
-        <source>Address to name</source>
-        <translation>من العنوان إلى الاسم</translation>
-    </message>
-    <message>
-        <source>Loopback</source>
-        <translation>الاسترجاع</translation>
     </message>
     <message>
         <source>Free ports</source>
@@ -1875,10 +1882,6 @@
         <translation>العقد: %1، ولكل منها %2 من مجمعات الاتصالات بسعة %3. </translation>
     </message>
     <message>
-        <source>The server allows %1 connections. This cluster may open %2, and others use %3</source>
-        <translation>يسمح الخادم بعدد اتصالات %1، وقد يفتح هذا العنقود %2، ويشغل آخرون %3</translation>
-    </message>
-    <message>
         <source>Set max_connections to %1 in my.cnf</source>
         <translation>اضبط max_connections على %1 في my.cnf</translation>
     </message>
@@ -1889,10 +1892,6 @@
     <message>
         <source>Increase MAX_USER_CONNECTIONS of the user to %1</source>
         <translation>ارفع MAX_USER_CONNECTIONS للحساب إلى %1</translation>
-    </message>
-    <message>
-        <source>The server allows %1 connections. This cluster may open %2</source>
-        <translation>يسمح الخادم بعدد اتصالات %1، وقد يفتح هذا العنقود %2</translation>
     </message>
     <message>
         <source>Before it has tables: ALTER DATABASE %1 CHARACTER SET latin1</source>
@@ -2151,10 +2150,6 @@
         <translation>لم يُجرَّب: لا يوجد مستودع</translation>
     </message>
     <message>
-        <source>The user can read</source>
-        <translation>يحق للمستخدم القراءة</translation>
-    </message>
-    <message>
         <source>Committing requires a user</source>
         <translation>لا يحق لأحد الإيداع بلا تسجيل دخول</translation>
     </message>
@@ -2335,22 +2330,6 @@
         <translation>يتعذر وضعه في مكانه</translation>
     </message>
     <message>
-        <source>(no id)</source>
-        <translation>(بلا معرّف)</translation>
-    </message>
-    <message>
-        <source>no address</source>
-        <translation>بلا عنوان</translation>
-    </message>
-    <message>
-        <source>offset %1</source>
-        <translation>الإزاحة %1</translation>
-    </message>
-    <message>
-        <source>commits to Subversion</source>
-        <translation>تودع في Subversion</translation>
-    </message>
-    <message>
         <source>fully distributed</source>
         <translation>موزّع بالكامل</translation>
     </message>
@@ -2395,10 +2374,6 @@
         <translation>%1 من التلميحات</translation>
     </message>
     <message>
-        <source>and %1 more</source>
-        <translation>و%1 أخرى</translation>
-    </message>
-    <message>
         <source>Receiver</source>
         <translation>مستقبِل</translation>
     </message>
@@ -2427,45 +2402,12 @@
         <translation>المحلِّلات</translation>
     </message>
     <message>
-        <source>Dashboards</source>
-        <translation>لوحات المعلومات</translation>
-    </message>
-    <message>
         <source>All roles</source>
         <translation>كل الأدوار</translation>
     </message>
     <message>
         <source>No role</source>
         <translation>بلا دور</translation>
-    </message>
-    <message>
-        <source>Thrift %1</source>
-        <translation>Thrift %1</translation>
-    </message>
-    <message>
-        <source>Binary %1</source>
-        <translation>Binary %1</translation>
-    </message>
-    <message>
-        <source>Spark %1</source>
-        <translation>Spark %1</translation>
-    </message>
-    <message>
-        <source>Spark web UI %1</source>
-        <translation>صفحات Spark %1</translation>
-    </message>
-    <message>
-        <source>Port offsets differ</source>
-        <translation>تختلف المنافذ بحسب الإزاحة</translation>
-    </message>
-    <message>
-        <source>No additional ports</source>
-        <translation>بلا منافذ خاصة</translation>
-    </message>
-    <message>
-        <source>%1 to %2</source>
-        <comment>a range: receiver1 to 80</comment>
-        <translation>%1 إلى %2</translation>
     </message>
     <message>
         <source>Cluster</source>
@@ -2496,26 +2438,6 @@
         <translation>%1 من قواعد البيانات</translation>
     </message>
     <message>
-        <source>Cluster port %1</source>
-        <translation>منفذ العنقود %1</translation>
-    </message>
-    <message>
-        <source>Cluster ports %1 to %2</source>
-        <translation>منافذ العنقود %1 إلى %2</translation>
-    </message>
-    <message>
-        <source>No nodes</source>
-        <translation>لا عقد بعد</translation>
-    </message>
-    <message>
-        <source>Cluster %1</source>
-        <translation>العنقود %1</translation>
-    </message>
-    <message>
-        <source>connection passed</source>
-        <translation>ثبت الاتصال</translation>
-    </message>
-    <message>
         <source>warning</source>
         <translation>تحذير</translation>
     </message>
@@ -2526,34 +2448,6 @@
     <message>
         <source>not tested</source>
         <translation>لم يُختبر</translation>
-    </message>
-    <message>
-        <source>cannot be reached</source>
-        <translation>يتعذر الوصول</translation>
-    </message>
-    <message>
-        <source>Services: %1.</source>
-        <translation>الخدمات: %1.</translation>
-    </message>
-    <message>
-        <source>ok</source>
-        <translation>سليم</translation>
-    </message>
-    <message>
-        <source>passed</source>
-        <translation>ثبت الاتصال</translation>
-    </message>
-    <message>
-        <source>all %1 services</source>
-        <translation>كل الخدمات (%1)</translation>
-    </message>
-    <message>
-        <source>all nodes</source>
-        <translation>كل العقد</translation>
-    </message>
-    <message>
-        <source>Services</source>
-        <translation>الخدمات</translation>
     </message>
     <message>
         <source>Switch to Custom</source>
@@ -3416,16 +3310,8 @@
         <translation>استبعده</translation>
     </message>
     <message>
-        <source>%1 is not in the hosts table</source>
-        <translation>%1 غير موجود في جدول المضيفين</translation>
-    </message>
-    <message>
         <source>Every node must resolve every Hadoop host, through DNS or its hosts file.</source>
         <translation>يجب أن تحوّل كل عقدة اسم كل مضيف من مضيفي Hadoop إلى عنوان، عبر DNS أو ملف hosts لديها.</translation>
-    </message>
-    <message>
-        <source>Add it to the hosts table, or to DNS</source>
-        <translation>أضفه هناك، أو تأكد أن DNS يعرفه</translation>
     </message>
     <message>
         <source>A host name in the hosts table is missing</source>
@@ -3612,48 +3498,16 @@
         <translation>اقرأ السجل ابتداءً من هذا السطر</translation>
     </message>
     <message>
-        <source>no log</source>
-        <translation>بلا سجل</translation>
-    </message>
-    <message>
-        <source>stopped</source>
-        <translation>متوقفة</translation>
-    </message>
-    <message>
         <source>started in %1 s</source>
         <translation>بدأت خلال %1 ث</translation>
-    </message>
-    <message>
-        <source>not started</source>
-        <translation>لم تبدأ</translation>
     </message>
     <message>
         <source>coordinator</source>
         <translation>المنسّق</translation>
     </message>
     <message>
-        <source>stores running</source>
-        <translation>المخازن جاهزة</translation>
-    </message>
-    <message>
         <source>Spark master</source>
         <translation>رئيس Spark</translation>
-    </message>
-    <message>
-        <source>Spark worker</source>
-        <translation>عامل Spark</translation>
-    </message>
-    <message>
-        <source>Spark client</source>
-        <translation>عميل Spark</translation>
-    </message>
-    <message>
-        <source>HA %1</source>
-        <translation>HA %1</translation>
-    </message>
-    <message>
-        <source>commits artifacts</source>
-        <translation>تودع عناصر النشر</translation>
     </message>
     <message>
         <source>An index is too long for the database&apos;s character set</source>
@@ -4104,16 +3958,8 @@
         <translation>السجل ليس ملفًا: هو أنبوب أو جهاز</translation>
     </message>
     <message>
-        <source>the log cannot be read</source>
-        <translation>تتعذر قراءة السجل</translation>
-    </message>
-    <message>
         <source>Log missing: %1</source>
         <translation>لا يوجد سجل: %1</translation>
-    </message>
-    <message>
-        <source>Start the node, or choose its log with --logs %1=FILE</source>
-        <translation>شغّل العقدة، أو حدّد سجلها عبر --logs %1=FILE</translation>
     </message>
     <message>
         <source>The log contains no server messages</source>
@@ -4122,10 +3968,6 @@
     <message>
         <source>Start the node, or choose its wso2carbon.log with --logs %1=FILE</source>
         <translation>شغّل العقدة، أو حدّد wso2carbon.log الخاص بها عبر --logs %1=FILE</translation>
-    </message>
-    <message>
-        <source>The log does not contain the start of the server</source>
-        <translation>يبدأ السجل بعد بدء تشغيل الخادم، لذا عُدّت كل أسطره تشغيلًا واحدًا</translation>
     </message>
     <message>
         <source>Copy the older wso2carbon.log.YYYY-MM-DD to the same folder</source>
@@ -4148,16 +3990,8 @@
         <translation>لم يكتمل بدء التشغيل</translation>
     </message>
     <message>
-        <source>Wait for &quot;WSO2 Carbon started in&quot;, then verify again</source>
-        <translation>انتظر «WSO2 Carbon started in»، ثم أعد التحقق</translation>
-    </message>
-    <message>
         <source>The server is stopped</source>
         <translation>أُوقف الخادم</translation>
-    </message>
-    <message>
-        <source>Start it again</source>
-        <translation>أعد تشغيله</translation>
     </message>
     <message>
         <source>Clustering is off</source>
@@ -4196,24 +4030,12 @@
         <translation>إذا كانت كلتاهما تعمل، فقد انقطعت الشبكة بينهما: افتح منفذ العنقود في الاتجاهين، ثم أعد تشغيل إحداهما</translation>
     </message>
     <message>
-        <source>%1 left the cluster at %2</source>
-        <translation>غادرت %1 في %2 ولم تعد</translation>
-    </message>
-    <message>
-        <source>%1 lost the connection at %2</source>
-        <translation>فقدتها %1 في %2</translation>
-    </message>
-    <message>
         <source>Not in one cluster with %1</source>
         <translation>لا يُظهر أي سجل وجودها في عنقود واحد مع %1</translation>
     </message>
     <message>
         <source>Compare domain, addresses and members (das-setup diff). Open the cluster port in both directions</source>
         <translation>قارن النطاق والعناوين والأعضاء (das-setup diff)، وافتح منفذ العنقود في الاتجاهين</translation>
-    </message>
-    <message>
-        <source>Not verified with %1: a log is missing, or a server is still starting</source>
-        <translation>لم يثبت وجودها في عنقود واحد مع %1: أحد السجلات مفقود، أو لم يكتمل بدء تشغيل</translation>
     </message>
     <message>
         <source>%1 is in the cluster, but not in the plan</source>
@@ -4238,10 +4060,6 @@
     <message>
         <source>Compare the node&apos;s files with the plan: das-setup diff</source>
         <translation>قارن ملفات العقدة بالخطة: das-setup diff</translation>
-    </message>
-    <message>
-        <source>the installation folder is missing in the plan</source>
-        <translation>لا تحدد الخطة مجلد تثبيت للعقدة</translation>
     </message>
     <message>
         <source>%1 does not exist</source>
@@ -4331,18 +4149,6 @@
         <source>the node that commits</source>
         <translation>عقدة مع AutoCommit</translation>
     </message>
-    <message>
-        <source>No artifacts committed to Subversion yet</source>
-        <translation>لم يُودَع شيء في Subversion بعد</translation>
-    </message>
-    <message>
-        <source>Normal until you deploy an artifact on this node</source>
-        <translation>متوقع إلى أن يُنشر أول عنصر هنا</translation>
-    </message>
-    <message>
-        <source>, missing: %1</source>
-        <translation>، المفقود: %1</translation>
-    </message>
     <message numerus="yes">
         <source> (%n times)</source>
         <translation>
@@ -4417,10 +4223,6 @@
     <message>
         <source>unknown argument: %1</source>
         <translation>غير معروف هنا: %1</translation>
-    </message>
-    <message>
-        <source>a verb is missing</source>
-        <translation>لم يُذكر أمر</translation>
     </message>
     <message>
         <source>%1 takes one value</source>
@@ -4539,10 +4341,6 @@
         <translation>يُعِدّ عنقودًا من WSO2 DAS أو EI Analytics من ملف خطة واحد: يفحصه، ويعرض كل سطر سيتغير، ويكتب رزمة لكل عقدة.</translation>
     </message>
     <message>
-        <source>Verbs:</source>
-        <translation>الأوامر:</translation>
-    </message>
-    <message>
         <source>Options:</source>
         <translation>الخيارات:</translation>
     </message>
@@ -4569,10 +4367,6 @@
     <message>
         <source>The plan file to create</source>
         <translation>كتابة الخطة في هذا الملف</translation>
-    </message>
-    <message>
-        <source>Prints one line for each test: status, service, target, result, fix. Exit code 1: a test failed.</source>
-        <translation>سطر لكل فحص: الحالة، الاختبار، الهدف، ما وُجد، ما يجب فعله. رمز الخروج 1: فشل فحص.</translation>
     </message>
     <message>
         <source>Timeout for each target, in seconds</source>
@@ -4629,18 +4423,6 @@
     <message>
         <source>Creates the plan and a small sample pack in this folder</source>
         <translation>كتابة الخطة وحزمة تجريبية صغيرة تعمل عليها في هذا المجلد</translation>
-    </message>
-    <message>
-        <source>Verifies from the logs that all nodes have joined the cluster</source>
-        <translation>قراءة wso2carbon.log لكل عقدة: أي الأعضاء انضموا، وأي أخطاء فيه</translation>
-    </message>
-    <message>
-        <source>Exit code 1: a node is missing, or a log contains errors. Exit code 3: a log cannot be read, or all logs are missing.</source>
-        <translation>رمز الخروج 1: عضو غائب، أو في أحد السجلات خطأ. رمز الخروج 3: تتعذر قراءة سجل، أو لا يوجد أي سجل.</translation>
-    </message>
-    <message>
-        <source>Reads this log instead of the one in the installation folder</source>
-        <translation>سجل ليس في مجلد تثبيت العقدة؛ تُقرأ أيضًا ملفاته الأقدم المجاورة له</translation>
     </message>
     <message>
         <source>Cannot create the folder %1.</source>
@@ -5011,10 +4793,6 @@
         <translation>استخدم مجلدًا فارغًا لعنقود جديد</translation>
     </message>
     <message>
-        <source>The user can read. The node that commits creates %1</source>
-        <translation>يحق للمستخدم القراءة؛ وتنشئ العقدة المودِعة %1</translation>
-    </message>
-    <message>
         <source>, or create the missing folder: svn mkdir --parents %1</source>
         <translation>، أو أنشئ له المجلد الناقص: svn mkdir --parents %1</translation>
     </message>
@@ -5121,10 +4899,6 @@
     <message>
         <source>Add it to the hosts table. For an HA nameservice, enter the active NameNode as hdfs://host:port</source>
         <translation>أضفه هناك. إذا كان HA nameservice فاذكر NameNode النشط بالصيغة hdfs://host:port</translation>
-    </message>
-    <message>
-        <source>Add the missing logs</source>
-        <translation>لا يسجّل انضمام العقد إلا العقد العاملة: أعطِ كل السجلات</translation>
     </message>
     <message>
         <source>the log contains several containers, such as %1; save each in a separate file</source>
@@ -5243,10 +5017,6 @@
         <translation>يأخذ Spark العنوان الذي يؤدي إليه اسم الجهاز، وليس للجهاز هذا العنوان</translation>
     </message>
     <message>
-        <source>Restart this node</source>
-        <translation>أعد تشغيل هذه العقدة</translation>
-    </message>
-    <message>
         <source>Stop the node, delete the write.lock named in this line, then start the node</source>
         <translation>أوقف العقدة، واحذف write.lock المذكور في السطر، وأعد تشغيلها</translation>
     </message>
@@ -5293,10 +5063,6 @@
     <message>
         <source>all %1</source>
         <translation>كل العقد (%1)</translation>
-    </message>
-    <message>
-        <source>the largest pool of %1</source>
-        <translation>أكبر سعة لمجمع اتصالات %1</translation>
     </message>
     <message>
         <source>the kind of database server</source>
@@ -5481,10 +5247,6 @@
     <message>
         <source>On every ESB node, replace this line in repository/conf/synapse.properties. Then restart the ESB.</source>
         <translation>على كل عقدة من عقد ESB، في repository/conf/synapse.properties: بدل السطر الذي يحمل هذا الاسم. ثم أعد تشغيل ESB.</translation>
-    </message>
-    <message>
-        <source>Keep all addresses in one pair of braces. With two pairs, every event counts twice.</source>
-        <translation>كل العناوين داخل زوج واحد من الأقواس المعقوفة: لو كانت في زوجين لحُسب كل طلب مرتين.</translation>
     </message>
     <message>
         <source>Statistics of API Manager</source>
@@ -5807,18 +5569,6 @@
         <translation>اكتب خادم البريد نفسه في output-event-adapters.xml لدى كليهما</translation>
     </message>
     <message>
-        <source>stores events</source>
-        <translation>تخزّن الأحداث</translation>
-    </message>
-    <message>
-        <source>does not store events</source>
-        <translation>تترك الأحداث للأخرى</translation>
-    </message>
-    <message>
-        <source>Events are not stored: each receiver relies on the other</source>
-        <translation>لا تخزّن أي عقدة الأحداث: كل مستقبِل يتركها للآخر</translation>
-    </message>
-    <message>
         <source>Drop the database and create it with CHARACTER SET latin1. Its tables appear after some minutes</source>
         <translation>احذفها، وأنشئها مع CHARACTER SET latin1: تظهر جداولها بعد دقائق</translation>
     </message>
@@ -6037,10 +5787,6 @@
         <translation>أدخل المسار الكامل</translation>
     </message>
     <message>
-        <source>The administrator still has the default password, admin: %1</source>
-        <translation>ما زالت للمسؤول كلمة مرور الحزمة، admin: %1</translation>
-    </message>
-    <message>
         <source>Anyone could sign in to the management console.</source>
         <translation>يعرفها الجميع، وهي تفتح وحدة التحكم وكل ما تحفظه الخوادم.</translation>
     </message>
@@ -6061,10 +5807,6 @@
         <translation>يستطيع كل من لديه حزمة قراءة ما يُرسل مشفّرًا، وانتحال هوية هذا الخادم.</translation>
     </message>
     <message>
-        <source>The keystore still has the default password, wso2carbon: %1</source>
-        <translation>ما زالت لمخزن المفاتيح كلمة مرور الحزمة، wso2carbon: %1</translation>
-    </message>
-    <message>
         <source>Only the file permissions protect the key.</source>
         <translation>يعرفها الجميع: لا يحمي المفتاح إلا أذونات الملف.</translation>
     </message>
@@ -6075,14 +5817,6 @@
     <message>
         <source>The certificate of the server expires within %1 days: %2</source>
         <translation>تنتهي صلاحية شهادة الخادم خلال %1 يومًا: %2</translation>
-    </message>
-    <message>
-        <source>Not in the cluster</source>
-        <translation>ليست في عنقود واحد مع العقد الأخرى</translation>
-    </message>
-    <message>
-        <source>Other errors</source>
-        <translation>أخطاء أخرى</translation>
     </message>
     <message>
         <source>Choose a supported product</source>
@@ -6320,10 +6054,6 @@
         <translation>لم تنتهِ عملية نشر أخرى (%1). هل تريد المتابعة رغم ذلك؟</translation>
     </message>
     <message>
-        <source>is being checked</source>
-        <translation>قيد الفحص</translation>
-    </message>
-    <message>
         <source>its files change</source>
         <translation>تتغير ملفاتها</translation>
     </message>
@@ -6354,10 +6084,6 @@
     <message>
         <source>Downloads missing jars with Maven and includes them</source>
         <translation>ينزّل ملفات jar الناقصة عبر Maven ويضمّنها</translation>
-    </message>
-    <message>
-        <source>Draws the flow of events in 16:9, for a presentation</source>
-        <translation>يرسم تدفق الأحداث بنسبة 16:9 لعرض تقديمي</translation>
     </message>
     <message>
         <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
@@ -6406,10 +6132,6 @@
     <message>
         <source>Publishers</source>
         <translation>الناشرون</translation>
-    </message>
-    <message>
-        <source>Stores</source>
-        <translation>المخازن</translation>
     </message>
     <message>
         <source>Dashboard users</source>
@@ -6508,10 +6230,6 @@
         <translation>انتظرت هذه العقدة مفهرسًا غادر العنقود</translation>
     </message>
     <message>
-        <source>Compares the plan with the snapshots, the installation folders on this computer, or the original files. Exit code 1: there are differences.</source>
-        <translation>مقارنة الخطة باللقطات أو بمجلدات التثبيت على هذا الجهاز أو بالملفات الأصلية. رمز الخروج 1: توجد اختلافات.</translation>
-    </message>
-    <message>
         <source>Skipped; %1 answers the question: %2</source>
         <translation>جرى التخطي؛ يجيب %1 عن السؤال: %2</translation>
     </message>
@@ -6533,10 +6251,6 @@
     <message>
         <source>Skipped: %1 needs a password for sudo, or another SSH user</source>
         <translation>جرى التخطي: يحتاج %1 إلى كلمة مرور sudo أو إلى مستخدم SSH آخر</translation>
-    </message>
-    <message>
-        <source>USER@HOST of a node, or the installation folders or snapshots of all nodes</source>
-        <translation>USER@HOST لإحدى العقد، أو مجلدات التثبيت أو اللقطات لكل العقد</translation>
     </message>
     <message>
         <source>Signs in to the other members without asking</source>
@@ -6775,10 +6489,6 @@
         <translation>SvnUrlAppendTenantId في carbon.xml على كل عقدة. بدونه يتشارك كل المستأجرين مجلدًا واحدًا، فتختلط عناصر النشر الخاصة بهم.</translation>
     </message>
     <message>
-        <source>No&amp;de that commits</source>
-        <translation>العق&amp;دة المودِعة</translation>
-    </message>
-    <message>
         <source>Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; other nodes do not commit them.</source>
         <translation>AutoCommit في carbon.xml: مفعّل لهذه العقدة ومعطّل لكل العقد الأخرى. انشر هنا فقط؛ ما يُنشر على عقدة أخرى يبقى عليها.</translation>
     </message>
@@ -6903,14 +6613,6 @@
         <translation>لعقدة جديدة أو مفقودة: العقدة التي تأخذ منها الإعدادات ومخازن المفاتيح وملفات jar.</translation>
     </message>
     <message>
-        <source>Users: HTTPS %1</source>
-        <translation>المستخدمون: HTTPS %1</translation>
-    </message>
-    <message>
-        <source>Get them with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
-        <translation>احصل عليها عبر &quot;تنزيل ملفات jar&quot; أو عبر bundle --fetch-jars</translation>
-    </message>
-    <message>
         <source>Use the SVN client libraries in %1</source>
         <translation>استخدام مكتبات عميل SVN في %1</translation>
     </message>
@@ -6979,20 +6681,8 @@
         <translation>يتعذر على عميل SVN الكتابة في المجلد الرئيسي لمستخدم الخادم</translation>
     </message>
     <message>
-        <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
-        <translation>شغّل كل المفهرِسات. أثناء الانتظار قد تتأخر هذه العقدة في تسجيل الأعضاء الجدد: تحقق مجددًا بعد دقيقتين</translation>
-    </message>
-    <message>
         <source>restarts together with all others; the database must accept the previous password</source>
         <translation>يُعاد تشغيلها مع كل العقد الأخرى؛ يجب أن تقبل قاعدة البيانات كلمة المرور السابقة</translation>
-    </message>
-    <message>
-        <source>Get %1 (%2) with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
-        <translation>احصل على %1 (%2) عبر &quot;تنزيل ملفات jar&quot; أو عبر bundle --fetch-jars</translation>
-    </message>
-    <message>
-        <source>%1 is not on this computer, so its files and jars are not checked</source>
-        <translation>%1 ليس على هذا الحاسوب، لذا لم تُفحص ملفاته وملفات JAR فيه</translation>
     </message>
     <message>
         <source>%1 would not join: the plan keeps the membership settings of axis2.xml, which the original file lacks. Choose the node whose settings it takes (&quot;like&quot;)</source>
@@ -7227,17 +6917,6 @@
         <source>%1 on %2</source>
         <translation>%1 على %2</translation>
     </message>
-    <message numerus="yes">
-        <source>%n connections not tested</source>
-        <translation>
-            <numerusform>لا اتصالات لم تُختبر</numerusform>
-            <numerusform>اتصال واحد لم يُختبر</numerusform>
-            <numerusform>اتصالان لم يُختبرا</numerusform>
-            <numerusform>%n اتصالات لم تُختبر</numerusform>
-            <numerusform>%n اتصالًا لم يُختبر</numerusform>
-            <numerusform>%n اتصال لم يُختبر</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Testing %1 of %2. You can keep working.</source>
         <translation>يجري الاختبار، %1 من %2. يمكنك متابعة العمل.</translation>
@@ -7249,21 +6928,6 @@
     <message>
         <source>Stopped at %1. %2</source>
         <translation>أُوقف في %1. %2</translation>
-    </message>
-    <message>
-        <source>Tested at %1 in %2. %3</source>
-        <translation>اختُبر في %1 خلال %2. %3</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n connections failed</source>
-        <translation>
-            <numerusform>لم يفشل أي اتصال</numerusform>
-            <numerusform>فشل اتصال واحد</numerusform>
-            <numerusform>فشل اتصالان</numerusform>
-            <numerusform>فشلت %n اتصالات</numerusform>
-            <numerusform>فشل %n اتصالًا</numerusform>
-            <numerusform>فشل %n اتصال</numerusform>
-        </translation>
     </message>
     <message>
         <source>Duplicate name: %1</source>
@@ -7289,10 +6953,6 @@
         <source>passed</source>
         <comment>a test</comment>
         <translation>نجح</translation>
-    </message>
-    <message>
-        <source>warned</source>
-        <translation>تحذير</translation>
     </message>
     <message>
         <source>failed</source>
@@ -7332,10 +6992,6 @@
     <message>
         <source>%1 similar</source>
         <translation>%1 أخرى مثلها</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 م.ث</translation>
     </message>
     <message>
         <source>%1 is not a valid product pack</source>
@@ -7382,222 +7038,8 @@
         <translation>القوس «[» غير مغلق</translation>
     </message>
     <message>
-        <source>no log chosen</source>
-        <translation>لم يُختر سجل</translation>
-    </message>
-    <message>
-        <source>not a server log</source>
-        <translation>ليس سجل خادم</translation>
-    </message>
-    <message>
-        <source>not readable</source>
-        <translation>غير مقروء</translation>
-    </message>
-    <message>
-        <source>starting</source>
-        <translation>تبدأ</translation>
-    </message>
-    <message>
-        <source>started</source>
-        <translation>بدأت</translation>
-    </message>
-    <message>
-        <source>joined</source>
-        <translation>انضمت</translation>
-    </message>
-    <message>
-        <source>read</source>
-        <translation>قُرئ</translation>
-    </message>
-    <message>
-        <source>reading</source>
-        <translation>يُقرأ</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <comment>a count</comment>
-        <translation>%1 من %2</translation>
-    </message>
-    <message>
-        <source>  |  </source>
-        <comment>between two clusters</comment>
-        <translation>  |  </translation>
-    </message>
-    <message>
-        <source>Cannot read the logs</source>
-        <translation>تتعذر قراءة أي سجل</translation>
-    </message>
-    <message>
-        <source>%1 is not a server log.</source>
-        <translation>لا يحتوي %1 على أي سطر من خادم.</translation>
-    </message>
-    <message>
-        <source>Not started</source>
-        <translation>لم تبدأ بعد</translation>
-    </message>
-    <message>
-        <source>Start the nodes. If they run on other hosts, choose copies of their logs, or drop them here.</source>
-        <translation>شغّل العقد. إذا كانت على مضيفين آخرين، فاختر نسخًا من سجلاتها أو أفلتها هنا.</translation>
-    </message>
-    <message>
-        <source>No logs found</source>
-        <translation>لا يُعرف أي سجل</translation>
-    </message>
-    <message>
-        <source>Choose each node&apos;s wso2carbon.log, or drop the files here.</source>
-        <translation>اختر wso2carbon.log لكل عقدة، أو أفلت الملفات هنا.</translation>
-    </message>
-    <message>
-        <source>Missing: %1.</source>
-        <translation>المفقود: %1.</translation>
-    </message>
-    <message>
-        <source>The node has started</source>
-        <translation>بدأت العقدة</translation>
-    </message>
-    <message>
-        <source>The node has not started</source>
-        <translation>لم تبدأ العقدة بعد</translation>
-    </message>
-    <message>
-        <source>All %1 nodes have joined the cluster</source>
-        <translation>كل العقد (%1) في عنقود واحد</translation>
-    </message>
-    <message>
-        <source>No nodes have joined yet</source>
-        <translation>لا توجد عقدتان في عنقود واحد بعد</translation>
-    </message>
-    <message>
-        <source>Nothing to verify</source>
-        <translation>لا شيء للتحقق منه بعد</translation>
-    </message>
-    <message>
-        <source>The plan has no nodes.</source>
-        <translation>لا عقد في الخطة.</translation>
-    </message>
-    <message>
-        <source>Reading the logs</source>
-        <translation>تجري قراءة السجلات</translation>
-    </message>
-    <message>
-        <source>Reading the log of %1</source>
-        <translation>تجري قراءة سجل %1</translation>
-    </message>
-    <message>
-        <source>You can keep working. Leaving this page stops reading.</source>
-        <translation>يمكنك متابعة العمل. مغادرة الصفحة توقف القراءة.</translation>
-    </message>
-    <message>
-        <source>Logs not read</source>
-        <translation>لم يُقرأ شيء بعد</translation>
-    </message>
-    <message>
-        <source>The nodes form more than one cluster</source>
-        <translation>أكثر من عنقود، والمقصود عنقود واحد</translation>
-    </message>
-    <message>
-        <source>No log chosen</source>
-        <translation>لم يُختر سجل</translation>
-    </message>
-    <message>
-        <source>No node has started</source>
-        <translation>لم تبدأ أي عقدة بعد</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n errors in the cluster</source>
-        <translation>
-            <numerusform>لا أخطاء في العنقود</numerusform>
-            <numerusform>خطأ واحد في العنقود</numerusform>
-            <numerusform>خطآن في العنقود</numerusform>
-            <numerusform>%n أخطاء في العنقود</numerusform>
-            <numerusform>%n خطأ في العنقود</numerusform>
-            <numerusform>%n خطأ في العنقود</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Errors are listed first.</source>
-        <translation>يظهر الخلل أولًا.</translation>
-    </message>
-    <message>
         <source>Started</source>
         <translation>بدأت</translation>
-    </message>
-    <message>
-        <source>%1 of %2 joined</source>
-        <translation>انضمت %1 من %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %n warnings</source>
-        <translation>
-            <numerusform>%1، لا تحذيرات</numerusform>
-            <numerusform>%1، تحذير واحد</numerusform>
-            <numerusform>%1، تحذيران</numerusform>
-            <numerusform>%1، %n تحذيرات</numerusform>
-            <numerusform>%1، %n تحذيرًا</numerusform>
-            <numerusform>%1، %n تحذير</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The logs are updated while this page is open.</source>
-        <translation>تُتابَع السجلات ما دامت هذه الصفحة مفتوحة.</translation>
-    </message>
-    <message>
-        <source>No issues in the logs. They are updated while this page is open.</source>
-        <translation>لا تُظهر السجلات أي خلل. وهي تُتابَع ما دامت هذه الصفحة مفتوحة.</translation>
-    </message>
-    <message>
-        <source>The node failed to start</source>
-        <translation>فشل بدء العقدة</translation>
-    </message>
-    <message>
-        <source>Failed to start</source>
-        <translation>فشل البدء</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 nodes have not joined the cluster</source>
-        <translation>
-            <numerusform>كل العقد (%1) في العنقود</numerusform>
-            <numerusform>عقدة واحدة من %1 ليست في العنقود</numerusform>
-            <numerusform>عقدتان من %1 ليستا في العنقود</numerusform>
-            <numerusform>%n عقد من %1 ليست في العنقود</numerusform>
-            <numerusform>%n عقدة من %1 ليست في العنقود</numerusform>
-            <numerusform>%n عقدة من %1 ليست في العنقود</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 missing</source>
-        <translation>
-            <numerusform>لا عقد مفقودة من %1</numerusform>
-            <numerusform>واحدة من %1 مفقودة</numerusform>
-            <numerusform>اثنتان من %1 مفقودتان</numerusform>
-            <numerusform>%n من %1 مفقودة</numerusform>
-            <numerusform>%n من %1 مفقودة</numerusform>
-            <numerusform>%n من %1 مفقودة</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 of %2 have joined so far</source>
-        <translation>انضمت %1 من %2 حتى الآن</translation>
-    </message>
-    <message>
-        <source>Not verified</source>
-        <translation>لم يُتحقق بعد</translation>
-    </message>
-    <message>
-        <source>More than one cluster</source>
-        <translation>أكثر من عنقود</translation>
-    </message>
-    <message>
-        <source>failed to start</source>
-        <translation>فشل البدء</translation>
-    </message>
-    <message>
-        <source>Cannot copy the logs from the nodes</source>
-        <translation>تعذّر نسخ السجلات من العقد</translation>
-    </message>
-    <message>
-        <source>not in the cluster</source>
-        <translation>خارج العنقود</translation>
     </message>
     <message>
         <source>%1 and %2 share the datasource %3; give both the same database and user</source>
@@ -7648,22 +7090,6 @@
         <translation>الملفات</translation>
     </message>
     <message>
-        <source>Open dashboard</source>
-        <translation>فتح لوحة المعلومات</translation>
-    </message>
-    <message>
-        <source>Open console</source>
-        <translation>فتح وحدة التحكم</translation>
-    </message>
-    <message>
-        <source>Copy settings for publishers</source>
-        <translation>نسخ إعدادات الناشرين</translation>
-    </message>
-    <message>
-        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
-        <translation>سجّل الدخول بالمستخدم AdminUser من user-mgt.xml: في الأصل admin وكلمة المرور admin.</translation>
-    </message>
-    <message>
         <source>Cannot read the pack</source>
         <translation>حزمة غير مقروءة</translation>
     </message>
@@ -7698,18 +7124,6 @@
     <message>
         <source>%1, at character %2</source>
         <translation>%1، عند الحرف %2</translation>
-    </message>
-    <message>
-        <source>Cluster members</source>
-        <translation>أعضاء العنقود</translation>
-    </message>
-    <message>
-        <source>The number of other nodes in its cluster, according to all logs.</source>
-        <translation>عدد العقد الأخرى التي تثبت السجلات مجتمعةً أنها معها في عنقود واحد.</translation>
-    </message>
-    <message>
-        <source>Latest message</source>
-        <translation>آخر رسالة</translation>
     </message>
     <message>
         <source>is missing; copy it from the original product pack</source>
@@ -8283,99 +7697,1281 @@
         <source>Test the user with das-setup test. After a conflict, empty deployment/server and restart the server</source>
         <translation type="unfinished"></translation>
     </message>
-</context>
-<context>
-    <name>das::AddRangePopover</name>
     <message>
-        <source>Roles</source>
-        <translation>الأدوار</translation>
+        <source>The bundles are ready. Continue with %1</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>New nodes</source>
-        <translation>العقد التي ستُضاف</translation>
+        <source>The product pack %1 does not exist, so its files and jars are not checked</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Note</source>
-        <translation>ملاحظة</translation>
+        <source>Enter the path of the zip from WSO2</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>إلغاء</translation>
+        <source>Did you mean &quot;%1&quot;?</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Add nodes</source>
-        <translation>إضافة عقد</translation>
+        <source>unknown option: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>unknown command: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Next: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Management console: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Dashboards: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To check that events arrive, run the command &quot;status&quot; with --event.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>files to change: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compares the plan with the snapshots, the installation folders on this computer, the last deployment over SSH from this computer, or the original files. Exit code 1: there are differences.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Downloaded %1 of %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>tries it on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password of the product&apos;s administrator, for the test event</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Commands:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>imported nodes: %1, issues: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>USER@HOST of a node, the installation folders or snapshots of all nodes, or their parent folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 targets</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>failed: %1, warnings: %2, skipped: %3, passed: %4</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Prints one line for the passed checks of each service, and one for each other check: status, service, target, result, fix. Exit code 1: a test failed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has failed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The connection tests have passed, and the plan is deployed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Plan</source>
+        <translation type="unfinished">التخطيط</translation>
+    </message>
+    <message>
+        <source>Passwords</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes have started. They accept the default user admin on all network interfaces.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This pack contains no server, so no jars were downloaded and the nodes cannot start. To start them, use --pack with the zip from WSO2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The sandbox runs until you press Ctrl-C. In another terminal, try:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Testing the connections...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stopping the sandbox...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Runs a small cluster on this computer, to try DAS Setup</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It starts MariaDB and Subversion on 127.0.0.1, writes DIR/sandbox.dasplan and DIR/secrets.json, creates the databases, and deploys two nodes into DIR. All servers stop with Ctrl-C. The same command starts them again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A new folder, or the folder of an earlier sandbox</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The zip from WSO2. With it, the nodes start too, which needs Maven and Java 8. Default: a sample pack without a server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stops the servers as soon as the sandbox is complete</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reads copied logs instead of asking the nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keeps asking the nodes, and prints each change until you press Ctrl-C</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Also sends a test event to each receiver, and reads it back</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>With --event: deploys the test stream without asking</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Shows whether the cluster is working, and if not, why not</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. Exit code 1: a node is not running, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No event was sent. Use --yes to deploy the test stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Waiting for the servers to deploy the test stream, and later to remove it. Each can take a minute</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Password of the administrator %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the log ends at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>sees %1 of %2 peers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>, not seen: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Starts the sandbox in this folder, and opens its plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>wso2carbon.log has no line of the running server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>active receiver since %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>standby receiver since %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark leader since %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>standby Spark master since %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2 index shards as of %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It is unknown whether the nodes are running.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Both nodes are running.</source>
+        <translation type="unfinished"></translation>
     </message>
     <message numerus="yes">
-        <source>Add %n nodes</source>
-        <translation>
-            <numerusform>إضافة عقد</numerusform>
-            <numerusform>إضافة عقدة واحدة</numerusform>
-            <numerusform>إضافة عقدتين</numerusform>
-            <numerusform>إضافة %n عقد</numerusform>
-            <numerusform>إضافة %n عقدة</numerusform>
-            <numerusform>إضافة %n عقدة</numerusform>
+        <source>All %n nodes are running.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 addresses for %2 nodes</source>
-        <translation>العناوين %1 والعقد %2</translation>
+        <source>No node is running.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 nodes are running.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>There are %n errors.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>There are %n warnings.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
     </message>
     <message>
-        <source>%1 names for %2 nodes</source>
-        <translation>الأسماء %1 والعقد %2</translation>
+        <source>it was not read</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 host names for %2 nodes</source>
-        <translation>أسماء المضيفين %1 والعقد %2</translation>
+        <source>Active</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>no address</source>
-        <translation>بلا عنوان بعد</translation>
+        <source>Standby</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>new host</source>
-        <translation>جهاز جديد</translation>
+        <source>Spark standby</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>same host as %1</source>
-        <translation>جهاز %1</translation>
+        <source>Running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Running, %n errors</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Running, %n warnings</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
     </message>
     <message>
-        <source>%1 already exists</source>
-        <translation>%1 موجود من قبل</translation>
+        <source>Unknown</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Write a range as [1-7], or as [01-12] to keep the zeros.</source>
-        <translation>يُكتب المدى بالصيغة [1-7]؛ وتحتفظ [01-12] بأصفارها.</translation>
+        <source>Unreachable</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Ports and port offsets are chosen without conflicts.</source>
-        <translation>تُختار المنافذ والإزاحات بحيث لا يتعارض شيء.</translation>
+        <source>Starting</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Add nodes by range</source>
-        <translation>إضافة عقد بمدى</translation>
+        <source>Test event stored</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>A&amp;ddresses</source>
-        <translation>ال&amp;عناوين</translation>
+        <source>The password is no longer accepted</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Na&amp;mes</source>
-        <translation>الأ&amp;سماء</translation>
+        <source>Send the test event again</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>&amp;Host names</source>
-        <translation>أسماء ال&amp;مضيفين</translation>
+        <source>%1 has refused the event: %2</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Enter one address per new node, or one for all.</source>
-        <translation>عنوان لكل عقدة جديدة، أو جهاز واحد لها كلها.</translation>
+        <source>Read the server&apos;s log</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Enter one name per new node, or one that counts up.</source>
-        <translation>اسم لكل عقدة جديدة، أو اسم ينتهي برقم متزايد.</translation>
+        <source>%1 could not check the password: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the server&apos;s log, and test its connection to the user store</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The REST API at %1 reports an error (HTTP status %2): %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The REST API at %1 does not respond as expected (HTTP status %2)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that the server has deployed analytics.war and accepts the administrator&apos;s password, or open the table %1 in the console&apos;s Data Explorer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test event could not be read back at the step &quot;%1&quot; on %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test is incomplete, because the step &quot;%1&quot; on %2 was skipped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test stream could not be removed from %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test event stopped at the step &quot;%1&quot; on %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sign in</source>
+        <translation type="unfinished">تسجيل الدخول</translation>
+    </message>
+    <message>
+        <source>Deploy stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Send</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Store</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Index</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Clean up</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test was cancelled</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No test event was sent, because no node is a receiver</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test event of each receiver was stored and indexed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test event of each receiver was stored</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server runs, but does not listen on these ports: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Find errors in the log, then restart the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark&apos;s executors keep ending, so scripts fail or hang</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the plan again, which links the other analyzers&apos; installation folders to this one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the executor&apos;s log</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The disk has only %1 MB free</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Free at least 2 GB for logs, indexes and Spark</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server&apos;s certificate expired on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server&apos;s certificate expires on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These files have changed since the last deployment: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If the changes are intended, make sure that the plan agrees with them</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server&apos;s process is suspended</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Resume it with kill -CONT, or restart the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A deployment to this node has not finished (%1). Wait until it ends, or deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that the server has finished starting, that its port offset is the one in the plan, and that no firewall rejects the port</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This computer cannot connect to %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no response</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open port %1 for this computer in the firewall, or send the test event from a computer in the network of the nodes. The event does not use the SSH jump host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The TLS handshake with %1 has failed: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that the server listens on this port, and that it offers TLS 1.2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password was not sent to %1, because this computer does not trust its certificate (SHA-256 %2), and the node&apos;s keystore could not be read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use a keystore in the JKS format, or a certificate that this computer trusts for the node&apos;s address or host name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password was not sent to %1, because its certificate (SHA-256 %2) is not the one in the node&apos;s keystore, and this computer does not trust it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If the keystore was replaced, restart the server. Otherwise check which program responds on this port</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not respond in the expected protocol</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the node&apos;s port offset, and which program listens on this port</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has closed the connection without a response</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has not responded within %2 s</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the server&apos;s log, and check the load of its host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The node could not be inspected, so its certificate is unknown</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Signing in as %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Access denied for %1 with the default password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the administrator&apos;s password (%1)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the administrator&apos;s password (%1), and that this user has the permission to publish events</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sending the event</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server has acknowledged the event</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reading the event of %1 from the event store</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The event store has the event of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has acknowledged the event, but the event store does not have it after %2 s</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the logs of the receivers, test their connection to the event store, and check that %1 uses the same event store</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Searching for the event of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start the indexers. All of them are stopped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A search finds the event of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The event of %1 is stored, but a search does not find it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart an indexer that has dropped out of its group. If the indexers have a backlog, test again later</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No event is sent while the state of a receiver is unknown, because each running receiver needs the test stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This node commits the artifacts to Subversion, and was not seen running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start it, because only this node can deploy the test stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test needs the stream %1. Its three files are written to %2 and removed afterwards. No server restarts. The table %1 stays in the event store, with one record for each receiver. Deploy the test stream?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploying the test stream was not confirmed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Waiting for the test stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test stream could not be written to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server has deployed the stream %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The log does not show within %1 s that the test stream is deployed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the log at this line: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that %1 commits to Subversion, and that %2 updates from it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that the server has finished starting, and that it logs messages of the level INFO</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Removing the test stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Delete the three files named %1 below repository/deployment/server on this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The files of the test stream are removed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Checking...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reached</source>
+        <translation type="unfinished">تم الوصول</translation>
+    </message>
+    <message>
+        <source>Configured</source>
+        <translation type="unfinished">أُعدّت</translation>
+    </message>
+    <message>
+        <source>Joined</source>
+        <translation type="unfinished">انضمت</translation>
+    </message>
+    <message>
+        <source>Restored</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Removed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation type="unfinished">فشل</translation>
+    </message>
+    <message>
+        <source>In progress</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarts to join the other indexers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It is still not in the group of indexers after two restarts, so searches may miss events</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop all nodes, then run the same command again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarted, because it had dropped out of the group of indexers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keep all addresses in one pair of braces. With two pairs, every event counts twice. Send events only to receivers: other nodes acknowledge them too, but discard them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All nodes must use the same value.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>maxActive (%1)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Maven cannot reach its repository; check the network</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Unpacking was cancelled</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>unknown key. Did you mean &quot;%1&quot;?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cluster n&amp;ame</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Names the plan file, the folder of the bundles and the cluster domain.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Committing no&amp;de</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster needs up to %2 connections; the server allows %1, of which other clients use %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster needs up to %2 connections; the server allows %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read access is OK</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read access is OK. The committing node will create the folder %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has failed: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not respond</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has ended: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is a folder; choose the zip from WSO2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Starting %1...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is not empty; choose a new folder for the sandbox</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this sandbox is already running; stop it, or choose another folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this sandbox was created for another pack; choose a new folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this plan uses servers or folders outside the sandbox; move it to another folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Downloading the JDBC driver and the SVN client libraries...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Starting MariaDB and Subversion...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Creating the databases...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Unpacking the product pack for %1...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The sandbox needs these programs: %1. On Debian, install them with: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Test passed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Error</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No response</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If the active node fails, the standby node takes over.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No address</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>(no name)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>High-availability pair</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Both nodes have all roles</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ZooKeeper: %1 of %2 responded</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Event store</source>
+        <translation type="unfinished">مخزن الأحداث</translation>
+    </message>
+    <message>
+        <source>Used by all nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 commits</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Download %1 (%2) with --fetch-jars</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Download them with --fetch-jars</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The default administrator password, admin, is still used on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The default keystore password, wso2carbon, is still used on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the IP address of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add it under Host names, or to DNS</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The unknown key &quot;%1&quot; is ignored</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Correct it in the plan file.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The indexer runs, but has dropped out of the group of indexers (as of %1)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart this indexer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No indexer is running, so every search finds nothing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Searches miss events. Index shards without a running owner: %1 of %2 (as of %3)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start or restart the indexers, one after another</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copies of the index belong to a node ID that no node has: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give this ID to the indexer that has replaced the former one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot;, logged at %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot;, logged first at %2 and last at %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The log has an error that DAS Setup does not know</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Earlier: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The other nodes lost this server at %1, although it kept running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open the cluster port in both directions, then restart this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server is down: the other nodes lost it at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check its host, then start the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It lost the connection to %1 at %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Events are not stored, because no running receiver is the active one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compare domain and members, then restart this receiver</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check where log4j.properties sends the log</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose its log with --logs %1=FILE</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cluster members and roles are not verified, because the log does not reach back to the start of the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Send a test event to check that the cluster works</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server is shutting down</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Wait until it has stopped, then start it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server has ended without shutting down. Its log ends at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check whether the host has restarted or run out of memory, then start the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The start is stuck, because the cluster has lost the flag for which every starting node waits</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop all nodes, then start them. Restarting only this node does not help</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The start that began at %1 is stuck</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the end of the log, then restart the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Wait a few minutes, then check again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Testing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Test outdated</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Tested at %1. %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 → %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compared with the installation folders on this computer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compared with the files that were last read from the nodes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compared with the last deployment from this computer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compared with the original files of the product pack.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>JDBC URL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No pending changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 on %2 will change</source>
+        <comment>28 files, 7 nodes</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files</source>
+        <translation type="unfinished">
+            <numerusform>لا ملفات</numerusform>
+            <numerusform>ملف واحد</numerusform>
+            <numerusform>ملفان</numerusform>
+            <numerusform>%n ملفات</numerusform>
+            <numerusform>%n ملفًا</numerusform>
+            <numerusform>%n ملف</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes</source>
+        <translation type="unfinished">
+            <numerusform>لا عقد</numerusform>
+            <numerusform>عقدة واحدة</numerusform>
+            <numerusform>عقدتان</numerusform>
+            <numerusform>%n عقد</numerusform>
+            <numerusform>%n عقدة</numerusform>
+            <numerusform>%n عقدة</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Complete cluster configuration</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more changes</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Running servers must restart, and servers with the old and the new values do not form one cluster.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Running servers must restart to use the new values.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Running servers need no restart.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copied</source>
+        <translation type="unfinished">نُسخ</translation>
+    </message>
+    <message>
+        <source>A Carbon application failed to deploy, and the server has removed its artifacts again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A publisher is refused because of its password, so its events are lost</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A stream was removed before its event receiver</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Accepted events were not stored, or not indexed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add that name to the certificate, or set the hostname in portal/configs/designer.json to a name that it has</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that all indexers and the event store run, and read the cause below this line</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that receiver&apos;s address, certificate and password in the file in deployment/server/eventpublishers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compare the stream&apos;s definition on this node with that of the publisher</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Correct the password where the publisher keeps it: in api-manager.xml, in its files in deployment/server/eventpublishers, or in its own settings</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Dashboards stay empty, because the certificate lacks the host name that the portal uses</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the stream on this node, in the version that the publisher sends</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Events are dropped, because their stream is not deployed on this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Events are dropped, because they do not match their stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Events are dropped, because this node cannot pass them on to the address in this line</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If this continues although all nodes run, restart this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If you have removed both, or have cancelled a test event, nothing needs to be done</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Install Java 8, set JAVA_HOME to it, and start the server again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the cause below this line, and deploy the file in deployment/server/eventsink again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the error above this line, correct the application, and deploy it again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reduce the heap size of this node in the plan, or add memory</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes, compare rdbms-config.xml with the original file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run the script again. If this repeats, let each Spark worker run only one executor</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark has lost the connection to another analyzer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start all indexers. While it waits, this node may log new members late: check the status again in two minutes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start that analyzer, and open Spark&apos;s ports between the analyzers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start the receiver at that address, and let this node reach it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop the server, delete repository/deployment/server/.svn, and start the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The database has cancelled a write because of a deadlock, so a script has failed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The database refused a write, and the record store does not log the reason</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The events of a stream are not stored, because its event store could not be deployed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host has too little memory for the server&apos;s heap</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The synchronizer fails at every run, probably because its first checkout was interrupted</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This Java is too new for the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This node cannot sign in at the receiver in this line, so its events do not arrive there</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -8383,82 +8979,6 @@
     <message>
         <source>All issues</source>
         <translation>كل المشكلات</translation>
-    </message>
-</context>
-<context>
-    <name>das::AnsibleTarget</name>
-    <message>
-        <source>Files for Ansible</source>
-        <translation>ملفات لـ Ansible</translation>
-    </message>
-    <message>
-        <source>File</source>
-        <translation>الملف</translation>
-    </message>
-    <message>
-        <source>Folder for the Ansible files</source>
-        <translation>مجلد ملفات Ansible</translation>
-    </message>
-    <message>
-        <source>Inventory and playbooks that deploy the bundles, start the nodes and restore backups.</source>
-        <translation>مخزون (inventory) وأدلة Ansible (playbooks) توزّع الرزم وتشغّل العقد وتعيد الحال السابقة.</translation>
-    </message>
-    <message>
-        <source>&amp;Create Ansible files</source>
-        <translation>إ&amp;نشاء ملفات Ansible</translation>
-    </message>
-    <message>
-        <source>They contain no passwords: enter those in the Ansible vault. Existing settings and vaults are kept.</source>
-        <translation>لا تحتوي على كلمات مرور: أدخلها في Ansible vault. تُحفظ الإعدادات والخزائن الموجودة.</translation>
-    </message>
-    <message>
-        <source>In %1, %2. Follow the steps in README.md.</source>
-        <translation>في %1، %2. الخطوات في README.md هناك.</translation>
-    </message>
-    <message>
-        <source>The Ansible files were not created</source>
-        <translation>لم تُنشأ ملفات Ansible</translation>
-    </message>
-    <message>
-        <source>Preparing host %1 of %2: %3</source>
-        <translation>يجري تحضير المضيف %1 من %2: %3</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n hosts</source>
-        <translation>
-            <numerusform>لا مضيفين</numerusform>
-            <numerusform>مضيف واحد</numerusform>
-            <numerusform>مضيفان</numerusform>
-            <numerusform>%n مضيفين</numerusform>
-            <numerusform>%n مضيفًا</numerusform>
-            <numerusform>%n مضيف</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Ansible files for %n hosts will be created</source>
-        <translation>
-            <numerusform>لن تُنشأ ملفات Ansible لأي مضيف</numerusform>
-            <numerusform>ستُنشأ ملفات Ansible لمضيف واحد</numerusform>
-            <numerusform>ستُنشأ ملفات Ansible لمضيفين</numerusform>
-            <numerusform>ستُنشأ ملفات Ansible لعدد %n مضيفين</numerusform>
-            <numerusform>ستُنشأ ملفات Ansible لعدد %n مضيفًا</numerusform>
-            <numerusform>ستُنشأ ملفات Ansible لعدد %n مضيف</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Ansible files for %n hosts created</source>
-        <translation>
-            <numerusform>لم تُنشأ ملفات Ansible لأي مضيف</numerusform>
-            <numerusform>أُنشئت ملفات Ansible لمضيف واحد</numerusform>
-            <numerusform>أُنشئت ملفات Ansible لمضيفين</numerusform>
-            <numerusform>أُنشئت ملفات Ansible لعدد %n مضيفين</numerusform>
-            <numerusform>أُنشئت ملفات Ansible لعدد %n مضيفًا</numerusform>
-            <numerusform>أُنشئت ملفات Ansible لعدد %n مضيف</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Ansible</source>
-        <translation>Ansible</translation>
     </message>
 </context>
 <context>
@@ -8470,10 +8990,6 @@
     <message>
         <source>checked before restoring</source>
         <translation>يُفحص قبل الاستعادة</translation>
-    </message>
-    <message>
-        <source>no files</source>
-        <translation>لا ملفات</translation>
     </message>
     <message>
         <source>%1, %2</source>
@@ -8492,8 +9008,12 @@
         <translation>الملفات</translation>
     </message>
     <message>
-        <source>Edited later</source>
-        <translation>ما عُدّل يدويًا بعد ذلك</translation>
+        <source>No</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Modified since</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -8662,10 +9182,6 @@
         <translation>تحتوي الرزم على كلمات مرور. شاركها عبر قناة آمنة فقط.</translation>
     </message>
     <message>
-        <source>In %1, %2. They contain passwords. Share them only over a secure channel.</source>
-        <translation>في %1، %2. تحتوي على كلمات مرور. شاركها عبر قناة آمنة فقط.</translation>
-    </message>
-    <message>
         <source>The bundles were not created</source>
         <translation>لم تُنشأ الرزم</translation>
     </message>
@@ -8722,10 +9238,6 @@
         </translation>
     </message>
     <message>
-        <source>One zip per node, or Ansible playbooks, for someone else to run.</source>
-        <translation>ملف zip لكل عقدة، أو أدلة Ansible (playbooks)، ليشغّلها آخرون.</translation>
-    </message>
-    <message>
         <source>Include the whole product (%1 each)</source>
         <translation>حزم كاملة (%1 لكل منها)</translation>
     </message>
@@ -8734,40 +9246,161 @@
         <translation>حزم كاملة: يلزم ملف zip للحزمة</translation>
     </message>
     <message>
-        <source>The nodes also need %1.</source>
-        <translation>تحتاج العقد أيضًا إلى %1.</translation>
+        <source>new</source>
+        <translation type="unfinished">جديد</translation>
     </message>
     <message>
-        <source>Each zip configures one node. Unzip it there, and follow das-setup/README.md.</source>
-        <translation>كل ملف zip يضبط عقدة واحدة. فك ضغطه عليها واتبع das-setup/README.md.</translation>
+        <source>replaces the one from %1</source>
+        <translation type="unfinished">يحل محل ملف %1</translation>
     </message>
     <message>
-        <source>The order of the steps is in cluster/RUNBOOK.md.</source>
-        <translation>ترتيب الخطوات موجود في cluster/RUNBOOK.md.</translation>
+        <source>Creates one zip per node, for someone else to install.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation type="unfinished">الحجم</translation>
+    </message>
+    <message>
+        <source>Choose a product pack</source>
+        <translation type="unfinished">اختر حزمة المنتج</translation>
+    </message>
+    <message>
+        <source>The bundles cannot be created yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose a folder</source>
+        <translation type="unfinished">اختر مجلدًا</translation>
+    </message>
+    <message>
+        <source>Enter the full path of the folder</source>
+        <translation type="unfinished">أدخل المسار الكامل للمجلد</translation>
+    </message>
+    <message>
+        <source>Bundles are created from the original files.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Show</source>
+        <translation type="unfinished">إ&amp;ظهار</translation>
+    </message>
+    <message>
+        <source>Cannot open the runbook</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Runbook</source>
+        <translation type="unfinished">دليل التشغيل</translation>
+    </message>
+    <message>
+        <source>Replace files that this plan did not create?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 already contains such files. To keep them in place, choose another folder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Replaced files are kept, with ~ at the end of their names.</source>
+        <translation type="unfinished">حُفظ ما أُفسح به المكان، مع ~ في نهاية اسمه.</translation>
+    </message>
+    <message>
+        <source>&amp;Replace files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">إلغاء</translation>
+    </message>
+    <message>
+        <source>The files are created here, on this computer. They are not copied to the nodes.</source>
+        <translation type="unfinished">موضع إنشاء الملفات على هذا الجهاز. لا يصل شيء إلى العقد من تلقاء نفسه.</translation>
+    </message>
+    <message>
+        <source>Choos&amp;e...</source>
+        <translation type="unfinished">اختي&amp;ار...</translation>
+    </message>
+    <message>
+        <source>&amp;Folder</source>
+        <translation type="unfinished">الم&amp;جلد</translation>
+    </message>
+    <message>
+        <source>Stopped. Nothing was created</source>
+        <translation type="unfinished">أُوقف. لم يُنشأ شيء</translation>
+    </message>
+    <message>
+        <source>The folder has not changed.</source>
+        <translation type="unfinished">المجلد كما كان من قبل.</translation>
+    </message>
+    <message>
+        <source>The bundles (%1) contain passwords. Share them only over a secure channel.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open &amp;runbook</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>The nodes also need %n jars that the bundles lack.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
     </message>
 </context>
 <context>
-    <name>das::CausesView</name>
-    <message>
-        <source>Start the node, or choose its log file</source>
-        <translation>شغّل العقدة، أو اختر سجلها</translation>
-    </message>
-    <message>
-        <source>no log</source>
-        <translation>لا سجل بعد</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>nodes, what is wrong</comment>
-        <translation>%1: %2</translation>
-    </message>
+    <name>das::ChangeSummary</name>
     <message>
         <source>Go to %1</source>
-        <translation>انتقال إلى %1</translation>
+        <translation type="unfinished">انتقال إلى %1</translation>
     </message>
     <message>
-        <source>Issues in the logs</source>
-        <translation>مشكلات في السجلات</translation>
+        <source>The changes cannot be computed yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Comparing the files...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keep old &amp;password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Change &amp;password...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes were not compared, because the product pack is missing.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The nodes get the new %1 password.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes have another %1 password than you entered.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes keep their passwords.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the %1 password before you deploy.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -8817,133 +9450,182 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::ChangesPage</name>
+    <name>das::ChangesView</name>
     <message>
-        <source>Comparing</source>
-        <translation>تجري المقارنة</translation>
-    </message>
-    <message>
-        <source>Not available yet</source>
-        <translation>لا يمكن العرض بعد</translation>
-    </message>
-    <message>
-        <source>%1 files on %2 nodes</source>
-        <translation>الملفات: %1، العقد: %2</translation>
-    </message>
-    <message>
-        <source>The tree lists the changed files of each node, with the reason for each change. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Passwords are hidden until you select Show passwords.</source>
-        <translation>تعرض الشجرة كل عقدة والملفات التي تتغير فيها والغرض من كل تغيير. ينتقل F8 إلى التغيير التالي وShift+F8 إلى السابق، من ملف إلى ملف. يبحث Ctrl+F عن عقدة أو ملف أو قيمة. تظهر كلمات المرور نقاطًا إلى أن تحدد «إظهار كلمات المرور»؛ ومغادرة الصفحة تخفيها من جديد.</translation>
+        <source>Changes</source>
+        <translation type="unfinished">التغييرات</translation>
     </message>
     <message>
         <source>Find node, file, or value</source>
-        <translation>بحث عن عقدة أو ملف أو قيمة</translation>
-    </message>
-    <message>
-        <source>Group by</source>
-        <translation>ترتيب الشجرة</translation>
-    </message>
-    <message>
-        <source>Group by node</source>
-        <translation>حسب العقدة</translation>
-    </message>
-    <message>
-        <source>Group by file</source>
-        <translation>حسب الملف</translation>
-    </message>
-    <message>
-        <source>Show pass&amp;words</source>
-        <translation>إظهار &amp;كلمات المرور</translation>
-    </message>
-    <message>
-        <source>Previous change (Shift+F8)</source>
-        <translation>التغيير السابق (Shift+F8)</translation>
-    </message>
-    <message>
-        <source>Next change (F8)</source>
-        <translation>التغيير التالي (F8)</translation>
-    </message>
-    <message>
-        <source>Copy the changes in this file</source>
-        <translation>نسخ فرق هذا الملف</translation>
-    </message>
-    <message>
-        <source>Changes in the file</source>
-        <translation>فرق الملف</translation>
-    </message>
-    <message>
-        <source>%1 nodes, %2 files, %3 lines</source>
-        <translation>العقد: %1، الملفات: %2، الأسطر: %3</translation>
-    </message>
-    <message>
-        <source>The changes are not available yet</source>
-        <translation>لا يمكن عرض التغييرات بعد</translation>
-    </message>
-    <message>
-        <source>Enter the %1 password on the Deploy page.</source>
-        <translation>كلمة مرور %1 ناقصة. يمكنك إدخالها في صفحة النشر.</translation>
-    </message>
-    <message>
-        <source>Enter the %1 passwords on the Deploy page.</source>
-        <translation>كلمات مرور %1 ناقصة. يمكنك إدخالها في صفحة النشر.</translation>
-    </message>
-    <message>
-        <source>on %1</source>
-        <translation>على %1</translation>
-    </message>
-    <message>
-        <source>This file is added. It is not text: %1.</source>
-        <translation>يُضاف هذا الملف. ليس نصًا: %1.</translation>
-    </message>
-    <message>
-        <source>This file is replaced. It is not text.</source>
-        <translation>يُستبدل هذا الملف. ليس نصًا.</translation>
-    </message>
-    <message>
-        <source>Change %1 of %2</source>
-        <translation>التغيير %1 من %2</translation>
+        <translation type="unfinished">بحث عن عقدة أو ملف أو قيمة</translation>
     </message>
     <message>
         <source>Filters the tree. Press Enter to go to the tree, or Escape to clear the filter.</source>
-        <translation>لا يُبقي في الشجرة إلا ما يحتوي على هذا النص. ينقلك Enter إلى الشجرة، ويعيد Escape إظهار كل شيء.</translation>
+        <translation type="unfinished">لا يُبقي في الشجرة إلا ما يحتوي على هذا النص. ينقلك Enter إلى الشجرة، ويعيد Escape إظهار كل شيء.</translation>
+    </message>
+    <message>
+        <source>Group by</source>
+        <translation type="unfinished">ترتيب الشجرة</translation>
     </message>
     <message>
         <source>Groups the changes by node or by file.</source>
-        <translation>يجمّع التغييرات حسب العقدة أو حسب الملف.</translation>
+        <translation type="unfinished">يجمّع التغييرات حسب العقدة أو حسب الملف.</translation>
+    </message>
+    <message>
+        <source>Group by node</source>
+        <translation type="unfinished">حسب العقدة</translation>
+    </message>
+    <message>
+        <source>Group by file</source>
+        <translation type="unfinished">حسب الملف</translation>
+    </message>
+    <message>
+        <source>Show pass&amp;words</source>
+        <translation type="unfinished">إظهار &amp;كلمات المرور</translation>
     </message>
     <message>
         <source>Passwords are hidden again when you leave the page.</source>
-        <translation>مغادرة الصفحة تخفيها من جديد.</translation>
+        <translation type="unfinished">مغادرة الصفحة تخفيها من جديد.</translation>
     </message>
     <message>
-        <source>Comparing with the product pack: %1 of %2 nodes</source>
-        <translation>تجري المقارنة بحزمة المنتج: %1 من %2 من العقد</translation>
+        <source>Previous change (Shift+F8)</source>
+        <translation type="unfinished">التغيير السابق (Shift+F8)</translation>
     </message>
     <message>
-        <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
-        <translation>كل التغييرات في ملفات العقد. لم يُنشر شيء بعد.</translation>
+        <source>Next change (F8)</source>
+        <translation type="unfinished">التغيير التالي (F8)</translation>
     </message>
     <message>
-        <source>Go to %1</source>
-        <translation>انتقال إلى %1</translation>
+        <source>Copy the changes in this file</source>
+        <translation type="unfinished">نسخ فرق هذا الملف</translation>
+    </message>
+    <message>
+        <source>Changes in the file</source>
+        <translation type="unfinished">فرق الملف</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n lines</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>on %1</source>
+        <translation type="unfinished">على %1</translation>
+    </message>
+    <message>
+        <source>This file is added. It is not text: %1.</source>
+        <translation type="unfinished">يُضاف هذا الملف. ليس نصًا: %1.</translation>
+    </message>
+    <message>
+        <source>This file is replaced. It is not text.</source>
+        <translation type="unfinished">يُستبدل هذا الملف. ليس نصًا.</translation>
+    </message>
+    <message>
+        <source>Change %1 of %2</source>
+        <translation type="unfinished">التغيير %1 من %2</translation>
     </message>
 </context>
 <context>
-    <name>das::CommandBlock</name>
+    <name>das::ClusterPanel</name>
     <message>
-        <source>the command of %1</source>
-        <translation>أمر %1</translation>
+        <source>The state is not known</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Copy</source>
-        <translation>نسخ</translation>
+        <source>No issues were found</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Copy %1</source>
-        <translation>نسخ %1</translation>
+        <source>Details</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Copied</source>
-        <translation>نُسخ</translation>
+        <source>Dashboard: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Management console: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The default user is admin, with the password admin.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy settings for &amp;publishers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 (%2): %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Start</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Re&amp;start...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reading log...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show &amp;log</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Addresses</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sending a test event...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Test event at %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>das::ClusterTasks</name>
+    <message>
+        <source>Compare the fingerprints with those of the hosts.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Trust %n unknown host keys?</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Trust</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">إلغاء</translation>
+    </message>
+    <message>
+        <source>Password for SSH on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Password for sudo on %1</source>
+        <translation type="unfinished">كلمة مرور sudo على %1</translation>
     </message>
 </context>
 <context>
@@ -8991,6 +9673,10 @@ before: %2</source>
     <message>
         <source>Copied: %1</source>
         <translation>نُسخ: %1</translation>
+    </message>
+    <message>
+        <source>The test failed.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -9098,10 +9784,6 @@ before: %2</source>
         </translation>
     </message>
     <message>
-        <source>%1. Nothing else changes on the server.</source>
-        <translation>%1. لا يتغير شيء آخر على الخادم.</translation>
-    </message>
-    <message>
         <source>&amp;Create</source>
         <translation>إ&amp;نشاء</translation>
     </message>
@@ -9135,10 +9817,6 @@ before: %2</source>
     <message>
         <source>%1 and %2</source>
         <translation>%1 و%2</translation>
-    </message>
-    <message>
-        <source>Most clusters need only one database server. Enter its host, user and password, then test the connection. The table lists the databases. Create creates those that are missing. If the databases are on several servers, add connections. Passwords are not saved in the plan, but you can save them in the keyring. Tests change nothing.</source>
-        <translation>يكفي خادم واحد لمعظم العناقيد: أدخل مضيفه وكلمة مرور، ثم اختبره. يبيّن الجدول ما يُحفظ في كل قاعدة بيانات؛ ويمكن تغيير الأسماء، وينشئ زر «إنشاء» ما ينقص. زر «إضافة اتصال» لقواعد البيانات الموزعة على عدة خوادم. تُحفظ كلمات المرور في الذاكرة، وفي حلقة مفاتيح سطح المكتب إذا طلبت ذلك. لا يغيّر الاختبار شيئًا.</translation>
     </message>
     <message>
         <source>Re&amp;move connection</source>
@@ -9189,10 +9867,6 @@ before: %2</source>
         <translation>في Oracle كل قاعدة بيانات مستخدم (مخطط)</translation>
     </message>
     <message>
-        <source>Each node has its own registry database, such as %1. Change the names on the Nodes and roles page.</source>
-        <translation>لكل عقدة قاعدة بيانات Registry خاصة بها، مثل %1. أسماؤها في صفحة «العقد والأدوار».</translation>
-    </message>
-    <message>
         <source>new connection</source>
         <translation>اتصال آخر</translation>
     </message>
@@ -9237,6 +9911,18 @@ before: %2</source>
             <numerusform>أُنشئت %n قاعدة بيانات.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Most clusters need only one database server. Enter its host, user and password, then test the connection. The table lists the databases. &quot;Create&quot; adds the missing databases and their tables. If the databases are on several servers, add connections. Passwords are not saved in the plan, but you can save them in the keyring. Tests change nothing.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Each node has its own registry database, such as %1. Change the names on the Nodes page.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1. Empty databases get the tables from the product pack, if it has them. Nothing else changes on the server.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::DeployModel</name>
@@ -9259,10 +9945,6 @@ before: %2</source>
     <message>
         <source>State</source>
         <translation>الحالة</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>الملفات</translation>
     </message>
 </context>
 <context>
@@ -9288,24 +9970,12 @@ before: %2</source>
         <translation>فشل</translation>
     </message>
     <message>
-        <source>Not deployed</source>
-        <translation>لم يُنشر</translation>
-    </message>
-    <message>
         <source>Deployment in progress</source>
         <translation>النشر جارٍ</translation>
     </message>
     <message>
         <source>Enter the %1 password</source>
         <translation>أدخل كلمة مرور %1</translation>
-    </message>
-    <message>
-        <source>Enter the %1 passwords</source>
-        <translation>أدخل كلمات مرور %1</translation>
-    </message>
-    <message>
-        <source>On this computer, DAS Setup changes the installation folders directly and keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation>على هذا الحاسوب يغيّر DAS Setup مجلدات التثبيت مباشرة ويحفظ نسخة احتياطية. تتغير كل العقد أو لا تتغير أي منها. رزمة العقدة ملف zip فيه الملفات المتغيرة ونص برمجي ينشرها وآخر يستعيد الملفات السابقة. يحتوي مجلد cluster على دليل التشغيل وSQL. تحتوي الرزم على كلمات مرور، لذلك لا يقرؤها سواك.</translation>
     </message>
     <message>
         <source>S&amp;ubversion password</source>
@@ -9350,10 +10020,6 @@ before: %2</source>
         </translation>
     </message>
     <message>
-        <source>Create &amp;Ansible playbooks instead</source>
-        <translation>كأدلة (playbooks) لـ &amp;Ansible</translation>
-    </message>
-    <message>
         <source>View</source>
         <translation>ما تعرضه الصفحة</translation>
     </message>
@@ -9369,16 +10035,24 @@ before: %2</source>
         <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>No pending changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Comparing the files...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
     <message>
         <source>&amp;Open folder</source>
         <translation>&amp;فتح المجلد</translation>
-    </message>
-    <message>
-        <source>Copy &amp;list</source>
-        <translation>نسخ ال&amp;قائمة</translation>
     </message>
     <message>
         <source>&amp;Stop</source>
@@ -9521,24 +10195,12 @@ before: %2</source>
         <translation>إزالة مكتبة عميل SVN</translation>
     </message>
     <message>
-        <source>Fine to begin with: you deploy each artifact on every node.</source>
-        <translation>يكفي للبداية: تنشر كل عنصر على كل عقدة بنفسك.</translation>
+        <source>Simplest option. You deploy each artifact on every node.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
     <name>das::DiagramToolBar</name>
-    <message>
-        <source>%1 %</source>
-        <translation>%1 %</translation>
-    </message>
-    <message>
-        <source>Fit</source>
-        <translation>ملاءمة</translation>
-    </message>
-    <message>
-        <source>Zoom: %1</source>
-        <translation>التكبير: %1</translation>
-    </message>
     <message>
         <source>S&amp;top test</source>
         <translation>إي&amp;قاف الاختبار</translation>
@@ -9550,30 +10212,6 @@ before: %2</source>
     <message>
         <source>Test the connections of the whole plan (Ctrl+T)</source>
         <translation>اختبار اتصالات الخطة كلها (Ctrl+T)</translation>
-    </message>
-    <message>
-        <source>Zoom out</source>
-        <translation>تصغير</translation>
-    </message>
-    <message>
-        <source>Zoom of the drawing</source>
-        <translation>تكبير الرسم</translation>
-    </message>
-    <message>
-        <source>Zoom in</source>
-        <translation>تكبير</translation>
-    </message>
-    <message>
-        <source>Zoom out (Ctrl+-)</source>
-        <translation>تصغير (Ctrl+-)</translation>
-    </message>
-    <message>
-        <source>Zoom in (Ctrl++)</source>
-        <translation>تكبير (Ctrl++)</translation>
-    </message>
-    <message>
-        <source>&amp;Fit</source>
-        <translation>&amp;ملاءمة</translation>
     </message>
     <message>
         <source>&amp;Export...</source>
@@ -9588,28 +10226,12 @@ before: %2</source>
         <translation>&amp;PNG، للمستندات والبريد...</translation>
     </message>
     <message>
-        <source>View of the cluster</source>
-        <translation>عرض العنقود</translation>
-    </message>
-    <message>
-        <source>Drawing</source>
-        <translation>الرسم</translation>
-    </message>
-    <message>
-        <source>Table</source>
-        <translation>الجدول</translation>
-    </message>
-    <message>
         <source>Includes all nodes and databases</source>
         <translation>مع العقد وقواعد البيانات، للتسليم</translation>
     </message>
     <message>
         <source>&amp;Report as HTML...</source>
         <translation>تقرير بصيغة &amp;HTML...</translation>
-    </message>
-    <message>
-        <source>PNG in &amp;16:9, for a presentation...</source>
-        <translation>PNG بنسبة &amp;16:9، لعرض تقديمي...</translation>
     </message>
 </context>
 <context>
@@ -9619,12 +10241,8 @@ before: %2</source>
         <translation>رسم العنقود</translation>
     </message>
     <message>
-        <source>Selected: %1.</source>
-        <translation>المحدد: %1.</translation>
-    </message>
-    <message>
-        <source>The Table tab shows the same data in rows.</source>
-        <translation>تعرض علامة التبويب «الجدول» الشيء نفسه في صفوف.</translation>
+        <source>Use the arrow keys to select a node or a service.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -9648,6 +10266,10 @@ before: %2</source>
     <message>
         <source>User&apos;s guide</source>
         <translation>دليل المستخدم</translation>
+    </message>
+    <message>
+        <source>&amp;Sign in</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -9731,77 +10353,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::FolderTarget</name>
-    <message>
-        <source>new</source>
-        <translation>جديد</translation>
-    </message>
-    <message>
-        <source>replaces the one from %1</source>
-        <translation>يحل محل ملف %1</translation>
-    </message>
-    <message>
-        <source>Size</source>
-        <translation>الحجم</translation>
-    </message>
-    <message>
-        <source>The files cannot be created yet</source>
-        <translation>لا يمكن إنشاء الملفات بعد</translation>
-    </message>
-    <message>
-        <source>Choose a folder</source>
-        <translation>اختر مجلدًا</translation>
-    </message>
-    <message>
-        <source>&amp;Show</source>
-        <translation>إ&amp;ظهار</translation>
-    </message>
-    <message>
-        <source>&amp;Folder</source>
-        <translation>الم&amp;جلد</translation>
-    </message>
-    <message>
-        <source>Choos&amp;e...</source>
-        <translation>اختي&amp;ار...</translation>
-    </message>
-    <message>
-        <source>Stopped. Nothing was created</source>
-        <translation>أُوقف. لم يُنشأ شيء</translation>
-    </message>
-    <message>
-        <source>The folder has not changed.</source>
-        <translation>المجلد كما كان من قبل.</translation>
-    </message>
-    <message>
-        <source>The files are created here, on this computer. They are not copied to the nodes.</source>
-        <translation>موضع إنشاء الملفات على هذا الجهاز. لا يصل شيء إلى العقد من تلقاء نفسه.</translation>
-    </message>
-    <message>
-        <source>Enter the full path of the folder</source>
-        <translation>أدخل المسار الكامل للمجلد</translation>
-    </message>
-    <message>
-        <source>Replaced files are kept, with ~ at the end of their names.</source>
-        <translation>حُفظ ما أُفسح به المكان، مع ~ في نهاية اسمه.</translation>
-    </message>
-    <message>
-        <source>Replace files that this plan did not create?</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 already contains such files. To keep them in place, choose another folder.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>&amp;Replace files</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation type="unfinished">إلغاء</translation>
-    </message>
-</context>
-<context>
     <name>das::FormRow</name>
     <message>
         <source>change of %1</source>
@@ -9868,14 +10419,6 @@ before: %2</source>
 <context>
     <name>das::HomesTarget</name>
     <message>
-        <source>no installation folder in the plan</source>
-        <translation>لا مجلد تثبيت في الخطة</translation>
-    </message>
-    <message>
-        <source>not on this computer</source>
-        <translation>ليس على هذا الجهاز</translation>
-    </message>
-    <message>
         <source>earlier deployment interrupted</source>
         <translation>عملية نشر سابقة مقطوعة</translation>
     </message>
@@ -9896,20 +10439,8 @@ before: %2</source>
         <translation>العقدة</translation>
     </message>
     <message>
-        <source>Installation folder</source>
-        <translation>مجلد التثبيت</translation>
-    </message>
-    <message>
         <source>Nodes</source>
         <translation>العقد</translation>
-    </message>
-    <message>
-        <source>On this compu&amp;ter</source>
-        <translation>على &amp;هذا الحاسوب</translation>
-    </message>
-    <message>
-        <source>Changes the installation folders on this computer and keeps a backup.</source>
-        <translation>يغيّر مجلدات التثبيت على هذا الحاسوب ويحفظ نسخة احتياطية.</translation>
     </message>
     <message>
         <source>Reading the installation folders</source>
@@ -9922,10 +10453,6 @@ before: %2</source>
     <message>
         <source>Restore the interrupted deployment first</source>
         <translation>استعد عملية النشر المقطوعة أولًا</translation>
-    </message>
-    <message>
-        <source>All nodes on this computer are up to date</source>
-        <translation>كل العقد على هذا الحاسوب محدّثة</translation>
     </message>
     <message>
         <source>An earlier deployment was interrupted</source>
@@ -9942,30 +10469,6 @@ before: %2</source>
     <message>
         <source>Chec&amp;k again</source>
         <translation>إ&amp;عادة الفحص</translation>
-    </message>
-    <message>
-        <source>No node is installed on this computer</source>
-        <translation>لا عقدة مثبّتة على هذا الحاسوب</translation>
-    </message>
-    <message>
-        <source>Check the installation folders on the Nodes and roles page. For other hosts, create bundles.</source>
-        <translation>راجع مجلدات التثبيت في صفحة العقد والأدوار. للمضيفين الآخرين أنشئ رزمًا.</translation>
-    </message>
-    <message>
-        <source>&amp;Show</source>
-        <translation>إ&amp;ظهار</translation>
-    </message>
-    <message>
-        <source>Up to date</source>
-        <translation>محدّثة</translation>
-    </message>
-    <message>
-        <source>All nodes on this computer are up to date.</source>
-        <translation>كل العقد على هذا الحاسوب محدّثة.</translation>
-    </message>
-    <message>
-        <source> %1 more are on other hosts.</source>
-        <translation> من الخطة على أجهزة أخرى: %1.</translation>
     </message>
     <message>
         <source>A backup is kept in das-setup-backup of each installation folder.</source>
@@ -9990,14 +10493,6 @@ before: %2</source>
     <message>
         <source>Preparing node %1 of %2: %3</source>
         <translation>تجهيز العقدة %1 من %2: %3</translation>
-    </message>
-    <message>
-        <source>Stopped. Nothing was changed</source>
-        <translation>أُوقف. لم يتغير شيء</translation>
-    </message>
-    <message>
-        <source>All nodes still have their previous files.</source>
-        <translation>ما زالت لكل العقد ملفاتها السابقة.</translation>
     </message>
     <message>
         <source>The deployment failed</source>
@@ -10093,7 +10588,132 @@ before: %2</source>
         <translation type="unfinished">إلغاء</translation>
     </message>
     <message>
-        <source>%1 files changed. You can undo this deployment on the Backups tab.</source>
+        <source>Choose a folder that contains the configuration of this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose the zip of the product pack, which is unpacked into this folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The folder has changed since the review</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no folder chosen</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>will be unpacked</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation type="unfinished">الملفات</translation>
+    </message>
+    <message>
+        <source>Folder on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In&amp;to DAS_HOME folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Changes installation folders on this computer and keeps a backup.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the folders again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose the folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose a parent folder for all nodes, or a folder in each row. The paths on the hosts stay as they are in the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>The product pack is unpacked into %n folders first.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The chosen folders match the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have no folder and are skipped.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No pending changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Review changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose &amp;parent folder...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Installation folder (DAS_HOME) of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>change of %1</source>
+        <translation type="unfinished">تغيير %1</translation>
+    </message>
+    <message>
+        <source>Parent folder of the installation folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>change of the folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files changed. You can undo this deployment on the Backups tab.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stopped. No node was configured</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All nodes still have their previous files. Folders that were already unpacked remain.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -10222,10 +10842,6 @@ before: %2</source>
         <source>Close</source>
         <translation>إغلاق</translation>
     </message>
-    <message>
-        <source>Show &amp;topology</source>
-        <translation>إظهار ال&amp;بنية</translation>
-    </message>
     <message numerus="yes">
         <source>%n nodes imported</source>
         <translation>
@@ -10262,12 +10878,12 @@ before: %2</source>
         <translation>الملف</translation>
     </message>
     <message>
-        <source>Not managed (%1)</source>
-        <translation>غير مُدار (%1)</translation>
+        <source>Settings that are not managed</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Imported (%1)</source>
-        <translation>نُقل إلى الخطة (%1)</translation>
+        <source>&amp;Review</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10334,19 +10950,39 @@ before: %2</source>
         <translation>إلغاء (تم %1 من %2)</translation>
     </message>
     <message>
-        <source>Download jars</source>
-        <translation>تنزيل ملفات jar</translation>
+        <source>Downloads the missing JDBC drivers and SVN client libraries.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Download</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
-    <name>das::LogsSummary</name>
+    <name>das::LiveCluster</name>
     <message>
-        <source>Logs read</source>
-        <translation>السجلات المقروءة</translation>
+        <source>%1 was not started</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Re&amp;fresh</source>
-        <translation>تح&amp;ديث</translation>
+        <source>The log of %1 cannot be read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Password of the DAS user %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Send a test event?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Send test event</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">إلغاء</translation>
     </message>
 </context>
 <context>
@@ -10354,10 +10990,6 @@ before: %2</source>
     <message>
         <source>&amp;Add node</source>
         <translation>إ&amp;ضافة عقدة</translation>
-    </message>
-    <message>
-        <source>Add by &amp;range...</source>
-        <translation>إضافة ب&amp;مدى...</translation>
     </message>
     <message>
         <source>Duplicate the selected nodes</source>
@@ -10390,17 +11022,6 @@ before: %2</source>
     <message>
         <source>add node</source>
         <translation>إضافة عقدة</translation>
-    </message>
-    <message numerus="yes">
-        <source>add %n nodes</source>
-        <translation>
-            <numerusform>إضافة عقد</numerusform>
-            <numerusform>إضافة عقدة واحدة</numerusform>
-            <numerusform>إضافة عقدتين</numerusform>
-            <numerusform>إضافة %n عقد</numerusform>
-            <numerusform>إضافة %n عقدة</numerusform>
-            <numerusform>إضافة %n عقدة</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>duplicate %n nodes</source>
@@ -10472,6 +11093,10 @@ before: %2</source>
             <numerusform>تغيير %n عقدة</numerusform>
             <numerusform>تغيير %n عقدة</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Clear the selected cells</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10587,12 +11212,12 @@ before: %2</source>
         <translation>افحص العقد للمتابعة</translation>
     </message>
     <message>
-        <source>The nodes are not checked</source>
-        <translation>لم تُفحص العقد</translation>
-    </message>
-    <message>
         <source>Chec&amp;k nodes</source>
         <translation>ف&amp;حص العقد</translation>
+    </message>
+    <message>
+        <source>Nodes not checked yet</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10620,14 +11245,6 @@ before: %2</source>
 <context>
     <name>das::NodesPage</name>
     <message>
-        <source>One row per node. Select several rows to change them together.</source>
-        <translation>صف لكل عقدة. حدد عدة صفوف لتغييرها معًا.</translation>
-    </message>
-    <message>
-        <source>Nothing was changed.</source>
-        <translation>لم يتغير شيء.</translation>
-    </message>
-    <message>
         <source>No nodes</source>
         <translation>لا عقد بعد</translation>
     </message>
@@ -10653,18 +11270,6 @@ before: %2</source>
     <message>
         <source>Names and paths</source>
         <translation>الأسماء والمجلدات</translation>
-    </message>
-    <message>
-        <source>Add a node or a range of nodes, or paste rows from a spreadsheet.</source>
-        <translation>أضف عقدة، أو أضف مدى من العناوين، أو الصق صفوفًا من جدول بيانات.</translation>
-    </message>
-    <message>
-        <source>Test host names</source>
-        <translation>اختبار الأسماء</translation>
-    </message>
-    <message>
-        <source>Test whether this computer resolves the host names (Ctrl+T)</source>
-        <translation>هل يعرف هذا الحاسوب الأسماء (Ctrl+T)</translation>
     </message>
     <message>
         <source>View</source>
@@ -10704,6 +11309,14 @@ before: %2</source>
     <message>
         <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
         <translation>يشفّر كلمات المرور في ملفات الإعداد. يتطلب كل تشغيل كلمة مرور مخزن المفاتيح.</translation>
+    </message>
+    <message>
+        <source>One row per node. A range such as 192.0.2.[21-27] in a cell fills the rows below it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a node, or paste rows from a spreadsheet.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10745,14 +11358,6 @@ before: %2</source>
         <translation>اختيار مجلد...</translation>
     </message>
     <message>
-        <source>Use sample</source>
-        <translation>استخدام العينة</translation>
-    </message>
-    <message>
-        <source>To try DAS Setup without a product pack, use the sample pack.</source>
-        <translation>لتجربة DAS Setup بلا حزمة منتج، استخدم الحزمة النموذجية.</translation>
-    </message>
-    <message>
         <source>Choose the product pack</source>
         <translation>اختيار حزمة المنتج</translation>
     </message>
@@ -10763,10 +11368,6 @@ before: %2</source>
     <message>
         <source>Choose the folder of the product pack</source>
         <translation>اختيار مجلد حزمة المنتج</translation>
-    </message>
-    <message>
-        <source>Cannot create the sample pack</source>
-        <translation>لم تُكتب الحزمة التجريبية</translation>
     </message>
     <message>
         <source>choice of the product pack</source>
@@ -10798,6 +11399,53 @@ before: %2</source>
     <message>
         <source>&amp;Use %1</source>
         <translation>ا&amp;ستخدام %1</translation>
+    </message>
+</context>
+<context>
+    <name>das::PasswordChange</name>
+    <message>
+        <source>Test and use</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The service whose password has changed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>New password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">إلغاء</translation>
+    </message>
+    <message>
+        <source>Change password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the %1 password too. The test needs it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Testing the password...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Change the password on its server first. DAS Setup signs in with it, and the next deployment writes it to the nodes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test failed, so the nodes keep their password. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This computer could not sign in, so the nodes keep their password.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10935,6 +11583,83 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::PlanDrawing</name>
+    <message>
+        <source>Nothing was changed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation type="unfinished">%1 إلى %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections</source>
+        <translation type="unfinished">
+            <numerusform>لا اتصالات</numerusform>
+            <numerusform>اتصال واحد</numerusform>
+            <numerusform>اتصالان</numerusform>
+            <numerusform>%n اتصالات</numerusform>
+            <numerusform>%n اتصالًا</numerusform>
+            <numerusform>%n اتصال</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n services</source>
+        <translation type="unfinished">
+            <numerusform>لا خدمات</numerusform>
+            <numerusform>خدمة واحدة</numerusform>
+            <numerusform>خدمتان</numerusform>
+            <numerusform>%n خدمات</numerusform>
+            <numerusform>%n خدمة</numerusform>
+            <numerusform>%n خدمة</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 Password missing: %2.</source>
+        <translation type="unfinished">%1 لم يُختبر لغياب كلمة المرور: %2.</translation>
+    </message>
+    <message>
+        <source>&amp;Go to node</source>
+        <translation type="unfinished">ان&amp;تقال إلى العقدة</translation>
+    </message>
+    <message>
+        <source>%1, used by all nodes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Go to service</source>
+        <translation type="unfinished">ان&amp;تقال إلى الخدمة</translation>
+    </message>
+    <message>
+        <source>Made by %1 %2, %3</source>
+        <translation type="unfinished">أنشأه %1 %2، %3</translation>
+    </message>
+    <message>
+        <source>Export report</source>
+        <translation type="unfinished">تصدير التقرير</translation>
+    </message>
+    <message>
+        <source>Export drawing</source>
+        <translation type="unfinished">تصدير الرسم</translation>
+    </message>
+    <message>
+        <source>%1 file (*.%2)</source>
+        <translation type="unfinished">ملف %1 (*.%2)</translation>
+    </message>
+    <message>
+        <source>Exporting</source>
+        <translation type="unfinished">يجري التصدير</translation>
+    </message>
+    <message>
+        <source>Exported as %1</source>
+        <translation type="unfinished">صُدّر باسم %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written</source>
+        <translation type="unfinished">تتعذر الكتابة في %1</translation>
+    </message>
+</context>
+<context>
     <name>das::PlanFiles</name>
     <message>
         <source>Plans (*.dasplan)</source>
@@ -10992,6 +11717,10 @@ before: %2</source>
         <source>Cancel</source>
         <translation>إلغاء</translation>
     </message>
+    <message>
+        <source>full path of the product pack</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::PlanSession</name>
@@ -11019,6 +11748,14 @@ before: %2</source>
         <source>domain named after the plan</source>
         <translation>تسمية النطاق باسم الخطة</translation>
     </message>
+    <message>
+        <source>Click Download on the Review page</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>change of the cluster name</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::PlannedChanges</name>
@@ -11033,10 +11770,6 @@ before: %2</source>
     <message>
         <source>Add nodes to the plan</source>
         <translation>أضف عقدًا إلى الخطة</translation>
-    </message>
-    <message>
-        <source>Subversion</source>
-        <translation>Subversion</translation>
     </message>
 </context>
 <context>
@@ -11233,8 +11966,61 @@ before: %2</source>
         <translation>تُحفظ كلمة المرور في حلقة المفاتيح لا في الخطة.</translation>
     </message>
     <message>
-        <source>The password is not saved.</source>
-        <translation>لا تُحفظ كلمة المرور.</translation>
+        <source>Passwords are not stored in the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>das::ReviewPage</name>
+    <message>
+        <source>Check what the next deployment will change.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Comparing</source>
+        <translation type="unfinished">تجري المقارنة</translation>
+    </message>
+    <message>
+        <source>No pending changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files will change</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card with the mouse or the arrow keys to see its issues. To change its values, press Enter or double-click. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show changes lists every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Nodes keep their passwords unless you choose Change password.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Drivers: %n files are missing.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Show drawing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Show changes</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -11262,10 +12048,6 @@ before: %2</source>
     <message>
         <source>waits for group %1</source>
         <translation>تنتظر المجموعة %1</translation>
-    </message>
-    <message>
-        <source>Start</source>
-        <translation>البداية</translation>
     </message>
     <message>
         <source>Node</source>
@@ -11302,6 +12084,10 @@ before: %2</source>
     <message>
         <source>Nodes with the same number start together, when those before have joined. Nodes without a number keep running.</source>
         <translation>تبدأ العقد ذات الرقم الواحد معًا، بعد انضمام ما قبلها. وتستمر العقد التي بلا رقم في العمل.</translation>
+    </message>
+    <message>
+        <source>Order</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -11678,75 +12464,77 @@ before: %2</source>
         <source>Show lo&amp;g</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Files that were not in the review</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files that you have not reviewed would change</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing was changed. The nodes have other files or passwords than this computer expected. If you continue, running servers restart as the table shows.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show f&amp;iles</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
-    <name>das::RunbookPage</name>
+    <name>das::SandboxBanner</name>
     <message>
-        <source>Copy the whole runbook</source>
-        <translation>نسخ دليل التشغيل كاملًا</translation>
+        <source>Cancel</source>
+        <translation type="unfinished">إلغاء</translation>
     </message>
     <message>
-        <source>&amp;Save as...</source>
-        <translation>&amp;حفظ باسم...</translation>
+        <source>Close</source>
+        <translation type="unfinished">إغلاق</translation>
     </message>
     <message>
-        <source>Add nodes to see their start commands.</source>
-        <translation>أضف عقدًا لرؤية أوامر تشغيلها.</translation>
+        <source>The sandbox is ready.</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Choose a product to see the start commands.</source>
-        <translation>اختر منتجًا لرؤية أوامر التشغيل.</translation>
+        <source>Open the sandbox</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Add &amp;nodes</source>
-        <translation>إضافة &amp;عقد</translation>
+        <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the last page.</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Choose the pro&amp;duct</source>
-        <translation>اختيار ال&amp;منتج</translation>
+        <source>This sandbox runs MariaDB and Subversion on this computer. Its sample pack contains no server, so the nodes need no jars and cannot start.</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Save the runbook</source>
-        <translation>حفظ دليل التشغيل</translation>
+        <source>Set up my own cluster</source>
+        <translation type="unfinished"></translation>
     </message>
+</context>
+<context>
+    <name>das::SandboxRun</name>
     <message>
-        <source>Markdown (*.md)</source>
-        <translation>Markdown (*.md)</translation>
-    </message>
-    <message>
-        <source>The runbook was not saved</source>
-        <translation>لم يُحفظ دليل التشغيل</translation>
-    </message>
-    <message>
-        <source>Steps to install and start the cluster.</source>
-        <translation>خطوات تثبيت العنقود وتشغيله.</translation>
-    </message>
-    <message>
-        <source>Copy &amp;runbook</source>
-        <translation>نسخ &amp;دليل التشغيل</translation>
-    </message>
-    <message>
-        <source>%1 of %2 done</source>
-        <translation>أُنجز %1 من %2</translation>
-    </message>
-    <message>
-        <source>Run these commands in order, each on the node named beside it. DAS Setup does not run them. Tick off each step when it is done; the plan remembers it. Databases and Hadoop come before the first node, and the nodes of one role start together. The bundles contain the same runbook in cluster/RUNBOOK.md.</source>
-        <translation>هذه أوامر دليل التشغيل بترتيبها، وبقيم هذه الخطة. لا ينفّذ DAS Setup أيًا منها. انسخ أمرًا، ونفّذه على العقدة المذكورة بجانبه، وتابع عند انتهائه. الترتيب مهم: تأتي الجداول وHadoop قبل العقدة الأولى، وتبدأ العقد ذات الدور الواحد معًا. تبقى العلامات التي تضعها محفوظة مع الخطة. النص الكامل موجود أيضًا في cluster/RUNBOOK.md ضمن الرزم.</translation>
-    </message>
-    <message>
-        <source>Not needed</source>
-        <translation>غير مطلوب</translation>
+        <source>Starting the sandbox...</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
     <name>das::SelectionPanel</name>
     <message>
-        <source>Nothing selected</source>
-        <translation>لا شيء محدد</translation>
+        <source>Details</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Select a box to see its values. Press Enter to edit them.</source>
-        <translation>حدد مربعًا لرؤية قيمه. اضغط Enter للانتقال إلى صفحته.</translation>
+        <source>Select a node or a service to see its issues and ports.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -11812,10 +12600,6 @@ before: %2</source>
         <translation>لا يوجد برنامج تشغيل JDBC. الموصى به: %1</translation>
     </message>
     <message>
-        <source>JDBC driver %1, in %2</source>
-        <translation>برنامج التشغيل %1، في %2</translation>
-    </message>
-    <message>
         <source>Choose the JDBC driver</source>
         <translation>اختيار ملف jar لبرنامج التشغيل</translation>
     </message>
@@ -11826,6 +12610,10 @@ before: %2</source>
     <message>
         <source>change of the JDBC driver</source>
         <translation>تغيير ملف jar لبرنامج التشغيل</translation>
+    </message>
+    <message>
+        <source>Driver: %1</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -11972,18 +12760,6 @@ before: %2</source>
         <translation>أي عدد من العقد وأي مزيج من الأدوار.</translation>
     </message>
     <message>
-        <source>Fill in &amp;sample values (7 nodes)</source>
-        <translation>تعبئة &amp;قيم نموذجية (7 عقد)</translation>
-    </message>
-    <message>
-        <source>The plan contains your own values.</source>
-        <translation>للخطة قيمها الخاصة.</translation>
-    </message>
-    <message>
-        <source>Fill in &amp;sample values</source>
-        <translation>تعبئة &amp;قيم المثال</translation>
-    </message>
-    <message>
         <source>S&amp;how issues</source>
         <translation>إ&amp;ظهار المشكلات</translation>
     </message>
@@ -12004,14 +12780,6 @@ before: %2</source>
         <translation>اختيار النمط</translation>
     </message>
     <message>
-        <source>fill in sample values</source>
-        <translation>تعبئة قيم المثال</translation>
-    </message>
-    <message>
-        <source>remove sample values</source>
-        <translation>إزالة قيم المثال</translation>
-    </message>
-    <message>
         <source>Add the installation folder of a node</source>
         <translation>إضافة مجلد تثبيت عقدة</translation>
     </message>
@@ -12025,18 +12793,6 @@ before: %2</source>
             <numerusform>استُوردت هذه الخطة من %n مجلد تثبيت: %1.</numerusform>
             <numerusform>استُوردت هذه الخطة من %n مجلد تثبيت: %1.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Enters the nodes and hosts of WSO2&apos;s guide, to try DAS Setup.</source>
-        <translation>يضع في الخطة عقد الدليل ومضيفيه وأسماءه لتجربة الإعداد.</translation>
-    </message>
-    <message>
-        <source>Choose a product and a deployment pattern, or open an existing plan.</source>
-        <translation>اختر منتجًا ونمط نشر، أو افتح خطة موجودة.</translation>
-    </message>
-    <message>
-        <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. The sample values come from WSO2&apos;s seven-node guide; use them only to try DAS Setup. A plan is one file without passwords. Open plan opens a saved plan. Import existing cluster creates a plan from installation folders that were configured by hand, and lists their differences. Another pattern does not overwrite the values that you have entered.</source>
-        <translation>اختر ما يعمل على العقد، أو دع الحزمة تحدده، وكيف تُوزَّع عليها الأدوار. تبدأ كل صفحة بعد هذه من ذلك الاختيار، ويبقى تغيير كل قيمة ممكنًا. قيم المثال مأخوذة من دليل العقد السبع: جرّبها، لكن لا تشغّل بها خوادم. الخطة ملف واحد لا يحتوي على كلمات مرور؛ ويتابع «فتح خطة» العمل على خطة حفظتها. ينشئ «قراءة عنقود موجود» خطة من مجلدات تثبيت أُعدّت يدويًا، ويعرض ما لا يتوافق فيها. وإذا أصبحت للخطة قيمها الخاصة فلن يستبدلها اختيار نمط آخر.</translation>
     </message>
     <message>
         <source>Existing plan or cluster</source>
@@ -12066,6 +12822,54 @@ before: %2</source>
         <source>Saved</source>
         <translation>محفوظة</translation>
     </message>
+    <message>
+        <source>Name the cluster and choose its product, or open an existing plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a name for the cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a name for the cluster. The plan then saves itself in the folder das-setup of your home folder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Open plan opens a saved plan. Import existing cluster creates a plan from installation folders that were configured by hand, and lists their differences. Another pattern does not overwrite the values that you have entered.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>such as Orders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Try it on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Starts MariaDB and Subversion on this computer, and opens a plan with two nodes in ~/das-setup. If you have chosen the zip from WSO2, the nodes can start too.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open e&amp;xample</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Opens the plan of WSO2&apos;s guide, with seven nodes and HBase. Its hosts do not exist.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>New to DAS Setup?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cannot create the sample pack</source>
+        <translation type="unfinished">لم تُكتب الحزمة التجريبية</translation>
+    </message>
+    <message>
+        <source>Example</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::StepList</name>
@@ -12084,10 +12888,6 @@ before: %2</source>
 <context>
     <name>das::StepNames</name>
     <message>
-        <source>Start</source>
-        <translation>البداية</translation>
-    </message>
-    <message>
         <source>Databases</source>
         <translation>قواعد البيانات</translation>
     </message>
@@ -12096,277 +12896,32 @@ before: %2</source>
         <translation>مخزن الأحداث</translation>
     </message>
     <message>
-        <source>Nodes and roles</source>
-        <translation>العقد والأدوار</translation>
-    </message>
-    <message>
-        <source>Deployment synchronizer</source>
-        <translation>مزامن النشر</translation>
-    </message>
-    <message>
-        <source>Topology</source>
-        <translation>البنية</translation>
-    </message>
-    <message>
-        <source>Changes</source>
-        <translation>التغييرات</translation>
-    </message>
-    <message>
         <source>Deploy</source>
         <translation>نشر</translation>
-    </message>
-    <message>
-        <source>Runbook</source>
-        <translation>دليل التشغيل</translation>
-    </message>
-    <message>
-        <source>Verify</source>
-        <translation>التحقق</translation>
     </message>
     <message>
         <source>the %1 page</source>
         <translation>صفحة %1</translation>
     </message>
     <message>
-        <source>Plan</source>
-        <translation>التخطيط</translation>
-    </message>
-    <message>
         <source>Review</source>
         <translation>المراجعة</translation>
     </message>
     <message>
-        <source>Run</source>
-        <translation>التنفيذ</translation>
-    </message>
-</context>
-<context>
-    <name>das::StepRow</name>
-    <message>
-        <source>%1. %2</source>
-        <translation>%1. %2</translation>
+        <source>Product</source>
+        <translation type="unfinished">المنتج</translation>
     </message>
     <message>
-        <source>&amp;Copy all %1</source>
-        <translation>&amp;نسخ الكل (%1)</translation>
-    </message>
-</context>
-<context>
-    <name>das::TopologyPage</name>
-    <message>
-        <source>Review the cluster before you deploy it.</source>
-        <translation>راجع العنقود قبل نشره.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>لا عقد</numerusform>
-            <numerusform>عقدة واحدة</numerusform>
-            <numerusform>عقدتان</numerusform>
-            <numerusform>%n عقد</numerusform>
-            <numerusform>%n عقدة</numerusform>
-            <numerusform>%n عقدة</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n services</source>
-        <translation>
-            <numerusform>لا خدمات</numerusform>
-            <numerusform>خدمة واحدة</numerusform>
-            <numerusform>خدمتان</numerusform>
-            <numerusform>%n خدمات</numerusform>
-            <numerusform>%n خدمة</numerusform>
-            <numerusform>%n خدمة</numerusform>
-        </translation>
+        <source>Nodes</source>
+        <translation type="unfinished">العقد</translation>
     </message>
     <message>
-        <source>Nothing was changed.</source>
-        <translation>لم يتغير شيء.</translation>
-    </message>
-    <message>
-        <source>%1 Password missing: %2.</source>
-        <translation>%1 لم يُختبر لغياب كلمة المرور: %2.</translation>
-    </message>
-    <message>
-        <source>&amp;Go to node</source>
-        <translation>ان&amp;تقال إلى العقدة</translation>
-    </message>
-    <message>
-        <source>&amp;Go to service</source>
-        <translation>ان&amp;تقال إلى الخدمة</translation>
-    </message>
-    <message>
-        <source>%1, used by %2.</source>
-        <translation>%1، تستخدمها %2.</translation>
-    </message>
-    <message>
-        <source>Made by %1 %2, %3</source>
-        <translation>أنشأه %1 %2، %3</translation>
-    </message>
-    <message>
-        <source>%1 file (*.%2)</source>
-        <translation>ملف %1 (*.%2)</translation>
-    </message>
-    <message>
-        <source>Export drawing</source>
-        <translation>تصدير الرسم</translation>
-    </message>
-    <message>
-        <source>Exporting</source>
-        <translation>يجري التصدير</translation>
-    </message>
-    <message>
-        <source>Exported as %1</source>
-        <translation>صُدّر باسم %1</translation>
-    </message>
-    <message>
-        <source>Export report</source>
-        <translation>تصدير التقرير</translation>
-    </message>
-    <message>
-        <source>%1 cannot be written</source>
-        <translation>تتعذر الكتابة في %1</translation>
-    </message>
-    <message>
-        <source>%1 to %2</source>
-        <translation>%1 إلى %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n connections</source>
-        <translation>
-            <numerusform>لا اتصالات</numerusform>
-            <numerusform>اتصال واحد</numerusform>
-            <numerusform>اتصالان</numerusform>
-            <numerusform>%n اتصالات</numerusform>
-            <numerusform>%n اتصالًا</numerusform>
-            <numerusform>%n اتصال</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The drawing shows the plan. Coloured boxes have issues: select a box to see them below. To change its values, press Enter or double-click. Arrow keys move between boxes, Ctrl+wheel zooms, F fits the drawing to the window. The Table tab shows the same data as text. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
+        <source>Synchronizer</source>
         <translation type="unfinished"></translation>
     </message>
-</context>
-<context>
-    <name>das::TopologyTableView</name>
     <message>
-        <source>Nodes and services of the cluster</source>
-        <translation>عقد العنقود وخدماته</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>الاسم</translation>
-    </message>
-    <message>
-        <source>Address</source>
-        <translation>العنوان</translation>
-    </message>
-    <message>
-        <source>Ports</source>
-        <translation>المنافذ</translation>
-    </message>
-    <message>
-        <source>Connects to</source>
-        <translation>يتصل بـ</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>الحالة</translation>
-    </message>
-    <message>
-        <source>Issue</source>
-        <translation>المشكلة</translation>
-    </message>
-</context>
-<context>
-    <name>das::VerifyPage</name>
-    <message>
-        <source>Verify in the logs that all nodes have joined the cluster.</source>
-        <translation>هل تشكّل العقد التي بدأت عنقودًا واحدًا، بحسب سجلاتها.</translation>
-    </message>
-    <message>
-        <source>Copy &amp;report</source>
-        <translation>نسخ ال&amp;تقرير</translation>
-    </message>
-    <message>
-        <source>&amp;Save report...</source>
-        <translation>&amp;حفظ التقرير...</translation>
-    </message>
-    <message>
-        <source>Nodes and their logs</source>
-        <translation>العقد وسجلاتها</translation>
-    </message>
-    <message>
-        <source>No nodes</source>
-        <translation>لا عقد بعد</translation>
-    </message>
-    <message>
-        <source>Add nodes, deploy them and start them.</source>
-        <translation>أضف عقدًا وانشرها وشغّلها.</translation>
-    </message>
-    <message>
-        <source>Add &amp;nodes</source>
-        <translation>إضافة &amp;عقد</translation>
-    </message>
-    <message>
-        <source>Use defau&amp;lt log</source>
-        <translation>اس&amp;تخدام السجل الافتراضي</translation>
-    </message>
-    <message>
-        <source>C&amp;hoose log...</source>
-        <translation>ا&amp;ختيار سجل...</translation>
-    </message>
-    <message>
-        <source>Select a node first</source>
-        <translation>حدّد العقدة أولًا</translation>
-    </message>
-    <message>
-        <source>The log of %1</source>
-        <translation>سجل %1</translation>
-    </message>
-    <message>
-        <source>Logs (wso2carbon.log* *.log);;All files (*)</source>
-        <translation>سجلات (wso2carbon.log* *.log);;كل الملفات (*)</translation>
-    </message>
-    <message>
-        <source>Which node does this log belong to?</source>
-        <translation>لا يتضح لمن هذا السجل</translation>
-    </message>
-    <message>
-        <source>%1
-
-Drop the log on the row of its node.</source>
-        <translation>%1
-
-أفلت السجل على صف عقدته.</translation>
-    </message>
-    <message>
-        <source>Save the report</source>
-        <translation>حفظ التقرير</translation>
-    </message>
-    <message>
-        <source>Text (*.txt)</source>
-        <translation>نص (*.txt)</translation>
-    </message>
-    <message>
-        <source>The report was not saved</source>
-        <translation>لم يُحفظ التقرير</translation>
-    </message>
-    <message>
-        <source>Start the nodes as described in the runbook. This page reads wso2carbon.log in each installation folder and updates while it is open. If nodes run on other hosts, copy their logs to this computer. Then select a node and press Space to choose its log, or drop the files on the table. Add the logs of all nodes: each log lists only the members that joined later. You can close DAS Setup at any time.</source>
-        <translation>شغّل العقد كما في دليل التشغيل، ثم انظر هنا. يُقرأ wso2carbon.log لكل عقدة من مجلد تثبيتها، مع السجلات الأقدم المحفوظة بجانبه، ويُتابَع ما دامت هذه الصفحة مفتوحة. إذا كانت مجلدات التثبيت على أجهزة أخرى، فانسخ السجلات إلى هنا واخترها: حدّد عقدة واضغط مفتاح المسافة، أو أفلت الملفات على الجدول. لا تسجّل العقدة إلا الأعضاء الذين ينضمون بعدها، لذا يلزم وجود كل السجلات لمعرفة العقد المجتمعة معًا. يمكن إغلاق DAS Setup في أي وقت.</translation>
-    </message>
-    <message>
-        <source>Select a node to choose its log.</source>
-        <translation>حدد عقدة لاختيار سجل آخر لها.</translation>
-    </message>
-    <message>
-        <source>%1 has no log.</source>
-        <translation>لا سجل بعد لـ %1.</translation>
-    </message>
-    <message>
-        <source>After a deployment over SSH, DAS Setup copies the logs from the nodes. Refresh copies them again.</source>
-        <translation>تُنسخ سجلات العنقود الذي وُزّع من هنا عبر SSH، ومن جديد عند كل «إعادة الفحص».</translation>
+        <source>Cluster</source>
+        <translation type="unfinished">العنقود</translation>
     </message>
 </context>
 <context>

@@ -2,6 +2,105 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="de" sourcelanguage="en">
 <context>
+    <name>ClusterPage</name>
+    <message>
+        <source>The live state of the nodes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2 running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Deploy page, and changes nothing. Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Send test event sends one event to each receiver, and reads it back from the event store and the index. The arrows show how far it has come.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Send &amp;test event</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open &amp;dashboard</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Open console</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes are not checked</source>
+        <translation type="unfinished">Die Knoten sind nicht geprüft</translation>
+    </message>
+    <message>
+        <source>Checking connects over SSH and changes nothing.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the address and folder of each node first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Observed at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Checking the nodes...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Chec&amp;k again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Chec&amp;k nodes</source>
+        <translation type="unfinished">&amp;Knoten prüfen</translation>
+    </message>
+    <message>
+        <source>Starting</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restarting</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart %1?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server stops, and does no work until it has started again. This can take several minutes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Restart</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">Abbrechen</translation>
+    </message>
+    <message>
+        <source>End of the log of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server has not written a log.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -477,10 +576,6 @@
     <message>
         <source>Set &quot;%1&quot; there, or this value on all others</source>
         <translation>Schreiben Sie dort „%1“, oder auf allen anderen den Wert, der hier steht</translation>
-    </message>
-    <message>
-        <source>All nodes must have the same.</source>
-        <translation>Alle Knoten müssen denselben Wert haben.</translation>
     </message>
     <message>
         <source>A plan cannot contain the value &quot;%1&quot;</source>
@@ -1403,84 +1498,8 @@
         <translation>%1 lässt sich auf diesem Rechner nicht auflösen</translation>
     </message>
     <message>
-        <source>The name server does not respond for %1</source>
-        <translation>Der Resolver dieses Rechners antwortet nicht für %1</translation>
-    </message>
-    <message>
-        <source>Each node gets the line “%1 %2” in its hosts file</source>
-        <translation>Jeder Knoten erhält die Zeile „%1 %2“ aus der hosts-Datei des Bundles</translation>
-    </message>
-    <message>
         <source>Check the spelling, or add its address to the hosts table of the plan</source>
         <translation>Prüfen Sie die Schreibweise oder geben Sie die Adresse in der Host-Tabelle des Plans an</translation>
-    </message>
-    <message>
-        <source>It is this computer itself</source>
-        <translation>Damit ist dieser Rechner selbst gemeint</translation>
-    </message>
-    <message>
-        <source>%1 is %2 in the plan, but resolves to %3 on this computer</source>
-        <translation>%1 ist im Plan %2 und wird auf diesem Rechner zu %3 aufgelöst</translation>
-    </message>
-    <message>
-        <source>Correct the plan, or the hosts file or name server of this computer</source>
-        <translation>Eines davon ist falsch: Korrigieren Sie den Plan oder die hosts-Datei bzw. den Nameserver dieses Rechners</translation>
-    </message>
-    <message>
-        <source>%1 resolves to %2</source>
-        <translation>%1 wird zu %2 aufgelöst</translation>
-    </message>
-    <message>
-        <source>Not tested: it does not resolve here</source>
-        <translation>Nicht geprüft: hier nicht auflösbar</translation>
-    </message>
-    <message>
-        <source>%1 has no reverse DNS entry</source>
-        <translation>%1 führt zu keinem Namen zurück</translation>
-    </message>
-    <message>
-        <source>HBase and HDFS need it. Add it to the name server, or add the line “%1 %2” to the hosts file of each host</source>
-        <translation>HBase und HDFS suchen ihre Rechner in beide Richtungen: Richten Sie im Nameserver einen Reverse-Eintrag ein oder in der hosts-Datei jedes Rechners die Zeile „%1 %2“</translation>
-    </message>
-    <message>
-        <source>The reverse DNS entry of %1 is %2, not %3</source>
-        <translation>%1 führt zu %2 zurück, nicht zu %3</translation>
-    </message>
-    <message>
-        <source>Put the name from the plan first in the hosts file, or in the reverse DNS entry</source>
-        <translation>Stellen Sie den Namen, den der Plan verwendet, in der Zeile der hosts-Datei oder im Reverse-Eintrag des Nameservers an die erste Stelle</translation>
-    </message>
-    <message>
-        <source>The reverse DNS entry of %1 is %2</source>
-        <translation>%1 führt zu %2 zurück</translation>
-    </message>
-    <message>
-        <source>In the plan, %1 has the loopback address %2</source>
-        <translation>Der Plan selbst gibt %1 die Loopback-Adresse %2</translation>
-    </message>
-    <message>
-        <source>This is correct only if everything runs on one host</source>
-        <translation>Sie erreicht nur denselben Rechner: richtig, wenn alles auf einem Rechner läuft</translation>
-    </message>
-    <message>
-        <source>%1 resolves to the loopback address %2 on this computer, but is %3 in the plan</source>
-        <translation>%1 wird auf diesem Rechner zur Loopback-Adresse %2 aufgelöst; im Plan steht %3</translation>
-    </message>
-    <message>
-        <source>Replace the line of %1 in /etc/hosts with “%2 %1”. Otherwise other hosts cannot reach its server</source>
-        <translation>Ersetzen Sie die Zeile für %1 in /etc/hosts durch „%2 %1“: Ein Server, der seine Adresse daraus bezieht, ist für andere nicht erreichbar</translation>
-    </message>
-    <message>
-        <source>%1 resolves to the loopback address %2</source>
-        <translation>%1 wird zur Loopback-Adresse %2 aufgelöst</translation>
-    </message>
-    <message>
-        <source>On each node, this is the node itself. Use a name or address that the others can reach</source>
-        <translation>Auf jedem Knoten ist damit der Knoten selbst gemeint: Verwenden Sie den Namen oder die Adresse, unter der ihn die anderen erreichen</translation>
-    </message>
-    <message>
-        <source>It is not a loopback address</source>
-        <translation>Es ist keine Loopback-Adresse</translation>
     </message>
     <message>
         <source>Stopped</source>
@@ -1505,18 +1524,6 @@
     <message>
         <source>Find it with “ss -ltnp” and stop it, or use another port or port offset for %1</source>
         <translation>Ermitteln Sie das Programm mit „ss -ltnp“; stoppen Sie es oder geben Sie %1 einen anderen Port oder Port-Offset</translation>
-    </message>
-    <message>
-        <source>Name to address</source>
-        <translation>Name zu Adresse</translation>
-    </message>
-    <message>
-        <source>Address to name</source>
-        <translation>Adresse zu Name</translation>
-    </message>
-    <message>
-        <source>Loopback</source>
-        <translation>Loopback</translation>
     </message>
     <message>
         <source>Free ports</source>
@@ -1871,10 +1878,6 @@
         <translation>%1 Knoten mit %2 Pools zu je %3. </translation>
     </message>
     <message>
-        <source>The server allows %1 connections. This cluster may open %2, and others use %3</source>
-        <translation>Der Server erlaubt %1 Verbindungen, dieser Cluster kann %2 öffnen, andere belegen %3</translation>
-    </message>
-    <message>
         <source>Set max_connections to %1 in my.cnf</source>
         <translation>Setzen Sie max_connections in my.cnf auf %1</translation>
     </message>
@@ -1885,10 +1888,6 @@
     <message>
         <source>Increase MAX_USER_CONNECTIONS of the user to %1</source>
         <translation>Erhöhen Sie MAX_USER_CONNECTIONS des Kontos auf %1</translation>
-    </message>
-    <message>
-        <source>The server allows %1 connections. This cluster may open %2</source>
-        <translation>Der Server erlaubt %1 Verbindungen, dieser Cluster kann %2 öffnen</translation>
     </message>
     <message>
         <source>Before it has tables: ALTER DATABASE %1 CHARACTER SET latin1</source>
@@ -2147,10 +2146,6 @@
         <translation>Nicht geprüft: Es gibt kein Repository</translation>
     </message>
     <message>
-        <source>The user can read</source>
-        <translation>Der Benutzer darf lesen</translation>
-    </message>
-    <message>
         <source>Committing requires a user</source>
         <translation>Ohne Anmeldung darf niemand committen</translation>
     </message>
@@ -2331,22 +2326,6 @@
         <translation>kann nicht an ihren Platz gebracht werden</translation>
     </message>
     <message>
-        <source>(no id)</source>
-        <translation>(keine ID)</translation>
-    </message>
-    <message>
-        <source>no address</source>
-        <translation>keine Adresse</translation>
-    </message>
-    <message>
-        <source>offset %1</source>
-        <translation>Offset %1</translation>
-    </message>
-    <message>
-        <source>commits to Subversion</source>
-        <translation>committet in Subversion</translation>
-    </message>
-    <message>
         <source>fully distributed</source>
         <translation>vollständig verteilt</translation>
     </message>
@@ -2391,10 +2370,6 @@
         <translation>%1 Hinweise</translation>
     </message>
     <message>
-        <source>and %1 more</source>
-        <translation>und %1 weitere</translation>
-    </message>
-    <message>
         <source>Receiver</source>
         <translation>Receiver</translation>
     </message>
@@ -2423,45 +2398,12 @@
         <translation>Analyzer</translation>
     </message>
     <message>
-        <source>Dashboards</source>
-        <translation>Dashboards</translation>
-    </message>
-    <message>
         <source>All roles</source>
         <translation>Alle Rollen</translation>
     </message>
     <message>
         <source>No role</source>
         <translation>Keine Rolle</translation>
-    </message>
-    <message>
-        <source>Thrift %1</source>
-        <translation>Thrift %1</translation>
-    </message>
-    <message>
-        <source>Binary %1</source>
-        <translation>Binary %1</translation>
-    </message>
-    <message>
-        <source>Spark %1</source>
-        <translation>Spark %1</translation>
-    </message>
-    <message>
-        <source>Spark web UI %1</source>
-        <translation>Spark-Web-UI %1</translation>
-    </message>
-    <message>
-        <source>Port offsets differ</source>
-        <translation>Ports je nach Offset</translation>
-    </message>
-    <message>
-        <source>No additional ports</source>
-        <translation>Keine eigenen Ports</translation>
-    </message>
-    <message>
-        <source>%1 to %2</source>
-        <comment>a range: receiver1 to 80</comment>
-        <translation>%1 bis %2</translation>
     </message>
     <message>
         <source>Cluster</source>
@@ -2492,26 +2434,6 @@
         <translation>%1 Datenbanken</translation>
     </message>
     <message>
-        <source>Cluster port %1</source>
-        <translation>Cluster-Port %1</translation>
-    </message>
-    <message>
-        <source>Cluster ports %1 to %2</source>
-        <translation>Cluster-Ports %1 bis %2</translation>
-    </message>
-    <message>
-        <source>No nodes</source>
-        <translation>Noch keine Knoten</translation>
-    </message>
-    <message>
-        <source>Cluster %1</source>
-        <translation>Cluster %1</translation>
-    </message>
-    <message>
-        <source>connection passed</source>
-        <translation>Verbindung bestätigt</translation>
-    </message>
-    <message>
         <source>warning</source>
         <translation>Warnung</translation>
     </message>
@@ -2522,34 +2444,6 @@
     <message>
         <source>not tested</source>
         <translation>nicht getestet</translation>
-    </message>
-    <message>
-        <source>cannot be reached</source>
-        <translation>nicht erreichbar</translation>
-    </message>
-    <message>
-        <source>Services: %1.</source>
-        <translation>Dienste: %1.</translation>
-    </message>
-    <message>
-        <source>ok</source>
-        <translation>OK</translation>
-    </message>
-    <message>
-        <source>passed</source>
-        <translation>bestätigt</translation>
-    </message>
-    <message>
-        <source>all %1 services</source>
-        <translation>alle %1 Dienste</translation>
-    </message>
-    <message>
-        <source>all nodes</source>
-        <translation>alle Knoten</translation>
-    </message>
-    <message>
-        <source>Services</source>
-        <translation>Dienste</translation>
     </message>
     <message>
         <source>Switch to Custom</source>
@@ -3412,16 +3306,8 @@
         <translation>Lassen Sie den Wert weg</translation>
     </message>
     <message>
-        <source>%1 is not in the hosts table</source>
-        <translation>%1 steht nicht in der Host-Tabelle</translation>
-    </message>
-    <message>
         <source>Every node must resolve every Hadoop host, through DNS or its hosts file.</source>
         <translation>Jeder Knoten muss jeden Hadoop-Host auflösen können, über DNS oder über seine hosts-Datei.</translation>
-    </message>
-    <message>
-        <source>Add it to the hosts table, or to DNS</source>
-        <translation>Tragen Sie den Host dort ein, oder stellen Sie sicher, dass DNS ihn kennt</translation>
     </message>
     <message>
         <source>A host name in the hosts table is missing</source>
@@ -3608,48 +3494,16 @@
         <translation>Lesen Sie das Log ab dieser Zeile</translation>
     </message>
     <message>
-        <source>no log</source>
-        <translation>kein Log</translation>
-    </message>
-    <message>
-        <source>stopped</source>
-        <translation>gestoppt</translation>
-    </message>
-    <message>
         <source>started in %1 s</source>
         <translation>in %1 s gestartet</translation>
-    </message>
-    <message>
-        <source>not started</source>
-        <translation>nicht gestartet</translation>
     </message>
     <message>
         <source>coordinator</source>
         <translation>Koordinator</translation>
     </message>
     <message>
-        <source>stores running</source>
-        <translation>Stores bereit</translation>
-    </message>
-    <message>
         <source>Spark master</source>
         <translation>Spark-Master</translation>
-    </message>
-    <message>
-        <source>Spark worker</source>
-        <translation>Spark-Worker</translation>
-    </message>
-    <message>
-        <source>Spark client</source>
-        <translation>Spark-Client</translation>
-    </message>
-    <message>
-        <source>HA %1</source>
-        <translation>HA %1</translation>
-    </message>
-    <message>
-        <source>commits artifacts</source>
-        <translation>committet Artefakte</translation>
     </message>
     <message>
         <source>An index is too long for the database&apos;s character set</source>
@@ -4100,16 +3954,8 @@
         <translation>das Log ist keine Datei, sondern eine Pipe oder ein Gerät</translation>
     </message>
     <message>
-        <source>the log cannot be read</source>
-        <translation>das Log lässt sich nicht lesen</translation>
-    </message>
-    <message>
         <source>Log missing: %1</source>
         <translation>Kein Log: %1</translation>
-    </message>
-    <message>
-        <source>Start the node, or choose its log with --logs %1=FILE</source>
-        <translation>Starten Sie den Knoten, oder geben Sie sein Log mit --logs %1=FILE an</translation>
     </message>
     <message>
         <source>The log contains no server messages</source>
@@ -4118,10 +3964,6 @@
     <message>
         <source>Start the node, or choose its wso2carbon.log with --logs %1=FILE</source>
         <translation>Starten Sie den Knoten, oder geben Sie seine wso2carbon.log mit --logs %1=FILE an</translation>
-    </message>
-    <message>
-        <source>The log does not contain the start of the server</source>
-        <translation>Das Log beginnt nach dem Start des Servers; alle Zeilen gelten deshalb als ein Lauf</translation>
     </message>
     <message>
         <source>Copy the older wso2carbon.log.YYYY-MM-DD to the same folder</source>
@@ -4144,16 +3986,8 @@
         <translation>Der Start ist nicht abgeschlossen</translation>
     </message>
     <message>
-        <source>Wait for &quot;WSO2 Carbon started in&quot;, then verify again</source>
-        <translation>Warten Sie auf „WSO2 Carbon started in“, und prüfen Sie dann erneut</translation>
-    </message>
-    <message>
         <source>The server is stopped</source>
         <translation>Der Server wurde gestoppt</translation>
-    </message>
-    <message>
-        <source>Start it again</source>
-        <translation>Starten Sie ihn neu</translation>
     </message>
     <message>
         <source>Clustering is off</source>
@@ -4192,24 +4026,12 @@
         <translation>Falls beide laufen, war das Netz zwischen ihnen unterbrochen: Öffnen Sie den Cluster-Port in beide Richtungen, und starten Sie dann einen von beiden neu</translation>
     </message>
     <message>
-        <source>%1 left the cluster at %2</source>
-        <translation>%1 ist um %2 ausgeschieden und nicht zurückgekehrt</translation>
-    </message>
-    <message>
-        <source>%1 lost the connection at %2</source>
-        <translation>%1 hat ihn um %2 verloren</translation>
-    </message>
-    <message>
         <source>Not in one cluster with %1</source>
         <translation>Kein Log zeigt ihn in einem Cluster mit %1</translation>
     </message>
     <message>
         <source>Compare domain, addresses and members (das-setup diff). Open the cluster port in both directions</source>
         <translation>Vergleichen Sie Domain, Adressen und Member (das-setup diff), und öffnen Sie den Cluster-Port in beide Richtungen</translation>
-    </message>
-    <message>
-        <source>Not verified with %1: a log is missing, or a server is still starting</source>
-        <translation>Nicht bestätigt, dass er in einem Cluster mit %1 ist: Ein Log fehlt, oder ein Start ist nicht abgeschlossen</translation>
     </message>
     <message>
         <source>%1 is in the cluster, but not in the plan</source>
@@ -4234,10 +4056,6 @@
     <message>
         <source>Compare the node&apos;s files with the plan: das-setup diff</source>
         <translation>Vergleichen Sie die Dateien des Knotens mit dem Plan: das-setup diff</translation>
-    </message>
-    <message>
-        <source>the installation folder is missing in the plan</source>
-        <translation>der Plan gibt dem Knoten kein Installationsverzeichnis</translation>
     </message>
     <message>
         <source>%1 does not exist</source>
@@ -4327,18 +4145,6 @@
         <source>the node that commits</source>
         <translation>ein Knoten mit AutoCommit</translation>
     </message>
-    <message>
-        <source>No artifacts committed to Subversion yet</source>
-        <translation>Nach Subversion wurde noch nichts committet</translation>
-    </message>
-    <message>
-        <source>Normal until you deploy an artifact on this node</source>
-        <translation>Normal, bis hier das erste Artefakt bereitgestellt wird</translation>
-    </message>
-    <message>
-        <source>, missing: %1</source>
-        <translation>, es fehlt: %1</translation>
-    </message>
     <message numerus="yes">
         <source> (%n times)</source>
         <translation>
@@ -4409,10 +4215,6 @@
     <message>
         <source>unknown argument: %1</source>
         <translation>hier nicht bekannt: %1</translation>
-    </message>
-    <message>
-        <source>a verb is missing</source>
-        <translation>es fehlt ein Befehl</translation>
     </message>
     <message>
         <source>%1 takes one value</source>
@@ -4531,10 +4333,6 @@
         <translation>Richtet aus einer einzigen Plandatei einen Cluster aus WSO2 DAS oder EI Analytics ein: prüft sie, zeigt jede Zeile, die sich ändert, und schreibt ein Bundle für jeden Knoten.</translation>
     </message>
     <message>
-        <source>Verbs:</source>
-        <translation>Befehle:</translation>
-    </message>
-    <message>
         <source>Options:</source>
         <translation>Optionen:</translation>
     </message>
@@ -4561,10 +4359,6 @@
     <message>
         <source>The plan file to create</source>
         <translation>Den Plan in diese Datei schreiben</translation>
-    </message>
-    <message>
-        <source>Prints one line for each test: status, service, target, result, fix. Exit code 1: a test failed.</source>
-        <translation>Eine Zeile je Prüfung: Status, Test, Ziel, was gefunden wurde, was zu tun ist. Exit-Code 1: Eine Prüfung ist fehlgeschlagen.</translation>
     </message>
     <message>
         <source>Timeout for each target, in seconds</source>
@@ -4621,18 +4415,6 @@
     <message>
         <source>Creates the plan and a small sample pack in this folder</source>
         <translation>Den Plan und ein kleines Beispiel-Pack dafür in diesen Ordner schreiben</translation>
-    </message>
-    <message>
-        <source>Verifies from the logs that all nodes have joined the cluster</source>
-        <translation>Die wso2carbon.log jedes Knotens lesen: welche Member beigetreten sind, welche Fehler darin stehen</translation>
-    </message>
-    <message>
-        <source>Exit code 1: a node is missing, or a log contains errors. Exit code 3: a log cannot be read, or all logs are missing.</source>
-        <translation>Exit-Code 1: Ein Member fehlt, oder ein Log enthält einen Fehler. Exit-Code 3: Ein Log lässt sich nicht lesen, oder es gibt gar keines.</translation>
-    </message>
-    <message>
-        <source>Reads this log instead of the one in the installation folder</source>
-        <translation>Ein Log, das nicht im Installationsverzeichnis des Knotens liegt; ältere Dateien daneben werden mitgelesen</translation>
     </message>
     <message>
         <source>Cannot create the folder %1.</source>
@@ -5003,10 +4785,6 @@
         <translation>Verwenden Sie für einen neuen Cluster einen leeren Ordner</translation>
     </message>
     <message>
-        <source>The user can read. The node that commits creates %1</source>
-        <translation>Der Benutzer darf lesen; %1 legt der committende Knoten an</translation>
-    </message>
-    <message>
         <source>, or create the missing folder: svn mkdir --parents %1</source>
         <translation>, oder legen Sie den fehlenden Ordner selbst an: svn mkdir --parents %1</translation>
     </message>
@@ -5113,10 +4891,6 @@
     <message>
         <source>Add it to the hosts table. For an HA nameservice, enter the active NameNode as hdfs://host:port</source>
         <translation>Tragen Sie ihn dort ein. Falls es ein HA-Nameservice ist, geben Sie den aktiven NameNode als hdfs://Host:Port an</translation>
-    </message>
-    <message>
-        <source>Add the missing logs</source>
-        <translation>Nur laufende Knoten protokollieren, wer beitritt: Geben Sie alle Logs an</translation>
     </message>
     <message>
         <source>the log contains several containers, such as %1; save each in a separate file</source>
@@ -5235,10 +5009,6 @@
         <translation>Spark nimmt die Adresse, zu der der Name des Rechners führt, und der Rechner hat sie nicht</translation>
     </message>
     <message>
-        <source>Restart this node</source>
-        <translation>Starten Sie diesen Knoten neu</translation>
-    </message>
-    <message>
         <source>Stop the node, delete the write.lock named in this line, then start the node</source>
         <translation>Stoppen Sie den Knoten, löschen Sie die write.lock, die die Zeile nennt, und starten Sie ihn neu</translation>
     </message>
@@ -5285,10 +5055,6 @@
     <message>
         <source>all %1</source>
         <translation>alle %1</translation>
-    </message>
-    <message>
-        <source>the largest pool of %1</source>
-        <translation>die maximale Poolgröße von %1</translation>
     </message>
     <message>
         <source>the kind of database server</source>
@@ -5473,10 +5239,6 @@
     <message>
         <source>On every ESB node, replace this line in repository/conf/synapse.properties. Then restart the ESB.</source>
         <translation>Auf jedem Knoten des ESB, in repository/conf/synapse.properties: anstelle der Zeile mit diesem Namen. Starten Sie den ESB danach neu.</translation>
-    </message>
-    <message>
-        <source>Keep all addresses in one pair of braces. With two pairs, every event counts twice.</source>
-        <translation>Alle Adressen stehen in einem Paar geschweifter Klammern: In zweien würde jede Anfrage doppelt zählen.</translation>
     </message>
     <message>
         <source>Statistics of API Manager</source>
@@ -5799,18 +5561,6 @@
         <translation>Tragen Sie in output-event-adapters.xml auf beiden denselben Mailserver ein</translation>
     </message>
     <message>
-        <source>stores events</source>
-        <translation>speichert die Events</translation>
-    </message>
-    <message>
-        <source>does not store events</source>
-        <translation>überlässt die Events dem anderen</translation>
-    </message>
-    <message>
-        <source>Events are not stored: each receiver relies on the other</source>
-        <translation>Kein Knoten speichert Events: Jeder Receiver überlässt sie dem anderen</translation>
-    </message>
-    <message>
         <source>Drop the database and create it with CHARACTER SET latin1. Its tables appear after some minutes</source>
         <translation>Löschen Sie sie, und legen Sie sie mit CHARACTER SET latin1 neu an: Ihre Tabellen erscheinen Minuten später</translation>
     </message>
@@ -6021,10 +5771,6 @@
         <translation>Geben Sie den ganzen Pfad ein</translation>
     </message>
     <message>
-        <source>The administrator still has the default password, admin: %1</source>
-        <translation>Der Administrator hat noch das Passwort des Packs, admin: %1</translation>
-    </message>
-    <message>
         <source>Anyone could sign in to the management console.</source>
         <translation>Jeder kennt es, und es öffnet die Management Console und alles, was die Server speichern.</translation>
     </message>
@@ -6045,10 +5791,6 @@
         <translation>Wer ein Pack hat, kann verschlüsselt Gesendetes lesen und sich als dieser Server ausgeben.</translation>
     </message>
     <message>
-        <source>The keystore still has the default password, wso2carbon: %1</source>
-        <translation>Der Keystore hat noch das Passwort des Packs, wso2carbon: %1</translation>
-    </message>
-    <message>
         <source>Only the file permissions protect the key.</source>
         <translation>Jeder kennt es: Nur die Rechte der Datei schützen den Schlüssel.</translation>
     </message>
@@ -6059,14 +5801,6 @@
     <message>
         <source>The certificate of the server expires within %1 days: %2</source>
         <translation>Das Zertifikat des Servers läuft in höchstens %1 Tagen ab: %2</translation>
-    </message>
-    <message>
-        <source>Not in the cluster</source>
-        <translation>Nicht mit den anderen in einem Cluster</translation>
-    </message>
-    <message>
-        <source>Other errors</source>
-        <translation>Andere Fehler</translation>
     </message>
     <message>
         <source>Choose a supported product</source>
@@ -6300,10 +6034,6 @@
         <translation>Eine andere Bereitstellung ist noch nicht fertig (%1). Trotzdem fortfahren?</translation>
     </message>
     <message>
-        <source>is being checked</source>
-        <translation>wird geprüft</translation>
-    </message>
-    <message>
         <source>its files change</source>
         <translation>seine Dateien ändern sich</translation>
     </message>
@@ -6334,10 +6064,6 @@
     <message>
         <source>Downloads missing jars with Maven and includes them</source>
         <translation>Lädt fehlende JARs mit Maven herunter und fügt sie hinzu</translation>
-    </message>
-    <message>
-        <source>Draws the flow of events in 16:9, for a presentation</source>
-        <translation>Zeichnet den Ereignisfluss in 16:9, für eine Präsentation</translation>
     </message>
     <message>
         <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
@@ -6386,10 +6112,6 @@
     <message>
         <source>Publishers</source>
         <translation>Publisher</translation>
-    </message>
-    <message>
-        <source>Stores</source>
-        <translation>Speicher</translation>
     </message>
     <message>
         <source>Dashboard users</source>
@@ -6488,10 +6210,6 @@
         <translation>Dieser Knoten hat auf einen ausgeschiedenen Indexer gewartet</translation>
     </message>
     <message>
-        <source>Compares the plan with the snapshots, the installation folders on this computer, or the original files. Exit code 1: there are differences.</source>
-        <translation>Vergleicht den Plan mit den Snapshots, den Installationsverzeichnissen auf diesem Rechner oder den ursprünglichen Dateien. Exit-Code 1: Es gibt Unterschiede.</translation>
-    </message>
-    <message>
         <source>Skipped; %1 answers the question: %2</source>
         <translation>Übersprungen; %1 beantwortet die Frage: %2</translation>
     </message>
@@ -6509,10 +6227,6 @@
     <message>
         <source>Skipped: %1 needs a password for sudo, or another SSH user</source>
         <translation>Übersprungen: %1 braucht ein Passwort für sudo oder einen anderen SSH-Benutzer</translation>
-    </message>
-    <message>
-        <source>USER@HOST of a node, or the installation folders or snapshots of all nodes</source>
-        <translation>USER@HOST eines Knotens oder die Installationsverzeichnisse oder Snapshots aller Knoten</translation>
     </message>
     <message>
         <source>Signs in to the other members without asking</source>
@@ -6751,10 +6465,6 @@
         <translation>SvnUrlAppendTenantId in der carbon.xml jedes Knotens. Sonst teilen sich alle Mandanten einen Ordner, und ihre Artefakte vermischen sich.</translation>
     </message>
     <message>
-        <source>No&amp;de that commits</source>
-        <translation>Committen&amp;der Knoten</translation>
-    </message>
-    <message>
         <source>Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; other nodes do not commit them.</source>
         <translation>AutoCommit in carbon.xml: für diesen Knoten ein, für alle anderen aus. Stellen Sie nur hier bereit; was auf einem anderen Knoten bereitgestellt wird, bleibt dort.</translation>
     </message>
@@ -6879,14 +6589,6 @@
         <translation>Für einen neuen oder verlorenen Knoten: der Knoten, dessen Konfiguration, Keystores und JARs er erhält.</translation>
     </message>
     <message>
-        <source>Users: HTTPS %1</source>
-        <translation>Benutzer: HTTPS %1</translation>
-    </message>
-    <message>
-        <source>Get them with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
-        <translation>Holen Sie sie mit „JARs herunterladen“ oder mit bundle --fetch-jars</translation>
-    </message>
-    <message>
         <source>Use the SVN client libraries in %1</source>
         <translation>Die SVN-Clientbibliotheken in %1 verwenden</translation>
     </message>
@@ -6955,20 +6657,8 @@
         <translation>Der SVN-Client kann nicht in den Home-Ordner des Server-Benutzers schreiben</translation>
     </message>
     <message>
-        <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
-        <translation>Starten Sie alle Indexer. Solange er wartet, meldet dieser Knoten neue Mitglieder evtl. verspätet: Prüfen Sie in zwei Minuten erneut</translation>
-    </message>
-    <message>
         <source>restarts together with all others; the database must accept the previous password</source>
         <translation>startet zusammen mit allen anderen neu; die Datenbank muss das vorige Passwort annehmen</translation>
-    </message>
-    <message>
-        <source>Get %1 (%2) with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
-        <translation>Holen Sie %1 (%2) mit „JARs herunterladen“ oder mit bundle --fetch-jars</translation>
-    </message>
-    <message>
-        <source>%1 is not on this computer, so its files and jars are not checked</source>
-        <translation>%1 liegt nicht auf diesem Computer; seine Dateien und JARs werden nicht geprüft</translation>
     </message>
     <message>
         <source>%1 would not join: the plan keeps the membership settings of axis2.xml, which the original file lacks. Choose the node whose settings it takes (&quot;like&quot;)</source>
@@ -7191,13 +6881,6 @@
         <source>%1 on %2</source>
         <translation>%1 auf %2</translation>
     </message>
-    <message numerus="yes">
-        <source>%n connections not tested</source>
-        <translation>
-            <numerusform>%n Verbindung nicht getestet</numerusform>
-            <numerusform>%n Verbindungen nicht getestet</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Testing %1 of %2. You can keep working.</source>
         <translation>Test %1 von %2 läuft. Sie können weiterarbeiten.</translation>
@@ -7209,17 +6892,6 @@
     <message>
         <source>Stopped at %1. %2</source>
         <translation>Um %1 abgebrochen. %2</translation>
-    </message>
-    <message>
-        <source>Tested at %1 in %2. %3</source>
-        <translation>Um %1 in %2 getestet. %3</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n connections failed</source>
-        <translation>
-            <numerusform>%n Verbindung fehlgeschlagen</numerusform>
-            <numerusform>%n Verbindungen fehlgeschlagen</numerusform>
-        </translation>
     </message>
     <message>
         <source>Duplicate name: %1</source>
@@ -7245,10 +6917,6 @@
         <source>passed</source>
         <comment>a test</comment>
         <translation>bestanden</translation>
-    </message>
-    <message>
-        <source>warned</source>
-        <translation>mit Warnung</translation>
     </message>
     <message>
         <source>failed</source>
@@ -7284,10 +6952,6 @@
     <message>
         <source>%1 similar</source>
         <translation>%1 weitere dieser Art</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
     </message>
     <message>
         <source>%1 is not a valid product pack</source>
@@ -7334,206 +6998,8 @@
         <translation>Die Klammer „[“ ist nicht geschlossen</translation>
     </message>
     <message>
-        <source>no log chosen</source>
-        <translation>kein Log gewählt</translation>
-    </message>
-    <message>
-        <source>not a server log</source>
-        <translation>kein Server-Log</translation>
-    </message>
-    <message>
-        <source>not readable</source>
-        <translation>nicht lesbar</translation>
-    </message>
-    <message>
-        <source>starting</source>
-        <translation>startet</translation>
-    </message>
-    <message>
-        <source>started</source>
-        <translation>gestartet</translation>
-    </message>
-    <message>
-        <source>joined</source>
-        <translation>beigetreten</translation>
-    </message>
-    <message>
-        <source>read</source>
-        <translation>gelesen</translation>
-    </message>
-    <message>
-        <source>reading</source>
-        <translation>wird gelesen</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <comment>a count</comment>
-        <translation>%1 von %2</translation>
-    </message>
-    <message>
-        <source>  |  </source>
-        <comment>between two clusters</comment>
-        <translation>  |  </translation>
-    </message>
-    <message>
-        <source>Cannot read the logs</source>
-        <translation>Kein Log ist lesbar</translation>
-    </message>
-    <message>
-        <source>%1 is not a server log.</source>
-        <translation>%1 enthält keine Zeile eines Servers.</translation>
-    </message>
-    <message>
-        <source>Not started</source>
-        <translation>Noch nicht gestartet</translation>
-    </message>
-    <message>
-        <source>Start the nodes. If they run on other hosts, choose copies of their logs, or drop them here.</source>
-        <translation>Starten Sie die Knoten. Laufen sie auf anderen Hosts, wählen Sie Kopien ihrer Logs oder ziehen Sie sie hierher.</translation>
-    </message>
-    <message>
-        <source>No logs found</source>
-        <translation>Kein Log bekannt</translation>
-    </message>
-    <message>
-        <source>Choose each node&apos;s wso2carbon.log, or drop the files here.</source>
-        <translation>Wählen Sie die wso2carbon.log jedes Knotens, oder legen Sie die Dateien hier ab.</translation>
-    </message>
-    <message>
-        <source>Missing: %1.</source>
-        <translation>Es fehlt: %1.</translation>
-    </message>
-    <message>
-        <source>The node has started</source>
-        <translation>Der Knoten ist gestartet</translation>
-    </message>
-    <message>
-        <source>The node has not started</source>
-        <translation>Der Knoten ist noch nicht gestartet</translation>
-    </message>
-    <message>
-        <source>All %1 nodes have joined the cluster</source>
-        <translation>Alle %1 Knoten sind in einem Cluster</translation>
-    </message>
-    <message>
-        <source>No nodes have joined yet</source>
-        <translation>Noch sind keine zwei Knoten in einem Cluster</translation>
-    </message>
-    <message>
-        <source>Nothing to verify</source>
-        <translation>Noch nichts zu prüfen</translation>
-    </message>
-    <message>
-        <source>The plan has no nodes.</source>
-        <translation>Der Plan hat keine Knoten.</translation>
-    </message>
-    <message>
-        <source>Reading the logs</source>
-        <translation>Logs werden gelesen</translation>
-    </message>
-    <message>
-        <source>Reading the log of %1</source>
-        <translation>Log von %1 wird gelesen</translation>
-    </message>
-    <message>
-        <source>You can keep working. Leaving this page stops reading.</source>
-        <translation>Sie können weiterarbeiten. Beim Verlassen der Seite wird das Lesen abgebrochen.</translation>
-    </message>
-    <message>
-        <source>Logs not read</source>
-        <translation>Noch wurde nichts gelesen</translation>
-    </message>
-    <message>
-        <source>The nodes form more than one cluster</source>
-        <translation>Mehr als ein Cluster, wo einer gemeint war</translation>
-    </message>
-    <message>
-        <source>No log chosen</source>
-        <translation>Kein Log gewählt</translation>
-    </message>
-    <message>
-        <source>No node has started</source>
-        <translation>Noch ist kein Knoten gestartet</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n errors in the cluster</source>
-        <translation>
-            <numerusform>%n Fehler im Cluster</numerusform>
-            <numerusform>%n Fehler im Cluster</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Errors are listed first.</source>
-        <translation>Was nicht stimmt, steht zuerst.</translation>
-    </message>
-    <message>
         <source>Started</source>
         <translation>Gestartet</translation>
-    </message>
-    <message>
-        <source>%1 of %2 joined</source>
-        <translation>%1 von %2 beigetreten</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %n warnings</source>
-        <translation>
-            <numerusform>%1, %n Warnung</numerusform>
-            <numerusform>%1, %n Warnungen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The logs are updated while this page is open.</source>
-        <translation>Die Logs werden verfolgt, solange diese Seite offen ist.</translation>
-    </message>
-    <message>
-        <source>No issues in the logs. They are updated while this page is open.</source>
-        <translation>Die Logs zeigen keine Probleme. Sie werden verfolgt, solange diese Seite offen ist.</translation>
-    </message>
-    <message>
-        <source>The node failed to start</source>
-        <translation>Der Start des Knotens ist fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>Failed to start</source>
-        <translation>Start fehlgeschlagen</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 nodes have not joined the cluster</source>
-        <translation>
-            <numerusform>%n von %1 Knoten ist nicht im Cluster</numerusform>
-            <numerusform>%n von %1 Knoten sind nicht im Cluster</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 missing</source>
-        <translation>
-            <numerusform>%n von %1 fehlt</numerusform>
-            <numerusform>%n von %1 fehlen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 of %2 have joined so far</source>
-        <translation>Bisher sind %1 von %2 beigetreten</translation>
-    </message>
-    <message>
-        <source>Not verified</source>
-        <translation>Noch nicht geprüft</translation>
-    </message>
-    <message>
-        <source>More than one cluster</source>
-        <translation>Mehr als ein Cluster</translation>
-    </message>
-    <message>
-        <source>failed to start</source>
-        <translation>Start fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>Cannot copy the logs from the nodes</source>
-        <translation>Die Logs konnten nicht von den Knoten kopiert werden</translation>
-    </message>
-    <message>
-        <source>not in the cluster</source>
-        <translation>nicht im Cluster</translation>
     </message>
     <message>
         <source>%1 and %2 share the datasource %3; give both the same database and user</source>
@@ -7584,22 +7050,6 @@
         <translation>Dateien</translation>
     </message>
     <message>
-        <source>Open dashboard</source>
-        <translation>Dashboard öffnen</translation>
-    </message>
-    <message>
-        <source>Open console</source>
-        <translation>Konsole öffnen</translation>
-    </message>
-    <message>
-        <source>Copy settings for publishers</source>
-        <translation>Einstellungen für Publisher kopieren</translation>
-    </message>
-    <message>
-        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
-        <translation>Melden Sie sich als AdminUser aus user-mgt.xml an: ursprünglich admin mit dem Passwort admin.</translation>
-    </message>
-    <message>
         <source>Cannot read the pack</source>
         <translation>Pack nicht lesbar</translation>
     </message>
@@ -7634,18 +7084,6 @@
     <message>
         <source>%1, at character %2</source>
         <translation>%1, bei Zeichen %2</translation>
-    </message>
-    <message>
-        <source>Cluster members</source>
-        <translation>Cluster-Mitglieder</translation>
-    </message>
-    <message>
-        <source>The number of other nodes in its cluster, according to all logs.</source>
-        <translation>Mit wie vielen der anderen er nach allen Logs zusammen nachweislich in einem Cluster ist.</translation>
-    </message>
-    <message>
-        <source>Latest message</source>
-        <translation>Letzte Meldung</translation>
     </message>
     <message>
         <source>is missing; copy it from the original product pack</source>
@@ -8219,95 +7657,1245 @@
         <source>Test the user with das-setup test. After a conflict, empty deployment/server and restart the server</source>
         <translation type="unfinished"></translation>
     </message>
-</context>
-<context>
-    <name>das::AddRangePopover</name>
     <message>
-        <source>Roles</source>
-        <translation>Rollen</translation>
+        <source>The bundles are ready. Continue with %1</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>New nodes</source>
-        <translation>Die Knoten, die hinzugefügt werden</translation>
+        <source>The product pack %1 does not exist, so its files and jars are not checked</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Note</source>
-        <translation>Anmerkung</translation>
+        <source>Enter the path of the zip from WSO2</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
+        <source>Did you mean &quot;%1&quot;?</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Add nodes</source>
-        <translation>Knoten hinzufügen</translation>
+        <source>unknown option: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>unknown command: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Next: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Management console: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Dashboards: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To check that events arrive, run the command &quot;status&quot; with --event.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>files to change: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compares the plan with the snapshots, the installation folders on this computer, the last deployment over SSH from this computer, or the original files. Exit code 1: there are differences.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Downloaded %1 of %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>tries it on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password of the product&apos;s administrator, for the test event</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Commands:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>imported nodes: %1, issues: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>USER@HOST of a node, the installation folders or snapshots of all nodes, or their parent folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 targets</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>failed: %1, warnings: %2, skipped: %3, passed: %4</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Prints one line for the passed checks of each service, and one for each other check: status, service, target, result, fix. Exit code 1: a test failed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has failed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The connection tests have passed, and the plan is deployed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Plan</source>
+        <translation type="unfinished">Planen</translation>
+    </message>
+    <message>
+        <source>Passwords</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes have started. They accept the default user admin on all network interfaces.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This pack contains no server, so no jars were downloaded and the nodes cannot start. To start them, use --pack with the zip from WSO2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The sandbox runs until you press Ctrl-C. In another terminal, try:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Testing the connections...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stopping the sandbox...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Runs a small cluster on this computer, to try DAS Setup</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It starts MariaDB and Subversion on 127.0.0.1, writes DIR/sandbox.dasplan and DIR/secrets.json, creates the databases, and deploys two nodes into DIR. All servers stop with Ctrl-C. The same command starts them again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A new folder, or the folder of an earlier sandbox</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The zip from WSO2. With it, the nodes start too, which needs Maven and Java 8. Default: a sample pack without a server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stops the servers as soon as the sandbox is complete</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reads copied logs instead of asking the nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keeps asking the nodes, and prints each change until you press Ctrl-C</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Also sends a test event to each receiver, and reads it back</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>With --event: deploys the test stream without asking</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Shows whether the cluster is working, and if not, why not</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. Exit code 1: a node is not running, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No event was sent. Use --yes to deploy the test stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Waiting for the servers to deploy the test stream, and later to remove it. Each can take a minute</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Password of the administrator %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the log ends at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>sees %1 of %2 peers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>, not seen: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Starts the sandbox in this folder, and opens its plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>wso2carbon.log has no line of the running server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>active receiver since %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>standby receiver since %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark leader since %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>standby Spark master since %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2 index shards as of %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It is unknown whether the nodes are running.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Both nodes are running.</source>
+        <translation type="unfinished"></translation>
     </message>
     <message numerus="yes">
-        <source>Add %n nodes</source>
-        <translation>
-            <numerusform>%n Knoten hinzufügen</numerusform>
-            <numerusform>%n Knoten hinzufügen</numerusform>
+        <source>All %n nodes are running.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 addresses for %2 nodes</source>
-        <translation>%1 Adressen für %2 Knoten</translation>
+        <source>No node is running.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 nodes are running.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>There are %n errors.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>There are %n warnings.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
     </message>
     <message>
-        <source>%1 names for %2 nodes</source>
-        <translation>%1 Namen für %2 Knoten</translation>
+        <source>it was not read</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 host names for %2 nodes</source>
-        <translation>%1 Hostnamen für %2 Knoten</translation>
+        <source>Active</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>no address</source>
-        <translation>noch keine Adresse</translation>
+        <source>Standby</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>new host</source>
-        <translation>neuer Rechner</translation>
+        <source>Spark standby</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>same host as %1</source>
-        <translation>Rechner von %1</translation>
+        <source>Running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Running, %n errors</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Running, %n warnings</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
     </message>
     <message>
-        <source>%1 already exists</source>
-        <translation>%1 ist schon vorhanden</translation>
+        <source>Unknown</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Write a range as [1-7], or as [01-12] to keep the zeros.</source>
-        <translation>Ein Bereich wird [1-7] geschrieben; [01-12] behält die Nullen.</translation>
+        <source>Unreachable</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Ports and port offsets are chosen without conflicts.</source>
-        <translation>Ports und Offsets werden so gewählt, dass nichts kollidiert.</translation>
+        <source>Starting</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Add nodes by range</source>
-        <translation>Knoten über Bereich hinzufügen</translation>
+        <source>Test event stored</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>A&amp;ddresses</source>
-        <translation>&amp;Adressen</translation>
+        <source>The password is no longer accepted</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Na&amp;mes</source>
-        <translation>&amp;Namen</translation>
+        <source>Send the test event again</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>&amp;Host names</source>
-        <translation>&amp;Hostnamen</translation>
+        <source>%1 has refused the event: %2</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Enter one address per new node, or one for all.</source>
-        <translation>Eine Adresse für jeden neuen Knoten, oder ein Rechner für alle.</translation>
+        <source>Read the server&apos;s log</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Enter one name per new node, or one that counts up.</source>
-        <translation>Ein Name für jeden neuen Knoten, oder einer, der hochzählt.</translation>
+        <source>%1 could not check the password: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the server&apos;s log, and test its connection to the user store</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The REST API at %1 reports an error (HTTP status %2): %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The REST API at %1 does not respond as expected (HTTP status %2)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that the server has deployed analytics.war and accepts the administrator&apos;s password, or open the table %1 in the console&apos;s Data Explorer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test event could not be read back at the step &quot;%1&quot; on %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test is incomplete, because the step &quot;%1&quot; on %2 was skipped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test stream could not be removed from %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test event stopped at the step &quot;%1&quot; on %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sign in</source>
+        <translation type="unfinished">Anmelden</translation>
+    </message>
+    <message>
+        <source>Deploy stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Send</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Store</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Index</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Clean up</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test was cancelled</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No test event was sent, because no node is a receiver</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test event of each receiver was stored and indexed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test event of each receiver was stored</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server runs, but does not listen on these ports: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Find errors in the log, then restart the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark&apos;s executors keep ending, so scripts fail or hang</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the plan again, which links the other analyzers&apos; installation folders to this one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the executor&apos;s log</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The disk has only %1 MB free</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Free at least 2 GB for logs, indexes and Spark</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server&apos;s certificate expired on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server&apos;s certificate expires on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These files have changed since the last deployment: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If the changes are intended, make sure that the plan agrees with them</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server&apos;s process is suspended</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Resume it with kill -CONT, or restart the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A deployment to this node has not finished (%1). Wait until it ends, or deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that the server has finished starting, that its port offset is the one in the plan, and that no firewall rejects the port</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This computer cannot connect to %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no response</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open port %1 for this computer in the firewall, or send the test event from a computer in the network of the nodes. The event does not use the SSH jump host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The TLS handshake with %1 has failed: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that the server listens on this port, and that it offers TLS 1.2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password was not sent to %1, because this computer does not trust its certificate (SHA-256 %2), and the node&apos;s keystore could not be read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use a keystore in the JKS format, or a certificate that this computer trusts for the node&apos;s address or host name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password was not sent to %1, because its certificate (SHA-256 %2) is not the one in the node&apos;s keystore, and this computer does not trust it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If the keystore was replaced, restart the server. Otherwise check which program responds on this port</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not respond in the expected protocol</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the node&apos;s port offset, and which program listens on this port</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has closed the connection without a response</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has not responded within %2 s</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the server&apos;s log, and check the load of its host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The node could not be inspected, so its certificate is unknown</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Signing in as %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Access denied for %1 with the default password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the administrator&apos;s password (%1)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the administrator&apos;s password (%1), and that this user has the permission to publish events</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sending the event</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server has acknowledged the event</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reading the event of %1 from the event store</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The event store has the event of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has acknowledged the event, but the event store does not have it after %2 s</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the logs of the receivers, test their connection to the event store, and check that %1 uses the same event store</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Searching for the event of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start the indexers. All of them are stopped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A search finds the event of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The event of %1 is stored, but a search does not find it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart an indexer that has dropped out of its group. If the indexers have a backlog, test again later</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No event is sent while the state of a receiver is unknown, because each running receiver needs the test stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This node commits the artifacts to Subversion, and was not seen running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start it, because only this node can deploy the test stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test needs the stream %1. Its three files are written to %2 and removed afterwards. No server restarts. The table %1 stays in the event store, with one record for each receiver. Deploy the test stream?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploying the test stream was not confirmed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Waiting for the test stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test stream could not be written to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server has deployed the stream %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The log does not show within %1 s that the test stream is deployed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the log at this line: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that %1 commits to Subversion, and that %2 updates from it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that the server has finished starting, and that it logs messages of the level INFO</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Removing the test stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Delete the three files named %1 below repository/deployment/server on this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The files of the test stream are removed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Checking...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reached</source>
+        <translation type="unfinished">Erreicht</translation>
+    </message>
+    <message>
+        <source>Configured</source>
+        <translation type="unfinished">Konfiguriert</translation>
+    </message>
+    <message>
+        <source>Joined</source>
+        <translation type="unfinished">Beigetreten</translation>
+    </message>
+    <message>
+        <source>Restored</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Removed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation type="unfinished">Fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>In progress</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarts to join the other indexers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It is still not in the group of indexers after two restarts, so searches may miss events</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop all nodes, then run the same command again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarted, because it had dropped out of the group of indexers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keep all addresses in one pair of braces. With two pairs, every event counts twice. Send events only to receivers: other nodes acknowledge them too, but discard them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All nodes must use the same value.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>maxActive (%1)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Maven cannot reach its repository; check the network</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Unpacking was cancelled</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>unknown key. Did you mean &quot;%1&quot;?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cluster n&amp;ame</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Names the plan file, the folder of the bundles and the cluster domain.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Committing no&amp;de</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster needs up to %2 connections; the server allows %1, of which other clients use %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster needs up to %2 connections; the server allows %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read access is OK</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read access is OK. The committing node will create the folder %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has failed: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not respond</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has ended: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is a folder; choose the zip from WSO2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Starting %1...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is not empty; choose a new folder for the sandbox</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this sandbox is already running; stop it, or choose another folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this sandbox was created for another pack; choose a new folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this plan uses servers or folders outside the sandbox; move it to another folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Downloading the JDBC driver and the SVN client libraries...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Starting MariaDB and Subversion...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Creating the databases...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Unpacking the product pack for %1...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The sandbox needs these programs: %1. On Debian, install them with: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Test passed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Error</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No response</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If the active node fails, the standby node takes over.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No address</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>(no name)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>High-availability pair</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Both nodes have all roles</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ZooKeeper: %1 of %2 responded</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Event store</source>
+        <translation type="unfinished">Event Store</translation>
+    </message>
+    <message>
+        <source>Used by all nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 commits</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Download %1 (%2) with --fetch-jars</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Download them with --fetch-jars</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The default administrator password, admin, is still used on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The default keystore password, wso2carbon, is still used on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the IP address of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add it under Host names, or to DNS</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The unknown key &quot;%1&quot; is ignored</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Correct it in the plan file.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The indexer runs, but has dropped out of the group of indexers (as of %1)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart this indexer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No indexer is running, so every search finds nothing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Searches miss events. Index shards without a running owner: %1 of %2 (as of %3)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start or restart the indexers, one after another</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copies of the index belong to a node ID that no node has: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give this ID to the indexer that has replaced the former one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot;, logged at %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot;, logged first at %2 and last at %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The log has an error that DAS Setup does not know</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Earlier: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The other nodes lost this server at %1, although it kept running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open the cluster port in both directions, then restart this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server is down: the other nodes lost it at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check its host, then start the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It lost the connection to %1 at %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Events are not stored, because no running receiver is the active one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compare domain and members, then restart this receiver</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check where log4j.properties sends the log</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose its log with --logs %1=FILE</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cluster members and roles are not verified, because the log does not reach back to the start of the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Send a test event to check that the cluster works</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server is shutting down</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Wait until it has stopped, then start it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server has ended without shutting down. Its log ends at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check whether the host has restarted or run out of memory, then start the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The start is stuck, because the cluster has lost the flag for which every starting node waits</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop all nodes, then start them. Restarting only this node does not help</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The start that began at %1 is stuck</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the end of the log, then restart the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Wait a few minutes, then check again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Testing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Test outdated</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Tested at %1. %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 → %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compared with the installation folders on this computer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compared with the files that were last read from the nodes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compared with the last deployment from this computer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compared with the original files of the product pack.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>JDBC URL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No pending changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 on %2 will change</source>
+        <comment>28 files, 7 nodes</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files</source>
+        <translation type="unfinished">
+            <numerusform>%n Datei</numerusform>
+            <numerusform>%n Dateien</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes</source>
+        <translation type="unfinished">
+            <numerusform>%n Knoten</numerusform>
+            <numerusform>%n Knoten</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Complete cluster configuration</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more changes</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Running servers must restart, and servers with the old and the new values do not form one cluster.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Running servers must restart to use the new values.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Running servers need no restart.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copied</source>
+        <translation type="unfinished">Kopiert</translation>
+    </message>
+    <message>
+        <source>A Carbon application failed to deploy, and the server has removed its artifacts again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A publisher is refused because of its password, so its events are lost</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A stream was removed before its event receiver</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Accepted events were not stored, or not indexed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add that name to the certificate, or set the hostname in portal/configs/designer.json to a name that it has</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that all indexers and the event store run, and read the cause below this line</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that receiver&apos;s address, certificate and password in the file in deployment/server/eventpublishers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compare the stream&apos;s definition on this node with that of the publisher</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Correct the password where the publisher keeps it: in api-manager.xml, in its files in deployment/server/eventpublishers, or in its own settings</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Dashboards stay empty, because the certificate lacks the host name that the portal uses</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the stream on this node, in the version that the publisher sends</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Events are dropped, because their stream is not deployed on this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Events are dropped, because they do not match their stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Events are dropped, because this node cannot pass them on to the address in this line</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If this continues although all nodes run, restart this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If you have removed both, or have cancelled a test event, nothing needs to be done</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Install Java 8, set JAVA_HOME to it, and start the server again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the cause below this line, and deploy the file in deployment/server/eventsink again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the error above this line, correct the application, and deploy it again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reduce the heap size of this node in the plan, or add memory</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes, compare rdbms-config.xml with the original file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run the script again. If this repeats, let each Spark worker run only one executor</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark has lost the connection to another analyzer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start all indexers. While it waits, this node may log new members late: check the status again in two minutes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start that analyzer, and open Spark&apos;s ports between the analyzers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start the receiver at that address, and let this node reach it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop the server, delete repository/deployment/server/.svn, and start the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The database has cancelled a write because of a deadlock, so a script has failed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The database refused a write, and the record store does not log the reason</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The events of a stream are not stored, because its event store could not be deployed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host has too little memory for the server&apos;s heap</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The synchronizer fails at every run, probably because its first checkout was interrupted</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This Java is too new for the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This node cannot sign in at the receiver in this line, so its events do not arrive there</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -8315,70 +8903,6 @@
     <message>
         <source>All issues</source>
         <translation>Alle Probleme</translation>
-    </message>
-</context>
-<context>
-    <name>das::AnsibleTarget</name>
-    <message>
-        <source>Files for Ansible</source>
-        <translation>Dateien für Ansible</translation>
-    </message>
-    <message>
-        <source>File</source>
-        <translation>Datei</translation>
-    </message>
-    <message>
-        <source>Folder for the Ansible files</source>
-        <translation>Ordner für die Ansible-Dateien</translation>
-    </message>
-    <message>
-        <source>Inventory and playbooks that deploy the bundles, start the nodes and restore backups.</source>
-        <translation>Inventar und Playbooks, die die Bundles verteilen, die Knoten starten und alles zurücknehmen.</translation>
-    </message>
-    <message>
-        <source>&amp;Create Ansible files</source>
-        <translation>An&amp;sible-Dateien erstellen</translation>
-    </message>
-    <message>
-        <source>They contain no passwords: enter those in the Ansible vault. Existing settings and vaults are kept.</source>
-        <translation>Sie enthalten keine Passwörter: Tragen Sie diese im Ansible-Vault ein. Vorhandene Einstellungen und Vaults bleiben erhalten.</translation>
-    </message>
-    <message>
-        <source>In %1, %2. Follow the steps in README.md.</source>
-        <translation>In %1, %2. Die Schritte stehen dort in README.md.</translation>
-    </message>
-    <message>
-        <source>The Ansible files were not created</source>
-        <translation>Die Ansible-Dateien wurden nicht erstellt</translation>
-    </message>
-    <message>
-        <source>Preparing host %1 of %2: %3</source>
-        <translation>Host %1 von %2 wird vorbereitet: %3</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n hosts</source>
-        <translation>
-            <numerusform>%n Host</numerusform>
-            <numerusform>%n Hosts</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Ansible files for %n hosts will be created</source>
-        <translation>
-            <numerusform>Ansible-Dateien für %n Host werden erstellt</numerusform>
-            <numerusform>Ansible-Dateien für %n Hosts werden erstellt</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Ansible files for %n hosts created</source>
-        <translation>
-            <numerusform>Ansible-Dateien für %n Host erstellt</numerusform>
-            <numerusform>Ansible-Dateien für %n Hosts erstellt</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Ansible</source>
-        <translation>Ansible</translation>
     </message>
 </context>
 <context>
@@ -8390,10 +8914,6 @@
     <message>
         <source>checked before restoring</source>
         <translation>wird vor dem Wiederherstellen geprüft</translation>
-    </message>
-    <message>
-        <source>no files</source>
-        <translation>keine Dateien</translation>
     </message>
     <message>
         <source>%1, %2</source>
@@ -8412,8 +8932,12 @@
         <translation>Dateien</translation>
     </message>
     <message>
-        <source>Edited later</source>
-        <translation>Seither von Hand bearbeitet</translation>
+        <source>No</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Modified since</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -8566,10 +9090,6 @@
         <translation>Bundles enthalten Passwörter. Geben Sie sie nur auf einem sicheren Weg weiter.</translation>
     </message>
     <message>
-        <source>In %1, %2. They contain passwords. Share them only over a secure channel.</source>
-        <translation>In %1, %2. Sie enthalten Passwörter. Geben Sie sie nur auf einem sicheren Weg weiter.</translation>
-    </message>
-    <message>
         <source>The bundles were not created</source>
         <translation>Die Bundles wurden nicht erstellt</translation>
     </message>
@@ -8610,10 +9130,6 @@
         </translation>
     </message>
     <message>
-        <source>One zip per node, or Ansible playbooks, for someone else to run.</source>
-        <translation>Ein ZIP für jeden Knoten oder Playbooks für Ansible, damit andere sie ausführen.</translation>
-    </message>
-    <message>
         <source>Include the whole product (%1 each)</source>
         <translation>Vollständige Packs (je %1)</translation>
     </message>
@@ -8622,40 +9138,153 @@
         <translation>Vollständige Packs: braucht das ZIP des Packs</translation>
     </message>
     <message>
-        <source>The nodes also need %1.</source>
-        <translation>Die Knoten benötigen außerdem %1.</translation>
+        <source>new</source>
+        <translation type="unfinished">neu</translation>
     </message>
     <message>
-        <source>Each zip configures one node. Unzip it there, and follow das-setup/README.md.</source>
-        <translation>Jede ZIP-Datei konfiguriert einen Knoten. Entpacken Sie sie dort und folgen Sie das-setup/README.md.</translation>
+        <source>replaces the one from %1</source>
+        <translation type="unfinished">ersetzt Stand %1</translation>
     </message>
     <message>
-        <source>The order of the steps is in cluster/RUNBOOK.md.</source>
-        <translation>Die Reihenfolge der Schritte steht in cluster/RUNBOOK.md.</translation>
+        <source>Creates one zip per node, for someone else to install.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation type="unfinished">Größe</translation>
+    </message>
+    <message>
+        <source>Choose a product pack</source>
+        <translation type="unfinished">Wählen Sie ein Produkt-Pack</translation>
+    </message>
+    <message>
+        <source>The bundles cannot be created yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose a folder</source>
+        <translation type="unfinished">Wählen Sie einen Ordner</translation>
+    </message>
+    <message>
+        <source>Enter the full path of the folder</source>
+        <translation type="unfinished">Geben Sie den vollständigen Pfad des Ordners ein</translation>
+    </message>
+    <message>
+        <source>Bundles are created from the original files.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Show</source>
+        <translation type="unfinished">&amp;Anzeigen</translation>
+    </message>
+    <message>
+        <source>Cannot open the runbook</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Runbook</source>
+        <translation type="unfinished">Runbook</translation>
+    </message>
+    <message>
+        <source>Replace files that this plan did not create?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 already contains such files. To keep them in place, choose another folder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Replaced files are kept, with ~ at the end of their names.</source>
+        <translation type="unfinished">Was dafür Platz machen musste, bleibt erhalten, mit ~ am Ende des Namens.</translation>
+    </message>
+    <message>
+        <source>&amp;Replace files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">Abbrechen</translation>
+    </message>
+    <message>
+        <source>The files are created here, on this computer. They are not copied to the nodes.</source>
+        <translation type="unfinished">Wo die Dateien auf diesem Rechner angelegt werden. Von selbst gelangt nichts auf die Knoten.</translation>
+    </message>
+    <message>
+        <source>Choos&amp;e...</source>
+        <translation type="unfinished">&amp;Wählen...</translation>
+    </message>
+    <message>
+        <source>&amp;Folder</source>
+        <translation type="unfinished">&amp;Ordner</translation>
+    </message>
+    <message>
+        <source>Stopped. Nothing was created</source>
+        <translation type="unfinished">Gestoppt. Nichts wurde erstellt</translation>
+    </message>
+    <message>
+        <source>The folder has not changed.</source>
+        <translation type="unfinished">Der Ordner ist wie zuvor.</translation>
+    </message>
+    <message>
+        <source>The bundles (%1) contain passwords. Share them only over a secure channel.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open &amp;runbook</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>The nodes also need %n jars that the bundles lack.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
     </message>
 </context>
 <context>
-    <name>das::CausesView</name>
-    <message>
-        <source>Start the node, or choose its log file</source>
-        <translation>Starten Sie den Knoten, oder wählen Sie sein Log</translation>
-    </message>
-    <message>
-        <source>no log</source>
-        <translation>noch kein Log</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>nodes, what is wrong</comment>
-        <translation>%1: %2</translation>
-    </message>
+    <name>das::ChangeSummary</name>
     <message>
         <source>Go to %1</source>
-        <translation>Zu „%1“</translation>
+        <translation type="unfinished">Zu „%1“</translation>
     </message>
     <message>
-        <source>Issues in the logs</source>
-        <translation>Probleme in den Logs</translation>
+        <source>The changes cannot be computed yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Comparing the files...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keep old &amp;password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Change &amp;password...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes were not compared, because the product pack is missing.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The nodes get the new %1 password.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes have another %1 password than you entered.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes keep their passwords.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the %1 password before you deploy.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -8697,133 +9326,174 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::ChangesPage</name>
+    <name>das::ChangesView</name>
     <message>
-        <source>Comparing</source>
-        <translation>Vergleich läuft</translation>
-    </message>
-    <message>
-        <source>Not available yet</source>
-        <translation>Noch nicht zu sehen</translation>
-    </message>
-    <message>
-        <source>%1 files on %2 nodes</source>
-        <translation>%1 Dateien auf %2 Knoten</translation>
-    </message>
-    <message>
-        <source>The tree lists the changed files of each node, with the reason for each change. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Passwords are hidden until you select Show passwords.</source>
-        <translation>Der Baum zeigt jeden Knoten, die Dateien, die sich dort ändern, und den Zweck jeder Änderung. F8 geht zur nächsten Änderung und Umschalt+F8 zur vorherigen, von Datei zu Datei. Strg+F sucht einen Knoten, eine Datei oder einen Wert. Passwörter erscheinen als Punkte, bis Sie „Passwörter anzeigen“ ankreuzen; beim Verlassen der Seite werden sie wieder verborgen.</translation>
+        <source>Changes</source>
+        <translation type="unfinished">Änderungen</translation>
     </message>
     <message>
         <source>Find node, file, or value</source>
-        <translation>Knoten, Datei oder Wert suchen</translation>
-    </message>
-    <message>
-        <source>Group by</source>
-        <translation>Ordnung des Baums</translation>
-    </message>
-    <message>
-        <source>Group by node</source>
-        <translation>Nach Knoten</translation>
-    </message>
-    <message>
-        <source>Group by file</source>
-        <translation>Nach Datei</translation>
-    </message>
-    <message>
-        <source>Show pass&amp;words</source>
-        <translation>&amp;Passwörter anzeigen</translation>
-    </message>
-    <message>
-        <source>Previous change (Shift+F8)</source>
-        <translation>Vorherige Änderung (Umschalt+F8)</translation>
-    </message>
-    <message>
-        <source>Next change (F8)</source>
-        <translation>Nächste Änderung (F8)</translation>
-    </message>
-    <message>
-        <source>Copy the changes in this file</source>
-        <translation>Diff dieser Datei kopieren</translation>
-    </message>
-    <message>
-        <source>Changes in the file</source>
-        <translation>Diff der Datei</translation>
-    </message>
-    <message>
-        <source>%1 nodes, %2 files, %3 lines</source>
-        <translation>%1 Knoten, %2 Dateien, %3 Zeilen</translation>
-    </message>
-    <message>
-        <source>The changes are not available yet</source>
-        <translation>Die Änderungen lassen sich noch nicht anzeigen</translation>
-    </message>
-    <message>
-        <source>Enter the %1 password on the Deploy page.</source>
-        <translation>Das Passwort für %1 fehlt. Sie können es auf der Seite Bereitstellen eingeben.</translation>
-    </message>
-    <message>
-        <source>Enter the %1 passwords on the Deploy page.</source>
-        <translation>Die Passwörter für %1 fehlen. Sie können sie auf der Seite Bereitstellen eingeben.</translation>
-    </message>
-    <message>
-        <source>on %1</source>
-        <translation>auf %1</translation>
-    </message>
-    <message>
-        <source>This file is added. It is not text: %1.</source>
-        <translation>Diese Datei kommt hinzu. Sie ist kein Text: %1.</translation>
-    </message>
-    <message>
-        <source>This file is replaced. It is not text.</source>
-        <translation>Diese Datei wird ersetzt. Sie ist kein Text.</translation>
-    </message>
-    <message>
-        <source>Change %1 of %2</source>
-        <translation>Änderung %1 von %2</translation>
+        <translation type="unfinished">Knoten, Datei oder Wert suchen</translation>
     </message>
     <message>
         <source>Filters the tree. Press Enter to go to the tree, or Escape to clear the filter.</source>
-        <translation>Lässt im Baum nur, was diesen Text enthält. Die Eingabetaste führt zum Baum, Esc zeigt wieder alles.</translation>
+        <translation type="unfinished">Lässt im Baum nur, was diesen Text enthält. Die Eingabetaste führt zum Baum, Esc zeigt wieder alles.</translation>
+    </message>
+    <message>
+        <source>Group by</source>
+        <translation type="unfinished">Ordnung des Baums</translation>
     </message>
     <message>
         <source>Groups the changes by node or by file.</source>
-        <translation>Gruppiert die Änderungen nach Knoten oder nach Datei.</translation>
+        <translation type="unfinished">Gruppiert die Änderungen nach Knoten oder nach Datei.</translation>
+    </message>
+    <message>
+        <source>Group by node</source>
+        <translation type="unfinished">Nach Knoten</translation>
+    </message>
+    <message>
+        <source>Group by file</source>
+        <translation type="unfinished">Nach Datei</translation>
+    </message>
+    <message>
+        <source>Show pass&amp;words</source>
+        <translation type="unfinished">&amp;Passwörter anzeigen</translation>
     </message>
     <message>
         <source>Passwords are hidden again when you leave the page.</source>
-        <translation>Beim Verlassen der Seite werden sie wieder verborgen.</translation>
+        <translation type="unfinished">Beim Verlassen der Seite werden sie wieder verborgen.</translation>
     </message>
     <message>
-        <source>Comparing with the product pack: %1 of %2 nodes</source>
-        <translation>Vergleich mit dem Produkt-Pack: %1 von %2 Knoten</translation>
+        <source>Previous change (Shift+F8)</source>
+        <translation type="unfinished">Vorherige Änderung (Umschalt+F8)</translation>
     </message>
     <message>
-        <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
-        <translation>Alle Änderungen an den Dateien der Knoten. Noch wurde nichts bereitgestellt.</translation>
+        <source>Next change (F8)</source>
+        <translation type="unfinished">Nächste Änderung (F8)</translation>
     </message>
     <message>
-        <source>Go to %1</source>
-        <translation>Zu „%1“</translation>
+        <source>Copy the changes in this file</source>
+        <translation type="unfinished">Diff dieser Datei kopieren</translation>
+    </message>
+    <message>
+        <source>Changes in the file</source>
+        <translation type="unfinished">Diff der Datei</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n lines</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>on %1</source>
+        <translation type="unfinished">auf %1</translation>
+    </message>
+    <message>
+        <source>This file is added. It is not text: %1.</source>
+        <translation type="unfinished">Diese Datei kommt hinzu. Sie ist kein Text: %1.</translation>
+    </message>
+    <message>
+        <source>This file is replaced. It is not text.</source>
+        <translation type="unfinished">Diese Datei wird ersetzt. Sie ist kein Text.</translation>
+    </message>
+    <message>
+        <source>Change %1 of %2</source>
+        <translation type="unfinished">Änderung %1 von %2</translation>
     </message>
 </context>
 <context>
-    <name>das::CommandBlock</name>
+    <name>das::ClusterPanel</name>
     <message>
-        <source>the command of %1</source>
-        <translation>der Befehl von %1</translation>
+        <source>The state is not known</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Copy</source>
-        <translation>Kopieren</translation>
+        <source>No issues were found</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Copy %1</source>
-        <translation>%1 kopieren</translation>
+        <source>Details</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Copied</source>
-        <translation>Kopiert</translation>
+        <source>Dashboard: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Management console: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The default user is admin, with the password admin.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy settings for &amp;publishers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 (%2): %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Start</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Re&amp;start...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reading log...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show &amp;log</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Addresses</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sending a test event...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Test event at %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>das::ClusterTasks</name>
+    <message>
+        <source>Compare the fingerprints with those of the hosts.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Trust %n unknown host keys?</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Trust</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">Abbrechen</translation>
+    </message>
+    <message>
+        <source>Password for SSH on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Password for sudo on %1</source>
+        <translation type="unfinished">Passwort für sudo auf %1</translation>
     </message>
 </context>
 <context>
@@ -8871,6 +9541,10 @@ vorher: %2</translation>
     <message>
         <source>Copied: %1</source>
         <translation>Kopiert: %1</translation>
+    </message>
+    <message>
+        <source>The test failed.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -8974,10 +9648,6 @@ vorher: %2</translation>
         </translation>
     </message>
     <message>
-        <source>%1. Nothing else changes on the server.</source>
-        <translation>%1. Sonst wird auf dem Server nichts geändert.</translation>
-    </message>
-    <message>
         <source>&amp;Create</source>
         <translation>&amp;Anlegen</translation>
     </message>
@@ -9007,10 +9677,6 @@ vorher: %2</translation>
     <message>
         <source>%1 and %2</source>
         <translation>%1 und %2</translation>
-    </message>
-    <message>
-        <source>Most clusters need only one database server. Enter its host, user and password, then test the connection. The table lists the databases. Create creates those that are missing. If the databases are on several servers, add connections. Passwords are not saved in the plan, but you can save them in the keyring. Tests change nothing.</source>
-        <translation>Für die meisten Cluster genügt ein Server: Geben Sie seinen Host und ein Passwort ein, und testen Sie ihn. Die Tabelle zeigt, was in welcher Datenbank liegt; die Namen lassen sich ändern, und „Anlegen“ erstellt, was fehlt. „Verbindung hinzufügen“ ist für Datenbanken auf mehreren Servern. Passwörter bleiben im Arbeitsspeicher und, wenn Sie es wünschen, im Schlüsselbund des Desktops. Der Test ändert nichts.</translation>
     </message>
     <message>
         <source>Re&amp;move connection</source>
@@ -9061,10 +9727,6 @@ vorher: %2</translation>
         <translation>In Oracle ist jede Datenbank ein Benutzer (Schema)</translation>
     </message>
     <message>
-        <source>Each node has its own registry database, such as %1. Change the names on the Nodes and roles page.</source>
-        <translation>Jeder Knoten hat eine eigene Registry-Datenbank, zum Beispiel %1. Die Namen stehen auf der Seite „Knoten und Rollen“.</translation>
-    </message>
-    <message>
         <source>new connection</source>
         <translation>weitere Verbindung</translation>
     </message>
@@ -9097,6 +9759,18 @@ vorher: %2</translation>
             <numerusform>%n Datenbanken erstellt.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Most clusters need only one database server. Enter its host, user and password, then test the connection. The table lists the databases. &quot;Create&quot; adds the missing databases and their tables. If the databases are on several servers, add connections. Passwords are not saved in the plan, but you can save them in the keyring. Tests change nothing.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Each node has its own registry database, such as %1. Change the names on the Nodes page.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1. Empty databases get the tables from the product pack, if it has them. Nothing else changes on the server.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::DeployModel</name>
@@ -9119,10 +9793,6 @@ vorher: %2</translation>
     <message>
         <source>State</source>
         <translation>Status</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Dateien</translation>
     </message>
 </context>
 <context>
@@ -9148,24 +9818,12 @@ vorher: %2</translation>
         <translation>Fehlgeschlagen</translation>
     </message>
     <message>
-        <source>Not deployed</source>
-        <translation>Nicht bereitgestellt</translation>
-    </message>
-    <message>
         <source>Deployment in progress</source>
         <translation>Bereitstellung läuft</translation>
     </message>
     <message>
         <source>Enter the %1 password</source>
         <translation>Geben Sie das Passwort für %1 ein</translation>
-    </message>
-    <message>
-        <source>Enter the %1 passwords</source>
-        <translation>Geben Sie die Passwörter für %1 ein</translation>
-    </message>
-    <message>
-        <source>On this computer, DAS Setup changes the installation folders directly and keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation>Auf diesem Rechner ändert DAS Setup die Installationsverzeichnisse direkt und behält eine Sicherung. Es ändern sich alle Knoten oder keiner. Ein Knoten-Bundle ist eine ZIP-Datei mit den geänderten Dateien, einem Skript, das sie bereitstellt, und einem, das die vorherigen wiederherstellt. Der Ordner cluster enthält das Runbook und das SQL. Bundles enthalten Passwörter; deshalb können nur Sie sie lesen.</translation>
     </message>
     <message>
         <source>S&amp;ubversion password</source>
@@ -9202,10 +9860,6 @@ vorher: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Create &amp;Ansible playbooks instead</source>
-        <translation>Als Playbooks für Ans&amp;ible</translation>
-    </message>
-    <message>
         <source>View</source>
         <translation>Was die Seite zeigt</translation>
     </message>
@@ -9221,16 +9875,24 @@ vorher: %2</translation>
         <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>No pending changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Comparing the files...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
     <message>
         <source>&amp;Open folder</source>
         <translation>&amp;Ordner öffnen</translation>
-    </message>
-    <message>
-        <source>Copy &amp;list</source>
-        <translation>&amp;Liste kopieren</translation>
     </message>
     <message>
         <source>&amp;Stop</source>
@@ -9369,24 +10031,12 @@ vorher: %2</translation>
         <translation>Entfernen einer SVN-Client-Bibliothek</translation>
     </message>
     <message>
-        <source>Fine to begin with: you deploy each artifact on every node.</source>
-        <translation>Für den Anfang genug: Sie stellen jedes Artefakt auf jedem Knoten bereit.</translation>
+        <source>Simplest option. You deploy each artifact on every node.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
     <name>das::DiagramToolBar</name>
-    <message>
-        <source>%1 %</source>
-        <translation>%1 %</translation>
-    </message>
-    <message>
-        <source>Fit</source>
-        <translation>Einpassen</translation>
-    </message>
-    <message>
-        <source>Zoom: %1</source>
-        <translation>Zoom: %1</translation>
-    </message>
     <message>
         <source>S&amp;top test</source>
         <translation>Test ab&amp;brechen</translation>
@@ -9398,30 +10048,6 @@ vorher: %2</translation>
     <message>
         <source>Test the connections of the whole plan (Ctrl+T)</source>
         <translation>Die Verbindungen des ganzen Plans testen (Strg+T)</translation>
-    </message>
-    <message>
-        <source>Zoom out</source>
-        <translation>Verkleinern</translation>
-    </message>
-    <message>
-        <source>Zoom of the drawing</source>
-        <translation>Zoom der Zeichnung</translation>
-    </message>
-    <message>
-        <source>Zoom in</source>
-        <translation>Vergrößern</translation>
-    </message>
-    <message>
-        <source>Zoom out (Ctrl+-)</source>
-        <translation>Verkleinern (Strg+-)</translation>
-    </message>
-    <message>
-        <source>Zoom in (Ctrl++)</source>
-        <translation>Vergrößern (Strg++)</translation>
-    </message>
-    <message>
-        <source>&amp;Fit</source>
-        <translation>Ein&amp;passen</translation>
     </message>
     <message>
         <source>&amp;Export...</source>
@@ -9436,28 +10062,12 @@ vorher: %2</translation>
         <translation>&amp;PNG, für Dokumente und E-Mails...</translation>
     </message>
     <message>
-        <source>View of the cluster</source>
-        <translation>Ansicht des Clusters</translation>
-    </message>
-    <message>
-        <source>Drawing</source>
-        <translation>Zeichnung</translation>
-    </message>
-    <message>
-        <source>Table</source>
-        <translation>Tabelle</translation>
-    </message>
-    <message>
         <source>Includes all nodes and databases</source>
         <translation>Mit Knoten und Datenbanken, zum Weitergeben</translation>
     </message>
     <message>
         <source>&amp;Report as HTML...</source>
         <translation>Bericht als &amp;HTML...</translation>
-    </message>
-    <message>
-        <source>PNG in &amp;16:9, for a presentation...</source>
-        <translation>PNG in &amp;16:9, für eine Präsentation...</translation>
     </message>
 </context>
 <context>
@@ -9467,12 +10077,8 @@ vorher: %2</translation>
         <translation>Zeichnung des Clusters</translation>
     </message>
     <message>
-        <source>Selected: %1.</source>
-        <translation>Ausgewählt: %1.</translation>
-    </message>
-    <message>
-        <source>The Table tab shows the same data in rows.</source>
-        <translation>Die Registerkarte „Tabelle“ zeigt dasselbe in Zeilen.</translation>
+        <source>Use the arrow keys to select a node or a service.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -9496,6 +10102,10 @@ vorher: %2</translation>
     <message>
         <source>User&apos;s guide</source>
         <translation>Benutzerhandbuch</translation>
+    </message>
+    <message>
+        <source>&amp;Sign in</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -9575,77 +10185,6 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::FolderTarget</name>
-    <message>
-        <source>new</source>
-        <translation>neu</translation>
-    </message>
-    <message>
-        <source>replaces the one from %1</source>
-        <translation>ersetzt Stand %1</translation>
-    </message>
-    <message>
-        <source>Size</source>
-        <translation>Größe</translation>
-    </message>
-    <message>
-        <source>The files cannot be created yet</source>
-        <translation>Die Dateien können noch nicht erstellt werden</translation>
-    </message>
-    <message>
-        <source>Choose a folder</source>
-        <translation>Wählen Sie einen Ordner</translation>
-    </message>
-    <message>
-        <source>&amp;Show</source>
-        <translation>&amp;Anzeigen</translation>
-    </message>
-    <message>
-        <source>&amp;Folder</source>
-        <translation>&amp;Ordner</translation>
-    </message>
-    <message>
-        <source>Choos&amp;e...</source>
-        <translation>&amp;Wählen...</translation>
-    </message>
-    <message>
-        <source>Stopped. Nothing was created</source>
-        <translation>Gestoppt. Nichts wurde erstellt</translation>
-    </message>
-    <message>
-        <source>The folder has not changed.</source>
-        <translation>Der Ordner ist wie zuvor.</translation>
-    </message>
-    <message>
-        <source>The files are created here, on this computer. They are not copied to the nodes.</source>
-        <translation>Wo die Dateien auf diesem Rechner angelegt werden. Von selbst gelangt nichts auf die Knoten.</translation>
-    </message>
-    <message>
-        <source>Enter the full path of the folder</source>
-        <translation>Geben Sie den vollständigen Pfad des Ordners ein</translation>
-    </message>
-    <message>
-        <source>Replaced files are kept, with ~ at the end of their names.</source>
-        <translation>Was dafür Platz machen musste, bleibt erhalten, mit ~ am Ende des Namens.</translation>
-    </message>
-    <message>
-        <source>Replace files that this plan did not create?</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 already contains such files. To keep them in place, choose another folder.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>&amp;Replace files</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation type="unfinished">Abbrechen</translation>
-    </message>
-</context>
-<context>
     <name>das::FormRow</name>
     <message>
         <source>change of %1</source>
@@ -9704,14 +10243,6 @@ vorher: %2</translation>
 <context>
     <name>das::HomesTarget</name>
     <message>
-        <source>no installation folder in the plan</source>
-        <translation>kein Installationsverzeichnis im Plan</translation>
-    </message>
-    <message>
-        <source>not on this computer</source>
-        <translation>nicht auf diesem Rechner</translation>
-    </message>
-    <message>
         <source>earlier deployment interrupted</source>
         <translation>frühere Bereitstellung unterbrochen</translation>
     </message>
@@ -9732,20 +10263,8 @@ vorher: %2</translation>
         <translation>Knoten</translation>
     </message>
     <message>
-        <source>Installation folder</source>
-        <translation>Installationsverzeichnis</translation>
-    </message>
-    <message>
         <source>Nodes</source>
         <translation>Knoten</translation>
-    </message>
-    <message>
-        <source>On this compu&amp;ter</source>
-        <translation>Auf diesem &amp;Rechner</translation>
-    </message>
-    <message>
-        <source>Changes the installation folders on this computer and keeps a backup.</source>
-        <translation>Ändert die Installationsverzeichnisse auf diesem Rechner und behält eine Sicherung.</translation>
     </message>
     <message>
         <source>Reading the installation folders</source>
@@ -9758,10 +10277,6 @@ vorher: %2</translation>
     <message>
         <source>Restore the interrupted deployment first</source>
         <translation>Stellen Sie zuerst die unterbrochene Bereitstellung wieder her</translation>
-    </message>
-    <message>
-        <source>All nodes on this computer are up to date</source>
-        <translation>Alle Knoten auf diesem Rechner sind aktuell</translation>
     </message>
     <message>
         <source>An earlier deployment was interrupted</source>
@@ -9778,30 +10293,6 @@ vorher: %2</translation>
     <message>
         <source>Chec&amp;k again</source>
         <translation>Erneut &amp;lesen</translation>
-    </message>
-    <message>
-        <source>No node is installed on this computer</source>
-        <translation>Auf diesem Rechner ist kein Knoten installiert</translation>
-    </message>
-    <message>
-        <source>Check the installation folders on the Nodes and roles page. For other hosts, create bundles.</source>
-        <translation>Prüfen Sie die Installationsverzeichnisse auf der Seite Knoten und Rollen. Für andere Hosts erstellen Sie Bundles.</translation>
-    </message>
-    <message>
-        <source>&amp;Show</source>
-        <translation>&amp;Anzeigen</translation>
-    </message>
-    <message>
-        <source>Up to date</source>
-        <translation>Aktuell</translation>
-    </message>
-    <message>
-        <source>All nodes on this computer are up to date.</source>
-        <translation>Alle Knoten auf diesem Rechner sind aktuell.</translation>
-    </message>
-    <message>
-        <source> %1 more are on other hosts.</source>
-        <translation> %1 des Plans liegen auf anderen Rechnern.</translation>
     </message>
     <message>
         <source>A backup is kept in das-setup-backup of each installation folder.</source>
@@ -9826,14 +10317,6 @@ vorher: %2</translation>
     <message>
         <source>Preparing node %1 of %2: %3</source>
         <translation>Knoten %1 von %2 wird vorbereitet: %3</translation>
-    </message>
-    <message>
-        <source>Stopped. Nothing was changed</source>
-        <translation>Gestoppt. Nichts wurde geändert</translation>
-    </message>
-    <message>
-        <source>All nodes still have their previous files.</source>
-        <translation>Alle Knoten haben noch ihre vorherigen Dateien.</translation>
     </message>
     <message>
         <source>The deployment failed</source>
@@ -9901,7 +10384,120 @@ vorher: %2</translation>
         <translation type="unfinished">Abbrechen</translation>
     </message>
     <message>
-        <source>%1 files changed. You can undo this deployment on the Backups tab.</source>
+        <source>Choose a folder that contains the configuration of this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose the zip of the product pack, which is unpacked into this folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The folder has changed since the review</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no folder chosen</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>will be unpacked</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation type="unfinished">Dateien</translation>
+    </message>
+    <message>
+        <source>Folder on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In&amp;to DAS_HOME folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Changes installation folders on this computer and keeps a backup.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the folders again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose the folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose a parent folder for all nodes, or a folder in each row. The paths on the hosts stay as they are in the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>The product pack is unpacked into %n folders first.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The chosen folders match the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have no folder and are skipped.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No pending changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Review changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose &amp;parent folder...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Installation folder (DAS_HOME) of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>change of %1</source>
+        <translation type="unfinished">Änderung von %1</translation>
+    </message>
+    <message>
+        <source>Parent folder of the installation folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>change of the folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files changed. You can undo this deployment on the Backups tab.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stopped. No node was configured</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All nodes still have their previous files. Folders that were already unpacked remain.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -10018,10 +10614,6 @@ vorher: %2</translation>
         <source>Close</source>
         <translation>Schließen</translation>
     </message>
-    <message>
-        <source>Show &amp;topology</source>
-        <translation>&amp;Topologie anzeigen</translation>
-    </message>
     <message numerus="yes">
         <source>%n nodes imported</source>
         <translation>
@@ -10054,12 +10646,12 @@ vorher: %2</translation>
         <translation>Datei</translation>
     </message>
     <message>
-        <source>Not managed (%1)</source>
-        <translation>Nicht verwaltet (%1)</translation>
+        <source>Settings that are not managed</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Imported (%1)</source>
-        <translation>Übernommen (%1)</translation>
+        <source>&amp;Review</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10118,19 +10710,39 @@ vorher: %2</translation>
         <translation>Abbrechen (%1 von %2 fertig)</translation>
     </message>
     <message>
-        <source>Download jars</source>
-        <translation>JARs herunterladen</translation>
+        <source>Downloads the missing JDBC drivers and SVN client libraries.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Download</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
-    <name>das::LogsSummary</name>
+    <name>das::LiveCluster</name>
     <message>
-        <source>Logs read</source>
-        <translation>Gelesene Logs</translation>
+        <source>%1 was not started</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Re&amp;fresh</source>
-        <translation>Ak&amp;tualisieren</translation>
+        <source>The log of %1 cannot be read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Password of the DAS user %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Send a test event?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Send test event</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">Abbrechen</translation>
     </message>
 </context>
 <context>
@@ -10138,10 +10750,6 @@ vorher: %2</translation>
     <message>
         <source>&amp;Add node</source>
         <translation>Knoten &amp;hinzufügen</translation>
-    </message>
-    <message>
-        <source>Add by &amp;range...</source>
-        <translation>Über &amp;Bereich hinzufügen...</translation>
     </message>
     <message>
         <source>Duplicate the selected nodes</source>
@@ -10174,13 +10782,6 @@ vorher: %2</translation>
     <message>
         <source>add node</source>
         <translation>Knoten hinzufügen</translation>
-    </message>
-    <message numerus="yes">
-        <source>add %n nodes</source>
-        <translation>
-            <numerusform>%n Knoten hinzufügen</numerusform>
-            <numerusform>%n Knoten hinzufügen</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>duplicate %n nodes</source>
@@ -10232,6 +10833,10 @@ vorher: %2</translation>
             <numerusform>Änderung von %n Knoten</numerusform>
             <numerusform>Änderung von %n Knoten</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Clear the selected cells</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10323,12 +10928,12 @@ vorher: %2</translation>
         <translation>Prüfen Sie die Knoten, um fortzufahren</translation>
     </message>
     <message>
-        <source>The nodes are not checked</source>
-        <translation>Die Knoten sind nicht geprüft</translation>
-    </message>
-    <message>
         <source>Chec&amp;k nodes</source>
         <translation>&amp;Knoten prüfen</translation>
+    </message>
+    <message>
+        <source>Nodes not checked yet</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10356,14 +10961,6 @@ vorher: %2</translation>
 <context>
     <name>das::NodesPage</name>
     <message>
-        <source>One row per node. Select several rows to change them together.</source>
-        <translation>Eine Zeile pro Knoten. Wählen Sie mehrere Zeilen aus, um sie gemeinsam zu ändern.</translation>
-    </message>
-    <message>
-        <source>Nothing was changed.</source>
-        <translation>Nichts wurde geändert.</translation>
-    </message>
-    <message>
         <source>No nodes</source>
         <translation>Noch keine Knoten</translation>
     </message>
@@ -10385,18 +10982,6 @@ vorher: %2</translation>
     <message>
         <source>Names and paths</source>
         <translation>Namen, Pfade</translation>
-    </message>
-    <message>
-        <source>Add a node or a range of nodes, or paste rows from a spreadsheet.</source>
-        <translation>Fügen Sie einen Knoten oder einen Adressbereich hinzu, oder fügen Sie Zeilen aus einer Tabellenkalkulation ein.</translation>
-    </message>
-    <message>
-        <source>Test host names</source>
-        <translation>Namen testen</translation>
-    </message>
-    <message>
-        <source>Test whether this computer resolves the host names (Ctrl+T)</source>
-        <translation>Ob dieser Rechner die Namen kennt (Strg+T)</translation>
     </message>
     <message>
         <source>View</source>
@@ -10432,6 +11017,14 @@ vorher: %2</translation>
     <message>
         <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
         <translation>Verschlüsselt die Passwörter in den Konfigurationsdateien. Jeder Start braucht das Keystore-Passwort.</translation>
+    </message>
+    <message>
+        <source>One row per node. A range such as 192.0.2.[21-27] in a cell fills the rows below it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a node, or paste rows from a spreadsheet.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10473,14 +11066,6 @@ vorher: %2</translation>
         <translation>Ordner wählen...</translation>
     </message>
     <message>
-        <source>Use sample</source>
-        <translation>Beispiel nutzen</translation>
-    </message>
-    <message>
-        <source>To try DAS Setup without a product pack, use the sample pack.</source>
-        <translation>Um DAS Setup ohne Produkt-Pack auszuprobieren, verwenden Sie das Beispiel-Pack.</translation>
-    </message>
-    <message>
         <source>Choose the product pack</source>
         <translation>Produkt-Pack wählen</translation>
     </message>
@@ -10491,10 +11076,6 @@ vorher: %2</translation>
     <message>
         <source>Choose the folder of the product pack</source>
         <translation>Ordner des Produkt-Packs wählen</translation>
-    </message>
-    <message>
-        <source>Cannot create the sample pack</source>
-        <translation>Das Beispiel-Pack wurde nicht geschrieben</translation>
     </message>
     <message>
         <source>choice of the product pack</source>
@@ -10526,6 +11107,53 @@ vorher: %2</translation>
     <message>
         <source>&amp;Use %1</source>
         <translation>%1 &amp;verwenden</translation>
+    </message>
+</context>
+<context>
+    <name>das::PasswordChange</name>
+    <message>
+        <source>Test and use</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The service whose password has changed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>New password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">Abbrechen</translation>
+    </message>
+    <message>
+        <source>Change password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the %1 password too. The test needs it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Testing the password...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Change the password on its server first. DAS Setup signs in with it, and the next deployment writes it to the nodes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test failed, so the nodes keep their password. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This computer could not sign in, so the nodes keep their password.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10651,6 +11279,75 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::PlanDrawing</name>
+    <message>
+        <source>Nothing was changed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections</source>
+        <translation type="unfinished">
+            <numerusform>%n Verbindung</numerusform>
+            <numerusform>%n Verbindungen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n services</source>
+        <translation type="unfinished">
+            <numerusform>%n Dienst</numerusform>
+            <numerusform>%n Dienste</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 Password missing: %2.</source>
+        <translation type="unfinished">%1 Passwort fehlt: %2.</translation>
+    </message>
+    <message>
+        <source>&amp;Go to node</source>
+        <translation type="unfinished">&amp;Zum Knoten</translation>
+    </message>
+    <message>
+        <source>%1, used by all nodes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Go to service</source>
+        <translation type="unfinished">&amp;Zum Dienst</translation>
+    </message>
+    <message>
+        <source>Made by %1 %2, %3</source>
+        <translation type="unfinished">Erstellt mit %1 %2, %3</translation>
+    </message>
+    <message>
+        <source>Export report</source>
+        <translation type="unfinished">Bericht exportieren</translation>
+    </message>
+    <message>
+        <source>Export drawing</source>
+        <translation type="unfinished">Zeichnung exportieren</translation>
+    </message>
+    <message>
+        <source>%1 file (*.%2)</source>
+        <translation type="unfinished">%1-Datei (*.%2)</translation>
+    </message>
+    <message>
+        <source>Exporting</source>
+        <translation type="unfinished">Export läuft</translation>
+    </message>
+    <message>
+        <source>Exported as %1</source>
+        <translation type="unfinished">Als %1 exportiert</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written</source>
+        <translation type="unfinished">%1 lässt sich nicht schreiben</translation>
+    </message>
+</context>
+<context>
     <name>das::PlanFiles</name>
     <message>
         <source>Plans (*.dasplan)</source>
@@ -10708,6 +11405,10 @@ vorher: %2</translation>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
     </message>
+    <message>
+        <source>full path of the product pack</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::PlanSession</name>
@@ -10735,6 +11436,14 @@ vorher: %2</translation>
         <source>domain named after the plan</source>
         <translation>Domain nach dem Plan benannt</translation>
     </message>
+    <message>
+        <source>Click Download on the Review page</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>change of the cluster name</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::PlannedChanges</name>
@@ -10749,10 +11458,6 @@ vorher: %2</translation>
     <message>
         <source>Add nodes to the plan</source>
         <translation>Fügen Sie dem Plan Knoten hinzu</translation>
-    </message>
-    <message>
-        <source>Subversion</source>
-        <translation>Subversion</translation>
     </message>
 </context>
 <context>
@@ -10937,8 +11642,53 @@ vorher: %2</translation>
         <translation>Das Passwort wird im Schlüsselbund gespeichert, nicht im Plan.</translation>
     </message>
     <message>
-        <source>The password is not saved.</source>
-        <translation>Das Passwort wird nicht gespeichert.</translation>
+        <source>Passwords are not stored in the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>das::ReviewPage</name>
+    <message>
+        <source>Check what the next deployment will change.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Comparing</source>
+        <translation type="unfinished">Vergleich läuft</translation>
+    </message>
+    <message>
+        <source>No pending changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files will change</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card with the mouse or the arrow keys to see its issues. To change its values, press Enter or double-click. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show changes lists every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Nodes keep their passwords unless you choose Change password.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Drivers: %n files are missing.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Show drawing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Show changes</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10966,10 +11716,6 @@ vorher: %2</translation>
     <message>
         <source>waits for group %1</source>
         <translation>wartet auf Gruppe %1</translation>
-    </message>
-    <message>
-        <source>Start</source>
-        <translation>Start</translation>
     </message>
     <message>
         <source>Node</source>
@@ -11006,6 +11752,10 @@ vorher: %2</translation>
     <message>
         <source>Nodes with the same number start together, when those before have joined. Nodes without a number keep running.</source>
         <translation>Knoten mit derselben Nummer starten zusammen, sobald die davor beigetreten sind. Die ohne Nummer laufen weiter.</translation>
+    </message>
+    <message>
+        <source>Order</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -11334,75 +12084,73 @@ vorher: %2</translation>
         <source>Show lo&amp;g</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Files that were not in the review</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files that you have not reviewed would change</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing was changed. The nodes have other files or passwords than this computer expected. If you continue, running servers restart as the table shows.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show f&amp;iles</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
-    <name>das::RunbookPage</name>
+    <name>das::SandboxBanner</name>
     <message>
-        <source>Copy the whole runbook</source>
-        <translation>Das ganze Runbook kopieren</translation>
+        <source>Cancel</source>
+        <translation type="unfinished">Abbrechen</translation>
     </message>
     <message>
-        <source>&amp;Save as...</source>
-        <translation>&amp;Speichern unter...</translation>
+        <source>Close</source>
+        <translation type="unfinished">Schließen</translation>
     </message>
     <message>
-        <source>Add nodes to see their start commands.</source>
-        <translation>Fügen Sie Knoten hinzu, um ihre Startbefehle zu sehen.</translation>
+        <source>The sandbox is ready.</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Choose a product to see the start commands.</source>
-        <translation>Wählen Sie ein Produkt, um die Startbefehle zu sehen.</translation>
+        <source>Open the sandbox</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Add &amp;nodes</source>
-        <translation>&amp;Knoten hinzufügen</translation>
+        <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the last page.</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Choose the pro&amp;duct</source>
-        <translation>&amp;Produkt wählen</translation>
+        <source>This sandbox runs MariaDB and Subversion on this computer. Its sample pack contains no server, so the nodes need no jars and cannot start.</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Save the runbook</source>
-        <translation>Runbook speichern</translation>
+        <source>Set up my own cluster</source>
+        <translation type="unfinished"></translation>
     </message>
+</context>
+<context>
+    <name>das::SandboxRun</name>
     <message>
-        <source>Markdown (*.md)</source>
-        <translation>Markdown (*.md)</translation>
-    </message>
-    <message>
-        <source>The runbook was not saved</source>
-        <translation>Das Runbook wurde nicht gespeichert</translation>
-    </message>
-    <message>
-        <source>Steps to install and start the cluster.</source>
-        <translation>Schritte, um den Cluster zu installieren und zu starten.</translation>
-    </message>
-    <message>
-        <source>Copy &amp;runbook</source>
-        <translation>&amp;Runbook kopieren</translation>
-    </message>
-    <message>
-        <source>%1 of %2 done</source>
-        <translation>%1 von %2 erledigt</translation>
-    </message>
-    <message>
-        <source>Run these commands in order, each on the node named beside it. DAS Setup does not run them. Tick off each step when it is done; the plan remembers it. Databases and Hadoop come before the first node, and the nodes of one role start together. The bundles contain the same runbook in cluster/RUNBOOK.md.</source>
-        <translation>Dies sind die Befehle des Runbooks in ihrer Reihenfolge, mit den Werten dieses Plans. DAS Setup führt keinen davon aus. Kopieren Sie einen, führen Sie ihn auf dem daneben genannten Knoten aus, und machen Sie weiter, wenn er fertig ist. Die Reihenfolge ist wichtig: Tabellen und Hadoop kommen vor dem ersten Knoten, und die Knoten einer Rolle starten gemeinsam. Was abgehakt ist, bleibt es mit dem Plan. Der ganze Text steht auch in cluster/RUNBOOK.md der Bundles.</translation>
-    </message>
-    <message>
-        <source>Not needed</source>
-        <translation>Nicht nötig</translation>
+        <source>Starting the sandbox...</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
     <name>das::SelectionPanel</name>
     <message>
-        <source>Nothing selected</source>
-        <translation>Nichts ausgewählt</translation>
+        <source>Details</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Select a box to see its values. Press Enter to edit them.</source>
-        <translation>Wählen Sie ein Feld aus, um seine Werte zu sehen. Die Eingabetaste öffnet die Seite dazu.</translation>
+        <source>Select a node or a service to see its issues and ports.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -11468,10 +12216,6 @@ vorher: %2</translation>
         <translation>Kein JDBC-Treiber. Empfohlen: %1</translation>
     </message>
     <message>
-        <source>JDBC driver %1, in %2</source>
-        <translation>Treiber %1, in %2</translation>
-    </message>
-    <message>
         <source>Choose the JDBC driver</source>
         <translation>JAR-Datei des Treibers wählen</translation>
     </message>
@@ -11482,6 +12226,10 @@ vorher: %2</translation>
     <message>
         <source>change of the JDBC driver</source>
         <translation>Änderung der JAR-Datei des Treibers</translation>
+    </message>
+    <message>
+        <source>Driver: %1</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -11628,18 +12376,6 @@ vorher: %2</translation>
         <translation>Beliebig viele Knoten, beliebige Rollen.</translation>
     </message>
     <message>
-        <source>Fill in &amp;sample values (7 nodes)</source>
-        <translation>Beis&amp;pielwerte eintragen (7 Knoten)</translation>
-    </message>
-    <message>
-        <source>The plan contains your own values.</source>
-        <translation>Der Plan hat eigene Werte.</translation>
-    </message>
-    <message>
-        <source>Fill in &amp;sample values</source>
-        <translation>Beis&amp;pielwerte eintragen</translation>
-    </message>
-    <message>
         <source>S&amp;how issues</source>
         <translation>&amp;Probleme anzeigen</translation>
     </message>
@@ -11660,14 +12396,6 @@ vorher: %2</translation>
         <translation>Wahl des Musters</translation>
     </message>
     <message>
-        <source>fill in sample values</source>
-        <translation>Beispielwerte eintragen</translation>
-    </message>
-    <message>
-        <source>remove sample values</source>
-        <translation>Beispielwerte entfernen</translation>
-    </message>
-    <message>
         <source>Add the installation folder of a node</source>
         <translation>Installationsverzeichnis eines Knotens hinzufügen</translation>
     </message>
@@ -11677,18 +12405,6 @@ vorher: %2</translation>
             <numerusform>Dieser Plan wurde aus %n Installationsverzeichnis importiert: %1.</numerusform>
             <numerusform>Dieser Plan wurde aus %n Installationsverzeichnissen importiert: %1.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Enters the nodes and hosts of WSO2&apos;s guide, to try DAS Setup.</source>
-        <translation>Trägt Knoten, Hosts und Namen der Anleitung in den Plan ein, um das Setup auszuprobieren.</translation>
-    </message>
-    <message>
-        <source>Choose a product and a deployment pattern, or open an existing plan.</source>
-        <translation>Wählen Sie ein Produkt und ein Bereitstellungsmuster, oder öffnen Sie einen vorhandenen Plan.</translation>
-    </message>
-    <message>
-        <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. The sample values come from WSO2&apos;s seven-node guide; use them only to try DAS Setup. A plan is one file without passwords. Open plan opens a saved plan. Import existing cluster creates a plan from installation folders that were configured by hand, and lists their differences. Another pattern does not overwrite the values that you have entered.</source>
-        <translation>Wählen Sie, was auf den Knoten läuft, oder lassen Sie es aus dem Pack lesen, und wie die Rollen darauf verteilt sind. Jede weitere Seite geht von dieser Wahl aus, und jeder Wert lässt sich noch ändern. Die Beispielwerte sind die der Anleitung mit sieben Knoten: Probieren Sie sie aus, aber betreiben Sie damit keinen Cluster. Ein Plan ist eine einzige Datei, die keine Passwörter enthält; „Plan öffnen“ macht mit einem gespeicherten weiter. „Vorhandenen Cluster importieren“ macht aus Installationsverzeichnissen, die von Hand konfiguriert wurden, einen Plan und führt auf, was darin nicht zusammenpasst. Sobald der Plan eigene Werte hat, überschreibt ein anderes Muster sie nicht.</translation>
     </message>
     <message>
         <source>Existing plan or cluster</source>
@@ -11718,6 +12434,54 @@ vorher: %2</translation>
         <source>Saved</source>
         <translation>Gespeichert</translation>
     </message>
+    <message>
+        <source>Name the cluster and choose its product, or open an existing plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a name for the cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a name for the cluster. The plan then saves itself in the folder das-setup of your home folder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Open plan opens a saved plan. Import existing cluster creates a plan from installation folders that were configured by hand, and lists their differences. Another pattern does not overwrite the values that you have entered.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>such as Orders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Try it on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Starts MariaDB and Subversion on this computer, and opens a plan with two nodes in ~/das-setup. If you have chosen the zip from WSO2, the nodes can start too.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open e&amp;xample</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Opens the plan of WSO2&apos;s guide, with seven nodes and HBase. Its hosts do not exist.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>New to DAS Setup?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cannot create the sample pack</source>
+        <translation type="unfinished">Das Beispiel-Pack wurde nicht geschrieben</translation>
+    </message>
+    <message>
+        <source>Example</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::StepList</name>
@@ -11736,10 +12500,6 @@ vorher: %2</translation>
 <context>
     <name>das::StepNames</name>
     <message>
-        <source>Start</source>
-        <translation>Start</translation>
-    </message>
-    <message>
         <source>Databases</source>
         <translation>Datenbanken</translation>
     </message>
@@ -11748,265 +12508,32 @@ vorher: %2</translation>
         <translation>Event Store</translation>
     </message>
     <message>
-        <source>Nodes and roles</source>
-        <translation>Knoten und Rollen</translation>
-    </message>
-    <message>
-        <source>Deployment synchronizer</source>
-        <translation>Deployment Synchronizer</translation>
-    </message>
-    <message>
-        <source>Topology</source>
-        <translation>Topologie</translation>
-    </message>
-    <message>
-        <source>Changes</source>
-        <translation>Änderungen</translation>
-    </message>
-    <message>
         <source>Deploy</source>
         <translation>Bereitstellen</translation>
-    </message>
-    <message>
-        <source>Runbook</source>
-        <translation>Runbook</translation>
-    </message>
-    <message>
-        <source>Verify</source>
-        <translation>Prüfen</translation>
     </message>
     <message>
         <source>the %1 page</source>
         <translation>Seite „%1“</translation>
     </message>
     <message>
-        <source>Plan</source>
-        <translation>Planen</translation>
-    </message>
-    <message>
         <source>Review</source>
         <translation>Kontrollieren</translation>
     </message>
     <message>
-        <source>Run</source>
-        <translation>Ausführen</translation>
-    </message>
-</context>
-<context>
-    <name>das::StepRow</name>
-    <message>
-        <source>%1. %2</source>
-        <translation>%1. %2</translation>
+        <source>Product</source>
+        <translation type="unfinished">Produkt</translation>
     </message>
     <message>
-        <source>&amp;Copy all %1</source>
-        <translation>&amp;Alle %1 kopieren</translation>
-    </message>
-</context>
-<context>
-    <name>das::TopologyPage</name>
-    <message>
-        <source>Review the cluster before you deploy it.</source>
-        <translation>Prüfen Sie den Cluster, bevor Sie ihn bereitstellen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n Knoten</numerusform>
-            <numerusform>%n Knoten</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n services</source>
-        <translation>
-            <numerusform>%n Dienst</numerusform>
-            <numerusform>%n Dienste</numerusform>
-        </translation>
+        <source>Nodes</source>
+        <translation type="unfinished">Knoten</translation>
     </message>
     <message>
-        <source>Nothing was changed.</source>
-        <translation>Nichts wurde geändert.</translation>
-    </message>
-    <message>
-        <source>%1 Password missing: %2.</source>
-        <translation>%1 Passwort fehlt: %2.</translation>
-    </message>
-    <message>
-        <source>&amp;Go to node</source>
-        <translation>&amp;Zum Knoten</translation>
-    </message>
-    <message>
-        <source>&amp;Go to service</source>
-        <translation>&amp;Zum Dienst</translation>
-    </message>
-    <message>
-        <source>%1, used by %2.</source>
-        <translation>%1, verwendet von %2.</translation>
-    </message>
-    <message>
-        <source>Made by %1 %2, %3</source>
-        <translation>Erstellt mit %1 %2, %3</translation>
-    </message>
-    <message>
-        <source>%1 file (*.%2)</source>
-        <translation>%1-Datei (*.%2)</translation>
-    </message>
-    <message>
-        <source>Export drawing</source>
-        <translation>Zeichnung exportieren</translation>
-    </message>
-    <message>
-        <source>Exporting</source>
-        <translation>Export läuft</translation>
-    </message>
-    <message>
-        <source>Exported as %1</source>
-        <translation>Als %1 exportiert</translation>
-    </message>
-    <message>
-        <source>Export report</source>
-        <translation>Bericht exportieren</translation>
-    </message>
-    <message>
-        <source>%1 cannot be written</source>
-        <translation>%1 lässt sich nicht schreiben</translation>
-    </message>
-    <message>
-        <source>%1 to %2</source>
-        <translation>%1, %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n connections</source>
-        <translation>
-            <numerusform>%n Verbindung</numerusform>
-            <numerusform>%n Verbindungen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The drawing shows the plan. Coloured boxes have issues: select a box to see them below. To change its values, press Enter or double-click. Arrow keys move between boxes, Ctrl+wheel zooms, F fits the drawing to the window. The Table tab shows the same data as text. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
+        <source>Synchronizer</source>
         <translation type="unfinished"></translation>
     </message>
-</context>
-<context>
-    <name>das::TopologyTableView</name>
     <message>
-        <source>Nodes and services of the cluster</source>
-        <translation>Knoten und Dienste des Clusters</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>Name</translation>
-    </message>
-    <message>
-        <source>Address</source>
-        <translation>Adresse</translation>
-    </message>
-    <message>
-        <source>Ports</source>
-        <translation>Ports</translation>
-    </message>
-    <message>
-        <source>Connects to</source>
-        <translation>Verbindung zu</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>Status</translation>
-    </message>
-    <message>
-        <source>Issue</source>
-        <translation>Problem</translation>
-    </message>
-</context>
-<context>
-    <name>das::VerifyPage</name>
-    <message>
-        <source>Verify in the logs that all nodes have joined the cluster.</source>
-        <translation>Ob die gestarteten Knoten einen Cluster bilden, wie ihre Logs es zeigen.</translation>
-    </message>
-    <message>
-        <source>Copy &amp;report</source>
-        <translation>Bericht k&amp;opieren</translation>
-    </message>
-    <message>
-        <source>&amp;Save report...</source>
-        <translation>Bericht &amp;speichern...</translation>
-    </message>
-    <message>
-        <source>Nodes and their logs</source>
-        <translation>Knoten und ihre Logs</translation>
-    </message>
-    <message>
-        <source>No nodes</source>
-        <translation>Noch keine Knoten</translation>
-    </message>
-    <message>
-        <source>Add nodes, deploy them and start them.</source>
-        <translation>Fügen Sie Knoten hinzu, stellen Sie sie bereit und starten Sie sie.</translation>
-    </message>
-    <message>
-        <source>Add &amp;nodes</source>
-        <translation>Knoten &amp;hinzufügen</translation>
-    </message>
-    <message>
-        <source>Use defau&amp;lt log</source>
-        <translation>Standard-&amp;Log verwenden</translation>
-    </message>
-    <message>
-        <source>C&amp;hoose log...</source>
-        <translation>Log &amp;wählen...</translation>
-    </message>
-    <message>
-        <source>Select a node first</source>
-        <translation>Wählen Sie zuerst den Knoten aus</translation>
-    </message>
-    <message>
-        <source>The log of %1</source>
-        <translation>Log von %1</translation>
-    </message>
-    <message>
-        <source>Logs (wso2carbon.log* *.log);;All files (*)</source>
-        <translation>Logs (wso2carbon.log* *.log);;Alle Dateien (*)</translation>
-    </message>
-    <message>
-        <source>Which node does this log belong to?</source>
-        <translation>Es ist unklar, von welchem Knoten dieses Log ist</translation>
-    </message>
-    <message>
-        <source>%1
-
-Drop the log on the row of its node.</source>
-        <translation>%1
-
-Ziehen Sie das Log auf die Zeile seines Knotens.</translation>
-    </message>
-    <message>
-        <source>Save the report</source>
-        <translation>Bericht speichern</translation>
-    </message>
-    <message>
-        <source>Text (*.txt)</source>
-        <translation>Text (*.txt)</translation>
-    </message>
-    <message>
-        <source>The report was not saved</source>
-        <translation>Der Bericht wurde nicht gespeichert</translation>
-    </message>
-    <message>
-        <source>Start the nodes as described in the runbook. This page reads wso2carbon.log in each installation folder and updates while it is open. If nodes run on other hosts, copy their logs to this computer. Then select a node and press Space to choose its log, or drop the files on the table. Add the logs of all nodes: each log lists only the members that joined later. You can close DAS Setup at any time.</source>
-        <translation>Starten Sie die Knoten, wie im Runbook beschrieben, und sehen Sie dann hier nach. Die wso2carbon.log jedes Knotens wird aus seinem Installationsverzeichnis gelesen, mitsamt den rotierten Dateien daneben, und verfolgt, solange diese Seite offen ist. Wenn die Installationsverzeichnisse auf anderen Rechnern liegen, kopieren Sie die Logs hierher und wählen sie: Wählen Sie einen Knoten aus und drücken Sie die Leertaste, oder legen Sie die Dateien auf der Tabelle ab. Ein Knoten protokolliert nur die Member, die nach ihm beitreten; deshalb sind alle Logs nötig, um zu sagen, wer zusammen ist. Das Setup lässt sich jederzeit schließen.</translation>
-    </message>
-    <message>
-        <source>Select a node to choose its log.</source>
-        <translation>Wählen Sie einen Knoten aus, um ein anderes Log für ihn zu wählen.</translation>
-    </message>
-    <message>
-        <source>%1 has no log.</source>
-        <translation>%1 hat noch kein Log.</translation>
-    </message>
-    <message>
-        <source>After a deployment over SSH, DAS Setup copies the logs from the nodes. Refresh copies them again.</source>
-        <translation>Die Logs eines Clusters, der von hier aus bereitgestellt wurde, werden über SSH kopiert. „Aktualisieren“ kopiert sie erneut.</translation>
+        <source>Cluster</source>
+        <translation type="unfinished">Cluster</translation>
     </message>
 </context>
 <context>

@@ -67,20 +67,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n connections not tested</source>
-        <translation>
-            <numerusform>%n connection not tested</numerusform>
-            <numerusform>%n connections not tested</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n connections failed</source>
-        <translation>
-            <numerusform>%n connection failed</numerusform>
-            <numerusform>%n connections failed</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Create %n databases...</source>
         <translation>
             <numerusform>Create %n database...</numerusform>
@@ -88,65 +74,66 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n errors in the cluster</source>
+        <source>All %n nodes are running.</source>
         <translation>
-            <numerusform>%n error in the cluster</numerusform>
-            <numerusform>%n errors in the cluster</numerusform>
+            <numerusform>The node is running.</numerusform>
+            <numerusform>All %n nodes are running.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1, %n warnings</source>
+        <source>%n of %1 nodes are running.</source>
         <translation>
-            <numerusform>%1, %n warning</numerusform>
-            <numerusform>%1, %n warnings</numerusform>
+            <numerusform>%n of %1 nodes is running.</numerusform>
+            <numerusform>%n of %1 nodes are running.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n of %1 nodes have not joined the cluster</source>
+        <source>There are %n errors.</source>
         <translation>
-            <numerusform>%n of %1 nodes has not joined the cluster</numerusform>
-            <numerusform>%n of %1 nodes have not joined the cluster</numerusform>
+            <numerusform>There is %n error.</numerusform>
+            <numerusform>There are %n errors.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n of %1 missing</source>
+        <source>There are %n warnings.</source>
         <translation>
-            <numerusform>%n of %1 missing</numerusform>
-            <numerusform>%n of %1 missing</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::AddRangePopover</name>
-    <message numerus="yes">
-        <source>Add %n nodes</source>
-        <translation>
-            <numerusform>Add %n node</numerusform>
-            <numerusform>Add %n nodes</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::AnsibleTarget</name>
-    <message numerus="yes">
-        <source>%n hosts</source>
-        <translation>
-            <numerusform>%n host</numerusform>
-            <numerusform>%n hosts</numerusform>
+            <numerusform>There is %n warning.</numerusform>
+            <numerusform>There are %n warnings.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Ansible files for %n hosts will be created</source>
+        <source>Running, %n errors</source>
         <translation>
-            <numerusform>Ansible files for %n host will be created</numerusform>
-            <numerusform>Ansible files for %n hosts will be created</numerusform>
+            <numerusform>Running, %n error</numerusform>
+            <numerusform>Running, %n errors</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Ansible files for %n hosts created</source>
+        <source>Running, %n warnings</source>
         <translation>
-            <numerusform>Ansible files for %n host created</numerusform>
-            <numerusform>Ansible files for %n hosts created</numerusform>
+            <numerusform>Running, %n warning</numerusform>
+            <numerusform>Running, %n warnings</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files</source>
+        <translation>
+            <numerusform>%n file</numerusform>
+            <numerusform>%n files</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes</source>
+        <translation>
+            <numerusform>%n node</numerusform>
+            <numerusform>%n nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more changes</source>
+        <translation>
+            <numerusform>%n more change</numerusform>
+            <numerusform>%n more changes</numerusform>
         </translation>
     </message>
 </context>
@@ -211,6 +198,23 @@
             <numerusform>%n bundles created</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The nodes also need %n jars that the bundles lack.</source>
+        <translation>
+            <numerusform>The nodes also need %n jar that the bundles lack.</numerusform>
+            <numerusform>The nodes also need %n jars that the bundles lack.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>das::ChangeSummary</name>
+    <message numerus="yes">
+        <source>%n nodes were not compared, because the product pack is missing.</source>
+        <translation>
+            <numerusform>%n node was not compared, because the product pack is missing.</numerusform>
+            <numerusform>%n nodes were not compared, because the product pack is missing.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::ChangeTreeModel</name>
@@ -226,6 +230,26 @@
         <translation>
             <numerusform>%n node</numerusform>
             <numerusform>%n nodes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>das::ChangesView</name>
+    <message numerus="yes">
+        <source>%n lines</source>
+        <translation>
+            <numerusform>%n line</numerusform>
+            <numerusform>%n lines</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>das::ClusterTasks</name>
+    <message numerus="yes">
+        <source>Trust %n unknown host keys?</source>
+        <translation>
+            <numerusform>Trust %n unknown host key?</numerusform>
+            <numerusform>Trust %n unknown host keys?</numerusform>
         </translation>
     </message>
 </context>
@@ -372,6 +396,27 @@
             <numerusform>Restore %n nodes?</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The product pack is unpacked into %n folders first.</source>
+        <translation>
+            <numerusform>The product pack is unpacked into %n folder first.</numerusform>
+            <numerusform>The product pack is unpacked into %n folders first.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have no folder and are skipped.</source>
+        <translation>
+            <numerusform>%n node has no folder and is skipped.</numerusform>
+            <numerusform>%n nodes have no folder and are skipped.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files changed. You can undo this deployment on the Backups tab.</source>
+        <translation>
+            <numerusform>%n file changed. You can undo this deployment on the Backups tab.</numerusform>
+            <numerusform>%n files changed. You can undo this deployment on the Backups tab.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::HostsModel</name>
@@ -429,13 +474,6 @@
 </context>
 <context>
     <name>das::NodeActions</name>
-    <message numerus="yes">
-        <source>add %n nodes</source>
-        <translation>
-            <numerusform>add node</numerusform>
-            <numerusform>add %n nodes</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>duplicate %n nodes</source>
         <translation>
@@ -559,6 +597,23 @@
     </message>
 </context>
 <context>
+    <name>das::PlanDrawing</name>
+    <message numerus="yes">
+        <source>%n connections</source>
+        <translation type="unfinished">
+            <numerusform>%n connection</numerusform>
+            <numerusform>%n connections</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n services</source>
+        <translation type="unfinished">
+            <numerusform>%n service</numerusform>
+            <numerusform>%n services</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>das::ReadClusterPopover</name>
     <message numerus="yes">
         <source>Import %n nodes</source>
@@ -579,6 +634,23 @@
         <translation>
             <numerusform>Sign in to %n more host of the cluster?</numerusform>
             <numerusform>Sign in to %n more hosts of the cluster?</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>das::ReviewPage</name>
+    <message numerus="yes">
+        <source>%n files will change</source>
+        <translation>
+            <numerusform>%n file will change</numerusform>
+            <numerusform>%n files will change</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Drivers: %n files are missing.</source>
+        <translation>
+            <numerusform>Drivers: %n file is missing.</numerusform>
+            <numerusform>Drivers: %n files are missing.</numerusform>
         </translation>
     </message>
 </context>
@@ -668,6 +740,13 @@
             <numerusform>Remove %n nodes from the cluster?</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n files that you have not reviewed would change</source>
+        <translation>
+            <numerusform>%n file that you have not reviewed would change</numerusform>
+            <numerusform>%n files that you have not reviewed would change</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::StartPage</name>
@@ -676,30 +755,6 @@
         <translation>
             <numerusform>This plan was imported from %n installation folder: %1.</numerusform>
             <numerusform>This plan was imported from %n installation folders: %1.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::TopologyPage</name>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n node</numerusform>
-            <numerusform>%n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n services</source>
-        <translation>
-            <numerusform>%n service</numerusform>
-            <numerusform>%n services</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n connections</source>
-        <translation>
-            <numerusform>%n connection</numerusform>
-            <numerusform>%n connections</numerusform>
         </translation>
     </message>
 </context>

@@ -2,6 +2,105 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="pt_BR" sourcelanguage="en">
 <context>
+    <name>ClusterPage</name>
+    <message>
+        <source>The live state of the nodes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2 running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Deploy page, and changes nothing. Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Send test event sends one event to each receiver, and reads it back from the event store and the index. The arrows show how far it has come.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Send &amp;test event</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open &amp;dashboard</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Open console</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes are not checked</source>
+        <translation type="unfinished">Os nós não foram verificados</translation>
+    </message>
+    <message>
+        <source>Checking connects over SSH and changes nothing.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the address and folder of each node first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Observed at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Checking the nodes...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Chec&amp;k again</source>
+        <translation type="unfinished">Verificar &amp;de novo</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k nodes</source>
+        <translation type="unfinished">Veri&amp;ficar nós</translation>
+    </message>
+    <message>
+        <source>Starting</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restarting</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart %1?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server stops, and does no work until it has started again. This can take several minutes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Restart</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">Cancelar</translation>
+    </message>
+    <message>
+        <source>End of the log of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server has not written a log.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -477,10 +576,6 @@
     <message>
         <source>Set &quot;%1&quot; there, or this value on all others</source>
         <translation>Escreva “%1” ali ou, em todos os outros, o que consta aqui</translation>
-    </message>
-    <message>
-        <source>All nodes must have the same.</source>
-        <translation>Todos os nós devem ter o mesmo.</translation>
     </message>
     <message>
         <source>A plan cannot contain the value &quot;%1&quot;</source>
@@ -1403,84 +1498,8 @@
         <translation>%1 não é resolvido nesta máquina</translation>
     </message>
     <message>
-        <source>The name server does not respond for %1</source>
-        <translation>O resolvedor desta máquina não responde sobre %1</translation>
-    </message>
-    <message>
-        <source>Each node gets the line “%1 %2” in its hosts file</source>
-        <translation>Cada nó recebe a linha “%1 %2” do arquivo hosts do bundle</translation>
-    </message>
-    <message>
         <source>Check the spelling, or add its address to the hosts table of the plan</source>
         <translation>Verifique a grafia ou informe o endereço na tabela de hosts do plano</translation>
-    </message>
-    <message>
-        <source>It is this computer itself</source>
-        <translation>Refere-se a esta própria máquina</translation>
-    </message>
-    <message>
-        <source>%1 is %2 in the plan, but resolves to %3 on this computer</source>
-        <translation>%1 é %2 no plano e é resolvido como %3 nesta máquina</translation>
-    </message>
-    <message>
-        <source>Correct the plan, or the hosts file or name server of this computer</source>
-        <translation>Um deles está errado: corrija o plano, o arquivo hosts desta máquina ou o servidor de nomes</translation>
-    </message>
-    <message>
-        <source>%1 resolves to %2</source>
-        <translation>%1 é resolvido como %2</translation>
-    </message>
-    <message>
-        <source>Not tested: it does not resolve here</source>
-        <translation>Não testado: não é resolvido aqui</translation>
-    </message>
-    <message>
-        <source>%1 has no reverse DNS entry</source>
-        <translation>%1 não leva de volta a nenhum nome</translation>
-    </message>
-    <message>
-        <source>HBase and HDFS need it. Add it to the name server, or add the line “%1 %2” to the hosts file of each host</source>
-        <translation>O HBase e o HDFS procuram suas máquinas nos dois sentidos: crie uma entrada reversa no servidor de nomes ou ponha a linha “%1 %2” no arquivo hosts de cada máquina</translation>
-    </message>
-    <message>
-        <source>The reverse DNS entry of %1 is %2, not %3</source>
-        <translation>%1 leva de volta a %2, e não a %3</translation>
-    </message>
-    <message>
-        <source>Put the name from the plan first in the hosts file, or in the reverse DNS entry</source>
-        <translation>Ponha o nome usado no plano em primeiro lugar na linha do arquivo hosts ou na entrada reversa do servidor de nomes</translation>
-    </message>
-    <message>
-        <source>The reverse DNS entry of %1 is %2</source>
-        <translation>%1 leva de volta a %2</translation>
-    </message>
-    <message>
-        <source>In the plan, %1 has the loopback address %2</source>
-        <translation>O próprio plano dá a %1 o endereço de loopback %2</translation>
-    </message>
-    <message>
-        <source>This is correct only if everything runs on one host</source>
-        <translation>Ele só alcança a própria máquina: correto quando tudo roda em uma só</translation>
-    </message>
-    <message>
-        <source>%1 resolves to the loopback address %2 on this computer, but is %3 in the plan</source>
-        <translation>%1 é resolvido como o endereço de loopback %2 nesta máquina; o plano diz %3</translation>
-    </message>
-    <message>
-        <source>Replace the line of %1 in /etc/hosts with “%2 %1”. Otherwise other hosts cannot reach its server</source>
-        <translation>Substitua a linha de %1 em /etc/hosts por “%2 %1”: ninguém mais alcança um servidor que obtém dela o seu endereço</translation>
-    </message>
-    <message>
-        <source>%1 resolves to the loopback address %2</source>
-        <translation>%1 é resolvido como o endereço de loopback %2</translation>
-    </message>
-    <message>
-        <source>On each node, this is the node itself. Use a name or address that the others can reach</source>
-        <translation>Em cada nó isso indica o próprio nó: use o nome ou endereço pelo qual os outros o alcançam</translation>
-    </message>
-    <message>
-        <source>It is not a loopback address</source>
-        <translation>Não é um endereço de loopback</translation>
     </message>
     <message>
         <source>Stopped</source>
@@ -1505,18 +1524,6 @@
     <message>
         <source>Find it with “ss -ltnp” and stop it, or use another port or port offset for %1</source>
         <translation>Veja quem é com “ss -ltnp”; pare-o ou dê a %1 outra porta ou outro offset de portas</translation>
-    </message>
-    <message>
-        <source>Name to address</source>
-        <translation>Nome para endereço</translation>
-    </message>
-    <message>
-        <source>Address to name</source>
-        <translation>Endereço para nome</translation>
-    </message>
-    <message>
-        <source>Loopback</source>
-        <translation>Loopback</translation>
     </message>
     <message>
         <source>Free ports</source>
@@ -1871,10 +1878,6 @@
         <translation>%1 nós com %2 pools de %3 cada. </translation>
     </message>
     <message>
-        <source>The server allows %1 connections. This cluster may open %2, and others use %3</source>
-        <translation>O servidor permite %1 conexões, este cluster pode abrir %2, e outros ocupam %3</translation>
-    </message>
-    <message>
         <source>Set max_connections to %1 in my.cnf</source>
         <translation>Defina max_connections como %1 em my.cnf</translation>
     </message>
@@ -1885,10 +1888,6 @@
     <message>
         <source>Increase MAX_USER_CONNECTIONS of the user to %1</source>
         <translation>Aumente MAX_USER_CONNECTIONS da conta para %1</translation>
-    </message>
-    <message>
-        <source>The server allows %1 connections. This cluster may open %2</source>
-        <translation>O servidor permite %1 conexões, este cluster pode abrir %2</translation>
     </message>
     <message>
         <source>Before it has tables: ALTER DATABASE %1 CHARACTER SET latin1</source>
@@ -2147,10 +2146,6 @@
         <translation>Não testado: não há repositório</translation>
     </message>
     <message>
-        <source>The user can read</source>
-        <translation>O usuário pode ler</translation>
-    </message>
-    <message>
         <source>Committing requires a user</source>
         <translation>Ninguém pode fazer commit sem se autenticar</translation>
     </message>
@@ -2331,22 +2326,6 @@
         <translation>não pode ser colocado no lugar</translation>
     </message>
     <message>
-        <source>(no id)</source>
-        <translation>(sem id)</translation>
-    </message>
-    <message>
-        <source>no address</source>
-        <translation>sem endereço</translation>
-    </message>
-    <message>
-        <source>offset %1</source>
-        <translation>offset %1</translation>
-    </message>
-    <message>
-        <source>commits to Subversion</source>
-        <translation>faz commit no Subversion</translation>
-    </message>
-    <message>
         <source>fully distributed</source>
         <translation>totalmente distribuído</translation>
     </message>
@@ -2391,10 +2370,6 @@
         <translation>%1 dicas</translation>
     </message>
     <message>
-        <source>and %1 more</source>
-        <translation>e mais %1</translation>
-    </message>
-    <message>
         <source>Receiver</source>
         <translation>Receptor</translation>
     </message>
@@ -2423,45 +2398,12 @@
         <translation>Analisadores</translation>
     </message>
     <message>
-        <source>Dashboards</source>
-        <translation>Dashboards</translation>
-    </message>
-    <message>
         <source>All roles</source>
         <translation>Todos os papéis</translation>
     </message>
     <message>
         <source>No role</source>
         <translation>Sem papel</translation>
-    </message>
-    <message>
-        <source>Thrift %1</source>
-        <translation>Thrift %1</translation>
-    </message>
-    <message>
-        <source>Binary %1</source>
-        <translation>Binário %1</translation>
-    </message>
-    <message>
-        <source>Spark %1</source>
-        <translation>Spark %1</translation>
-    </message>
-    <message>
-        <source>Spark web UI %1</source>
-        <translation>Páginas do Spark %1</translation>
-    </message>
-    <message>
-        <source>Port offsets differ</source>
-        <translation>As portas diferem pelo offset</translation>
-    </message>
-    <message>
-        <source>No additional ports</source>
-        <translation>Sem portas próprias</translation>
-    </message>
-    <message>
-        <source>%1 to %2</source>
-        <comment>a range: receiver1 to 80</comment>
-        <translation>%1 a %2</translation>
     </message>
     <message>
         <source>Cluster</source>
@@ -2492,26 +2434,6 @@
         <translation>%1 bancos de dados</translation>
     </message>
     <message>
-        <source>Cluster port %1</source>
-        <translation>Porta do cluster %1</translation>
-    </message>
-    <message>
-        <source>Cluster ports %1 to %2</source>
-        <translation>Portas do cluster %1 a %2</translation>
-    </message>
-    <message>
-        <source>No nodes</source>
-        <translation>Ainda não há nós</translation>
-    </message>
-    <message>
-        <source>Cluster %1</source>
-        <translation>Cluster %1</translation>
-    </message>
-    <message>
-        <source>connection passed</source>
-        <translation>conexão comprovada</translation>
-    </message>
-    <message>
         <source>warning</source>
         <translation>aviso</translation>
     </message>
@@ -2522,34 +2444,6 @@
     <message>
         <source>not tested</source>
         <translation>não testado</translation>
-    </message>
-    <message>
-        <source>cannot be reached</source>
-        <translation>inacessível</translation>
-    </message>
-    <message>
-        <source>Services: %1.</source>
-        <translation>Serviços: %1.</translation>
-    </message>
-    <message>
-        <source>ok</source>
-        <translation>ok</translation>
-    </message>
-    <message>
-        <source>passed</source>
-        <translation>comprovado</translation>
-    </message>
-    <message>
-        <source>all %1 services</source>
-        <translation>todos os %1 serviços</translation>
-    </message>
-    <message>
-        <source>all nodes</source>
-        <translation>todos os nós</translation>
-    </message>
-    <message>
-        <source>Services</source>
-        <translation>Serviços</translation>
     </message>
     <message>
         <source>Switch to Custom</source>
@@ -3412,16 +3306,8 @@
         <translation>Deixe-o de fora</translation>
     </message>
     <message>
-        <source>%1 is not in the hosts table</source>
-        <translation>%1 não está na tabela de hosts</translation>
-    </message>
-    <message>
         <source>Every node must resolve every Hadoop host, through DNS or its hosts file.</source>
         <translation>Todos os nós devem resolver todos os hosts do Hadoop, por DNS ou pelo arquivo hosts.</translation>
-    </message>
-    <message>
-        <source>Add it to the hosts table, or to DNS</source>
-        <translation>Adicione-o ali ou certifique-se de que o DNS o conheça</translation>
     </message>
     <message>
         <source>A host name in the hosts table is missing</source>
@@ -3608,48 +3494,16 @@
         <translation>Leia o log a partir desta linha</translation>
     </message>
     <message>
-        <source>no log</source>
-        <translation>sem log</translation>
-    </message>
-    <message>
-        <source>stopped</source>
-        <translation>parado</translation>
-    </message>
-    <message>
         <source>started in %1 s</source>
         <translation>iniciado em %1 s</translation>
-    </message>
-    <message>
-        <source>not started</source>
-        <translation>não iniciado</translation>
     </message>
     <message>
         <source>coordinator</source>
         <translation>coordenador</translation>
     </message>
     <message>
-        <source>stores running</source>
-        <translation>armazenamentos ativos</translation>
-    </message>
-    <message>
         <source>Spark master</source>
         <translation>master do Spark</translation>
-    </message>
-    <message>
-        <source>Spark worker</source>
-        <translation>worker do Spark</translation>
-    </message>
-    <message>
-        <source>Spark client</source>
-        <translation>cliente do Spark</translation>
-    </message>
-    <message>
-        <source>HA %1</source>
-        <translation>HA %1</translation>
-    </message>
-    <message>
-        <source>commits artifacts</source>
-        <translation>faz commit de artefatos</translation>
     </message>
     <message>
         <source>An index is too long for the database&apos;s character set</source>
@@ -4100,16 +3954,8 @@
         <translation>o log não é um arquivo: é um pipe ou um dispositivo</translation>
     </message>
     <message>
-        <source>the log cannot be read</source>
-        <translation>o log não pode ser lido</translation>
-    </message>
-    <message>
         <source>Log missing: %1</source>
         <translation>Sem log: %1</translation>
-    </message>
-    <message>
-        <source>Start the node, or choose its log with --logs %1=FILE</source>
-        <translation>Inicie o nó ou indique seu log com --logs %1=FILE</translation>
     </message>
     <message>
         <source>The log contains no server messages</source>
@@ -4118,10 +3964,6 @@
     <message>
         <source>Start the node, or choose its wso2carbon.log with --logs %1=FILE</source>
         <translation>Inicie o nó ou indique seu wso2carbon.log com --logs %1=FILE</translation>
-    </message>
-    <message>
-        <source>The log does not contain the start of the server</source>
-        <translation>O log começa depois da inicialização do servidor; por isso, todas as suas linhas são tomadas como uma só execução</translation>
     </message>
     <message>
         <source>Copy the older wso2carbon.log.YYYY-MM-DD to the same folder</source>
@@ -4144,16 +3986,8 @@
         <translation>A inicialização não terminou</translation>
     </message>
     <message>
-        <source>Wait for &quot;WSO2 Carbon started in&quot;, then verify again</source>
-        <translation>Espere por “WSO2 Carbon started in” e verifique novamente</translation>
-    </message>
-    <message>
         <source>The server is stopped</source>
         <translation>O servidor foi parado</translation>
-    </message>
-    <message>
-        <source>Start it again</source>
-        <translation>Inicie-o novamente</translation>
     </message>
     <message>
         <source>Clustering is off</source>
@@ -4192,24 +4026,12 @@
         <translation>Se ambos estão em execução, a rede entre eles caiu: abra a porta do cluster nos dois sentidos e inicie um deles novamente</translation>
     </message>
     <message>
-        <source>%1 left the cluster at %2</source>
-        <translation>%1 saiu (%2) e não voltou</translation>
-    </message>
-    <message>
-        <source>%1 lost the connection at %2</source>
-        <translation>%1 o perdeu (%2)</translation>
-    </message>
-    <message>
         <source>Not in one cluster with %1</source>
         <translation>Nenhum log o mostra no mesmo cluster que %1</translation>
     </message>
     <message>
         <source>Compare domain, addresses and members (das-setup diff). Open the cluster port in both directions</source>
         <translation>Compare domínio, endereços e membros (das-setup diff) e abra a porta do cluster nos dois sentidos</translation>
-    </message>
-    <message>
-        <source>Not verified with %1: a log is missing, or a server is still starting</source>
-        <translation>Não comprovado que está no mesmo cluster que %1: falta um log ou uma inicialização não terminou</translation>
     </message>
     <message>
         <source>%1 is in the cluster, but not in the plan</source>
@@ -4234,10 +4056,6 @@
     <message>
         <source>Compare the node&apos;s files with the plan: das-setup diff</source>
         <translation>Compare os arquivos do nó com o plano: das-setup diff</translation>
-    </message>
-    <message>
-        <source>the installation folder is missing in the plan</source>
-        <translation>o plano não dá diretório de instalação ao nó</translation>
     </message>
     <message>
         <source>%1 does not exist</source>
@@ -4327,18 +4145,6 @@
         <source>the node that commits</source>
         <translation>um nó com AutoCommit</translation>
     </message>
-    <message>
-        <source>No artifacts committed to Subversion yet</source>
-        <translation>Ainda não houve commit no Subversion</translation>
-    </message>
-    <message>
-        <source>Normal until you deploy an artifact on this node</source>
-        <translation>Esperado até que o primeiro artefato seja implantado aqui</translation>
-    </message>
-    <message>
-        <source>, missing: %1</source>
-        <translation>, faltam: %1</translation>
-    </message>
     <message numerus="yes">
         <source> (%n times)</source>
         <translation>
@@ -4409,10 +4215,6 @@
     <message>
         <source>unknown argument: %1</source>
         <translation>não reconhecido aqui: %1</translation>
-    </message>
-    <message>
-        <source>a verb is missing</source>
-        <translation>falta um comando</translation>
     </message>
     <message>
         <source>%1 takes one value</source>
@@ -4531,10 +4333,6 @@
         <translation>Configura um cluster do WSO2 DAS ou do EI Analytics a partir de um só arquivo de plano: verifica-o, mostra cada linha que vai mudar e grava um bundle para cada nó.</translation>
     </message>
     <message>
-        <source>Verbs:</source>
-        <translation>Comandos:</translation>
-    </message>
-    <message>
         <source>Options:</source>
         <translation>Opções:</translation>
     </message>
@@ -4561,10 +4359,6 @@
     <message>
         <source>The plan file to create</source>
         <translation>Grava o plano neste arquivo</translation>
-    </message>
-    <message>
-        <source>Prints one line for each test: status, service, target, result, fix. Exit code 1: a test failed.</source>
-        <translation>Uma linha para cada verificação: status, teste, destino, o que foi encontrado, o que fazer. Código de saída 1: uma verificação falhou.</translation>
     </message>
     <message>
         <source>Timeout for each target, in seconds</source>
@@ -4621,18 +4415,6 @@
     <message>
         <source>Creates the plan and a small sample pack in this folder</source>
         <translation>Grava nesta pasta o plano e um pequeno pacote de exemplo com que ele funciona</translation>
-    </message>
-    <message>
-        <source>Verifies from the logs that all nodes have joined the cluster</source>
-        <translation>Lê o wso2carbon.log de cada nó: quais membros entraram, quais erros constam nele</translation>
-    </message>
-    <message>
-        <source>Exit code 1: a node is missing, or a log contains errors. Exit code 3: a log cannot be read, or all logs are missing.</source>
-        <translation>Código de saída 1: falta um membro ou um log contém um erro. Código de saída 3: um log não pode ser lido ou não há nenhum.</translation>
-    </message>
-    <message>
-        <source>Reads this log instead of the one in the installation folder</source>
-        <translation>Um log que não está no diretório de instalação do nó; os arquivos mais antigos dele ao lado também são lidos</translation>
     </message>
     <message>
         <source>Cannot create the folder %1.</source>
@@ -5003,10 +4785,6 @@
         <translation>Use uma pasta vazia para um novo cluster</translation>
     </message>
     <message>
-        <source>The user can read. The node that commits creates %1</source>
-        <translation>O usuário pode ler; o nó que faz commit cria %1</translation>
-    </message>
-    <message>
         <source>, or create the missing folder: svn mkdir --parents %1</source>
         <translation>, ou crie para ele a que falta: svn mkdir --parents %1</translation>
     </message>
@@ -5113,10 +4891,6 @@
     <message>
         <source>Add it to the hosts table. For an HA nameservice, enter the active NameNode as hdfs://host:port</source>
         <translation>Adicione-o ali. Se for um nameservice de HA, indique o NameNode ativo como hdfs://host:port</translation>
-    </message>
-    <message>
-        <source>Add the missing logs</source>
-        <translation>Só os nós ativos registram no log os que entram: forneça todos os logs</translation>
     </message>
     <message>
         <source>the log contains several containers, such as %1; save each in a separate file</source>
@@ -5235,10 +5009,6 @@
         <translation>O Spark usa o endereço a que leva o nome da máquina, e a máquina não o tem</translation>
     </message>
     <message>
-        <source>Restart this node</source>
-        <translation>Inicie este nó novamente</translation>
-    </message>
-    <message>
         <source>Stop the node, delete the write.lock named in this line, then start the node</source>
         <translation>Pare o nó, exclua o write.lock que a linha indica e inicie-o novamente</translation>
     </message>
@@ -5285,10 +5055,6 @@
     <message>
         <source>all %1</source>
         <translation>todos (%1)</translation>
-    </message>
-    <message>
-        <source>the largest pool of %1</source>
-        <translation>o maior pool de %1</translation>
     </message>
     <message>
         <source>the kind of database server</source>
@@ -5473,10 +5239,6 @@
     <message>
         <source>On every ESB node, replace this line in repository/conf/synapse.properties. Then restart the ESB.</source>
         <translation>Em cada nó do ESB, em repository/conf/synapse.properties: no lugar da linha com esse nome. Depois, inicie o ESB novamente.</translation>
-    </message>
-    <message>
-        <source>Keep all addresses in one pair of braces. With two pairs, every event counts twice.</source>
-        <translation>Todos os endereços ficam em um só par de chaves: em dois, cada requisição contaria duas vezes.</translation>
     </message>
     <message>
         <source>Statistics of API Manager</source>
@@ -5799,18 +5561,6 @@
         <translation>Escreva o mesmo servidor de e-mail no output-event-adapters.xml de ambos</translation>
     </message>
     <message>
-        <source>stores events</source>
-        <translation>armazena os eventos</translation>
-    </message>
-    <message>
-        <source>does not store events</source>
-        <translation>deixa os eventos para o outro</translation>
-    </message>
-    <message>
-        <source>Events are not stored: each receiver relies on the other</source>
-        <translation>Nenhum nó armazena eventos: cada receptor os deixa para o outro</translation>
-    </message>
-    <message>
         <source>Drop the database and create it with CHARACTER SET latin1. Its tables appear after some minutes</source>
         <translation>Exclua-o e crie-o com CHARACTER SET latin1: as tabelas dele aparecem minutos depois</translation>
     </message>
@@ -6021,10 +5771,6 @@
         <translation>Informe o caminho completo</translation>
     </message>
     <message>
-        <source>The administrator still has the default password, admin: %1</source>
-        <translation>O administrador ainda tem a senha do pacote, admin: %1</translation>
-    </message>
-    <message>
         <source>Anyone could sign in to the management console.</source>
         <translation>Todos a conhecem, e ela abre o console e tudo o que os servidores guardam.</translation>
     </message>
@@ -6045,10 +5791,6 @@
         <translation>Quem tem um pacote pode ler o que é enviado criptografado e se passar por este servidor.</translation>
     </message>
     <message>
-        <source>The keystore still has the default password, wso2carbon: %1</source>
-        <translation>A keystore ainda tem a senha do pacote, wso2carbon: %1</translation>
-    </message>
-    <message>
         <source>Only the file permissions protect the key.</source>
         <translation>Todos a conhecem: só as permissões do arquivo protegem a chave.</translation>
     </message>
@@ -6059,14 +5801,6 @@
     <message>
         <source>The certificate of the server expires within %1 days: %2</source>
         <translation>O certificado do servidor expira em menos de %1 dias: %2</translation>
-    </message>
-    <message>
-        <source>Not in the cluster</source>
-        <translation>Não está no mesmo cluster que os outros</translation>
-    </message>
-    <message>
-        <source>Other errors</source>
-        <translation>Outros erros</translation>
     </message>
     <message>
         <source>Choose a supported product</source>
@@ -6300,10 +6034,6 @@
         <translation>Outra implantação não terminou (%1). Continuar mesmo assim?</translation>
     </message>
     <message>
-        <source>is being checked</source>
-        <translation>está sendo verificado</translation>
-    </message>
-    <message>
         <source>its files change</source>
         <translation>seus arquivos mudam</translation>
     </message>
@@ -6334,10 +6064,6 @@
     <message>
         <source>Downloads missing jars with Maven and includes them</source>
         <translation>Baixa com o Maven os jars que faltam e os inclui</translation>
-    </message>
-    <message>
-        <source>Draws the flow of events in 16:9, for a presentation</source>
-        <translation>Desenha o fluxo de eventos em 16:9, para uma apresentação</translation>
     </message>
     <message>
         <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
@@ -6386,10 +6112,6 @@
     <message>
         <source>Publishers</source>
         <translation>Publicadores</translation>
-    </message>
-    <message>
-        <source>Stores</source>
-        <translation>Armazenamentos</translation>
     </message>
     <message>
         <source>Dashboard users</source>
@@ -6488,10 +6210,6 @@
         <translation>Este nó esperou por um indexador que havia saído</translation>
     </message>
     <message>
-        <source>Compares the plan with the snapshots, the installation folders on this computer, or the original files. Exit code 1: there are differences.</source>
-        <translation>Compara o plano com os snapshots, os diretórios de instalação desta máquina ou os arquivos originais. Código de saída 1: há diferenças.</translation>
-    </message>
-    <message>
         <source>Skipped; %1 answers the question: %2</source>
         <translation>Ignorado; %1 responde à pergunta: %2</translation>
     </message>
@@ -6509,10 +6227,6 @@
     <message>
         <source>Skipped: %1 needs a password for sudo, or another SSH user</source>
         <translation>Ignorado: %1 precisa de uma senha do sudo ou de outro usuário SSH</translation>
-    </message>
-    <message>
-        <source>USER@HOST of a node, or the installation folders or snapshots of all nodes</source>
-        <translation>USER@HOST de um nó, ou os diretórios de instalação ou snapshots de todos os nós</translation>
     </message>
     <message>
         <source>Signs in to the other members without asking</source>
@@ -6751,10 +6465,6 @@
         <translation>SvnUrlAppendTenantId no carbon.xml de cada nó. Sem isso, todos os tenants compartilham uma só pasta e seus artefatos se misturam.</translation>
     </message>
     <message>
-        <source>No&amp;de that commits</source>
-        <translation>Nó que faz &amp;commit</translation>
-    </message>
-    <message>
         <source>Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; other nodes do not commit them.</source>
         <translation>AutoCommit em carbon.xml: ativado neste nó, desativado em todos os outros. Implante somente aqui; o que é implantado em outro nó fica lá.</translation>
     </message>
@@ -6879,14 +6589,6 @@
         <translation>Para um nó novo ou perdido: o nó do qual ele recebe a configuração, as keystores e os jars.</translation>
     </message>
     <message>
-        <source>Users: HTTPS %1</source>
-        <translation>Usuários: HTTPS %1</translation>
-    </message>
-    <message>
-        <source>Get them with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
-        <translation>Obtenha-as com &quot;Baixar jars&quot; ou com bundle --fetch-jars</translation>
-    </message>
-    <message>
         <source>Use the SVN client libraries in %1</source>
         <translation>Usar as bibliotecas cliente do SVN em %1</translation>
     </message>
@@ -6955,20 +6657,8 @@
         <translation>O cliente do SVN não consegue gravar na pasta pessoal do usuário do servidor</translation>
     </message>
     <message>
-        <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
-        <translation>Inicie todos os indexadores. Enquanto espera, este nó pode registrar novos membros com atraso: verifique de novo em dois minutos</translation>
-    </message>
-    <message>
         <source>restarts together with all others; the database must accept the previous password</source>
         <translation>reinicia junto com todos os outros; o banco de dados deve aceitar a senha anterior</translation>
-    </message>
-    <message>
-        <source>Get %1 (%2) with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
-        <translation>Obtenha %1 (%2) com &quot;Baixar jars&quot; ou com bundle --fetch-jars</translation>
-    </message>
-    <message>
-        <source>%1 is not on this computer, so its files and jars are not checked</source>
-        <translation>%1 não está neste computador; seus arquivos e JARs não são verificados</translation>
     </message>
     <message>
         <source>%1 would not join: the plan keeps the membership settings of axis2.xml, which the original file lacks. Choose the node whose settings it takes (&quot;like&quot;)</source>
@@ -7191,13 +6881,6 @@
         <source>%1 on %2</source>
         <translation>%1 em %2</translation>
     </message>
-    <message numerus="yes">
-        <source>%n connections not tested</source>
-        <translation>
-            <numerusform>%n conexão não testada</numerusform>
-            <numerusform>%n conexões não testadas</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Testing %1 of %2. You can keep working.</source>
         <translation>Testando, %1 de %2. Você pode continuar trabalhando.</translation>
@@ -7209,17 +6892,6 @@
     <message>
         <source>Stopped at %1. %2</source>
         <translation>Interrompido (%1). %2</translation>
-    </message>
-    <message>
-        <source>Tested at %1 in %2. %3</source>
-        <translation>Testado (%1) em %2. %3</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n connections failed</source>
-        <translation>
-            <numerusform>%n conexão falhou</numerusform>
-            <numerusform>%n conexões falharam</numerusform>
-        </translation>
     </message>
     <message>
         <source>Duplicate name: %1</source>
@@ -7245,10 +6917,6 @@
         <source>passed</source>
         <comment>a test</comment>
         <translation>aprovado</translation>
-    </message>
-    <message>
-        <source>warned</source>
-        <translation>com aviso</translation>
     </message>
     <message>
         <source>failed</source>
@@ -7284,10 +6952,6 @@
     <message>
         <source>%1 similar</source>
         <translation>mais %1 como este</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
     </message>
     <message>
         <source>%1 is not a valid product pack</source>
@@ -7334,206 +6998,8 @@
         <translation>O colchete “[” não foi fechado</translation>
     </message>
     <message>
-        <source>no log chosen</source>
-        <translation>nenhum log escolhido</translation>
-    </message>
-    <message>
-        <source>not a server log</source>
-        <translation>não é log de servidor</translation>
-    </message>
-    <message>
-        <source>not readable</source>
-        <translation>ilegível</translation>
-    </message>
-    <message>
-        <source>starting</source>
-        <translation>iniciando</translation>
-    </message>
-    <message>
-        <source>started</source>
-        <translation>iniciado</translation>
-    </message>
-    <message>
-        <source>joined</source>
-        <translation>entrou</translation>
-    </message>
-    <message>
-        <source>read</source>
-        <translation>lido</translation>
-    </message>
-    <message>
-        <source>reading</source>
-        <translation>lendo</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <comment>a count</comment>
-        <translation>%1 de %2</translation>
-    </message>
-    <message>
-        <source>  |  </source>
-        <comment>between two clusters</comment>
-        <translation>  |  </translation>
-    </message>
-    <message>
-        <source>Cannot read the logs</source>
-        <translation>Nenhum log pode ser lido</translation>
-    </message>
-    <message>
-        <source>%1 is not a server log.</source>
-        <translation>%1 não contém nenhuma linha de um servidor.</translation>
-    </message>
-    <message>
-        <source>Not started</source>
-        <translation>Ainda não iniciado</translation>
-    </message>
-    <message>
-        <source>Start the nodes. If they run on other hosts, choose copies of their logs, or drop them here.</source>
-        <translation>Inicie os nós. Se eles rodam em outros hosts, escolha cópias dos logs ou solte-as aqui.</translation>
-    </message>
-    <message>
-        <source>No logs found</source>
-        <translation>Nenhum log é conhecido</translation>
-    </message>
-    <message>
-        <source>Choose each node&apos;s wso2carbon.log, or drop the files here.</source>
-        <translation>Escolha o wso2carbon.log de cada nó ou solte os arquivos aqui.</translation>
-    </message>
-    <message>
-        <source>Missing: %1.</source>
-        <translation>Faltam: %1.</translation>
-    </message>
-    <message>
-        <source>The node has started</source>
-        <translation>O nó iniciou</translation>
-    </message>
-    <message>
-        <source>The node has not started</source>
-        <translation>O nó ainda não iniciou</translation>
-    </message>
-    <message>
-        <source>All %1 nodes have joined the cluster</source>
-        <translation>Todos os %1 nós estão em um só cluster</translation>
-    </message>
-    <message>
-        <source>No nodes have joined yet</source>
-        <translation>Ainda não há dois nós no mesmo cluster</translation>
-    </message>
-    <message>
-        <source>Nothing to verify</source>
-        <translation>Ainda não há o que verificar</translation>
-    </message>
-    <message>
-        <source>The plan has no nodes.</source>
-        <translation>O plano não tem nós.</translation>
-    </message>
-    <message>
-        <source>Reading the logs</source>
-        <translation>Lendo os logs</translation>
-    </message>
-    <message>
-        <source>Reading the log of %1</source>
-        <translation>Lendo o log de %1</translation>
-    </message>
-    <message>
-        <source>You can keep working. Leaving this page stops reading.</source>
-        <translation>Você pode continuar trabalhando. Sair da página interrompe a leitura.</translation>
-    </message>
-    <message>
-        <source>Logs not read</source>
-        <translation>Nada foi lido ainda</translation>
-    </message>
-    <message>
-        <source>The nodes form more than one cluster</source>
-        <translation>Mais de um cluster, onde deveria haver um só</translation>
-    </message>
-    <message>
-        <source>No log chosen</source>
-        <translation>Nenhum log escolhido</translation>
-    </message>
-    <message>
-        <source>No node has started</source>
-        <translation>Nenhum nó iniciou ainda</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n errors in the cluster</source>
-        <translation>
-            <numerusform>%n erro no cluster</numerusform>
-            <numerusform>%n erros no cluster</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Errors are listed first.</source>
-        <translation>O que está errado aparece primeiro.</translation>
-    </message>
-    <message>
         <source>Started</source>
         <translation>Iniciado</translation>
-    </message>
-    <message>
-        <source>%1 of %2 joined</source>
-        <translation>%1 de %2 entraram</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %n warnings</source>
-        <translation>
-            <numerusform>%1, %n aviso</numerusform>
-            <numerusform>%1, %n avisos</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The logs are updated while this page is open.</source>
-        <translation>Os logs são acompanhados enquanto esta página está aberta.</translation>
-    </message>
-    <message>
-        <source>No issues in the logs. They are updated while this page is open.</source>
-        <translation>Os logs não mostram nada de errado. Eles são acompanhados enquanto esta página está aberta.</translation>
-    </message>
-    <message>
-        <source>The node failed to start</source>
-        <translation>O nó falhou ao iniciar</translation>
-    </message>
-    <message>
-        <source>Failed to start</source>
-        <translation>Falha ao iniciar</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 nodes have not joined the cluster</source>
-        <translation>
-            <numerusform>%n de %1 nós não está no cluster</numerusform>
-            <numerusform>%n de %1 nós não estão no cluster</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 missing</source>
-        <translation>
-            <numerusform>Falta %n de %1</numerusform>
-            <numerusform>Faltam %n de %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 of %2 have joined so far</source>
-        <translation>%1 de %2 entraram até agora</translation>
-    </message>
-    <message>
-        <source>Not verified</source>
-        <translation>Ainda não verificado</translation>
-    </message>
-    <message>
-        <source>More than one cluster</source>
-        <translation>Mais de um cluster</translation>
-    </message>
-    <message>
-        <source>failed to start</source>
-        <translation>falha ao iniciar</translation>
-    </message>
-    <message>
-        <source>Cannot copy the logs from the nodes</source>
-        <translation>Não foi possível copiar os logs dos nós</translation>
-    </message>
-    <message>
-        <source>not in the cluster</source>
-        <translation>fora do cluster</translation>
     </message>
     <message>
         <source>%1 and %2 share the datasource %3; give both the same database and user</source>
@@ -7584,22 +7050,6 @@
         <translation>Arquivos</translation>
     </message>
     <message>
-        <source>Open dashboard</source>
-        <translation>Abrir painel</translation>
-    </message>
-    <message>
-        <source>Open console</source>
-        <translation>Abrir console</translation>
-    </message>
-    <message>
-        <source>Copy settings for publishers</source>
-        <translation>Copiar configurações para publicadores</translation>
-    </message>
-    <message>
-        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
-        <translation>Entre como o AdminUser do user-mgt.xml: originalmente admin, com a senha admin.</translation>
-    </message>
-    <message>
         <source>Cannot read the pack</source>
         <translation>Pacote ilegível</translation>
     </message>
@@ -7634,18 +7084,6 @@
     <message>
         <source>%1, at character %2</source>
         <translation>%1, no caractere %2</translation>
-    </message>
-    <message>
-        <source>Cluster members</source>
-        <translation>Membros do cluster</translation>
-    </message>
-    <message>
-        <source>The number of other nodes in its cluster, according to all logs.</source>
-        <translation>Com quantos dos outros ele está em um só cluster, segundo todos os logs juntos.</translation>
-    </message>
-    <message>
-        <source>Latest message</source>
-        <translation>Última mensagem</translation>
     </message>
     <message>
         <source>is missing; copy it from the original product pack</source>
@@ -8219,95 +7657,1245 @@
         <source>Test the user with das-setup test. After a conflict, empty deployment/server and restart the server</source>
         <translation type="unfinished"></translation>
     </message>
-</context>
-<context>
-    <name>das::AddRangePopover</name>
     <message>
-        <source>Roles</source>
-        <translation>Papéis</translation>
+        <source>The bundles are ready. Continue with %1</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>New nodes</source>
-        <translation>Os nós que serão adicionados</translation>
+        <source>The product pack %1 does not exist, so its files and jars are not checked</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Note</source>
-        <translation>Observação</translation>
+        <source>Enter the path of the zip from WSO2</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
+        <source>Did you mean &quot;%1&quot;?</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Add nodes</source>
-        <translation>Adicionar nós</translation>
+        <source>unknown option: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>unknown command: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Next: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Management console: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Dashboards: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To check that events arrive, run the command &quot;status&quot; with --event.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>files to change: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compares the plan with the snapshots, the installation folders on this computer, the last deployment over SSH from this computer, or the original files. Exit code 1: there are differences.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Downloaded %1 of %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>tries it on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password of the product&apos;s administrator, for the test event</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Commands:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>imported nodes: %1, issues: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>USER@HOST of a node, the installation folders or snapshots of all nodes, or their parent folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 targets</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>failed: %1, warnings: %2, skipped: %3, passed: %4</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Prints one line for the passed checks of each service, and one for each other check: status, service, target, result, fix. Exit code 1: a test failed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has failed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The connection tests have passed, and the plan is deployed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Plan</source>
+        <translation type="unfinished">Planejar</translation>
+    </message>
+    <message>
+        <source>Passwords</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes have started. They accept the default user admin on all network interfaces.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This pack contains no server, so no jars were downloaded and the nodes cannot start. To start them, use --pack with the zip from WSO2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The sandbox runs until you press Ctrl-C. In another terminal, try:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Testing the connections...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stopping the sandbox...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Runs a small cluster on this computer, to try DAS Setup</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It starts MariaDB and Subversion on 127.0.0.1, writes DIR/sandbox.dasplan and DIR/secrets.json, creates the databases, and deploys two nodes into DIR. All servers stop with Ctrl-C. The same command starts them again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A new folder, or the folder of an earlier sandbox</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The zip from WSO2. With it, the nodes start too, which needs Maven and Java 8. Default: a sample pack without a server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stops the servers as soon as the sandbox is complete</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reads copied logs instead of asking the nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keeps asking the nodes, and prints each change until you press Ctrl-C</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Also sends a test event to each receiver, and reads it back</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>With --event: deploys the test stream without asking</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Shows whether the cluster is working, and if not, why not</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. Exit code 1: a node is not running, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No event was sent. Use --yes to deploy the test stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Waiting for the servers to deploy the test stream, and later to remove it. Each can take a minute</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Password of the administrator %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the log ends at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>sees %1 of %2 peers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>, not seen: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Starts the sandbox in this folder, and opens its plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>wso2carbon.log has no line of the running server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>active receiver since %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>standby receiver since %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark leader since %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>standby Spark master since %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2 index shards as of %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It is unknown whether the nodes are running.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Both nodes are running.</source>
+        <translation type="unfinished"></translation>
     </message>
     <message numerus="yes">
-        <source>Add %n nodes</source>
-        <translation>
-            <numerusform>Adicionar %n nó</numerusform>
-            <numerusform>Adicionar %n nós</numerusform>
+        <source>All %n nodes are running.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 addresses for %2 nodes</source>
-        <translation>%1 endereços para %2 nós</translation>
+        <source>No node is running.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 nodes are running.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>There are %n errors.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>There are %n warnings.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
     </message>
     <message>
-        <source>%1 names for %2 nodes</source>
-        <translation>%1 nomes para %2 nós</translation>
+        <source>it was not read</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 host names for %2 nodes</source>
-        <translation>%1 nomes de host para %2 nós</translation>
+        <source>Active</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>no address</source>
-        <translation>ainda sem endereço</translation>
+        <source>Standby</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>new host</source>
-        <translation>nova máquina</translation>
+        <source>Spark standby</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>same host as %1</source>
-        <translation>máquina de %1</translation>
+        <source>Running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Running, %n errors</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Running, %n warnings</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
     </message>
     <message>
-        <source>%1 already exists</source>
-        <translation>%1 já existe</translation>
+        <source>Unknown</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Write a range as [1-7], or as [01-12] to keep the zeros.</source>
-        <translation>Um intervalo se escreve [1-7]; [01-12] mantém os zeros.</translation>
+        <source>Unreachable</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Ports and port offsets are chosen without conflicts.</source>
-        <translation>As portas e os offsets são escolhidos de modo que nada colida.</translation>
+        <source>Starting</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Add nodes by range</source>
-        <translation>Adicionar nós por intervalo</translation>
+        <source>Test event stored</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>A&amp;ddresses</source>
-        <translation>&amp;Endereços</translation>
+        <source>The password is no longer accepted</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Na&amp;mes</source>
-        <translation>&amp;Nomes</translation>
+        <source>Send the test event again</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>&amp;Host names</source>
-        <translation>Nomes de &amp;host</translation>
+        <source>%1 has refused the event: %2</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Enter one address per new node, or one for all.</source>
-        <translation>Um endereço para cada novo nó ou uma só máquina para todos.</translation>
+        <source>Read the server&apos;s log</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Enter one name per new node, or one that counts up.</source>
-        <translation>Um nome para cada novo nó ou um nome com numeração crescente.</translation>
+        <source>%1 could not check the password: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the server&apos;s log, and test its connection to the user store</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The REST API at %1 reports an error (HTTP status %2): %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The REST API at %1 does not respond as expected (HTTP status %2)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that the server has deployed analytics.war and accepts the administrator&apos;s password, or open the table %1 in the console&apos;s Data Explorer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test event could not be read back at the step &quot;%1&quot; on %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test is incomplete, because the step &quot;%1&quot; on %2 was skipped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test stream could not be removed from %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test event stopped at the step &quot;%1&quot; on %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sign in</source>
+        <translation type="unfinished">Autenticar-se</translation>
+    </message>
+    <message>
+        <source>Deploy stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Send</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Store</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Index</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Clean up</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test was cancelled</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No test event was sent, because no node is a receiver</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test event of each receiver was stored and indexed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test event of each receiver was stored</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server runs, but does not listen on these ports: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Find errors in the log, then restart the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark&apos;s executors keep ending, so scripts fail or hang</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the plan again, which links the other analyzers&apos; installation folders to this one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the executor&apos;s log</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The disk has only %1 MB free</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Free at least 2 GB for logs, indexes and Spark</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server&apos;s certificate expired on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server&apos;s certificate expires on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These files have changed since the last deployment: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If the changes are intended, make sure that the plan agrees with them</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server&apos;s process is suspended</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Resume it with kill -CONT, or restart the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A deployment to this node has not finished (%1). Wait until it ends, or deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that the server has finished starting, that its port offset is the one in the plan, and that no firewall rejects the port</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This computer cannot connect to %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no response</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open port %1 for this computer in the firewall, or send the test event from a computer in the network of the nodes. The event does not use the SSH jump host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The TLS handshake with %1 has failed: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that the server listens on this port, and that it offers TLS 1.2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password was not sent to %1, because this computer does not trust its certificate (SHA-256 %2), and the node&apos;s keystore could not be read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use a keystore in the JKS format, or a certificate that this computer trusts for the node&apos;s address or host name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password was not sent to %1, because its certificate (SHA-256 %2) is not the one in the node&apos;s keystore, and this computer does not trust it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If the keystore was replaced, restart the server. Otherwise check which program responds on this port</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not respond in the expected protocol</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the node&apos;s port offset, and which program listens on this port</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has closed the connection without a response</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has not responded within %2 s</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the server&apos;s log, and check the load of its host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The node could not be inspected, so its certificate is unknown</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Signing in as %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Access denied for %1 with the default password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the administrator&apos;s password (%1)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the administrator&apos;s password (%1), and that this user has the permission to publish events</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sending the event</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server has acknowledged the event</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reading the event of %1 from the event store</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The event store has the event of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has acknowledged the event, but the event store does not have it after %2 s</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the logs of the receivers, test their connection to the event store, and check that %1 uses the same event store</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Searching for the event of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start the indexers. All of them are stopped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A search finds the event of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The event of %1 is stored, but a search does not find it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart an indexer that has dropped out of its group. If the indexers have a backlog, test again later</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No event is sent while the state of a receiver is unknown, because each running receiver needs the test stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This node commits the artifacts to Subversion, and was not seen running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start it, because only this node can deploy the test stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test needs the stream %1. Its three files are written to %2 and removed afterwards. No server restarts. The table %1 stays in the event store, with one record for each receiver. Deploy the test stream?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploying the test stream was not confirmed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Waiting for the test stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test stream could not be written to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server has deployed the stream %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The log does not show within %1 s that the test stream is deployed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the log at this line: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that %1 commits to Subversion, and that %2 updates from it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that the server has finished starting, and that it logs messages of the level INFO</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Removing the test stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Delete the three files named %1 below repository/deployment/server on this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The files of the test stream are removed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Checking...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reached</source>
+        <translation type="unfinished">Alcançado</translation>
+    </message>
+    <message>
+        <source>Configured</source>
+        <translation type="unfinished">Configurado</translation>
+    </message>
+    <message>
+        <source>Joined</source>
+        <translation type="unfinished">Entrou</translation>
+    </message>
+    <message>
+        <source>Restored</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Removed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation type="unfinished">Falhou</translation>
+    </message>
+    <message>
+        <source>In progress</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarts to join the other indexers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It is still not in the group of indexers after two restarts, so searches may miss events</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop all nodes, then run the same command again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarted, because it had dropped out of the group of indexers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keep all addresses in one pair of braces. With two pairs, every event counts twice. Send events only to receivers: other nodes acknowledge them too, but discard them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All nodes must use the same value.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>maxActive (%1)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Maven cannot reach its repository; check the network</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Unpacking was cancelled</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>unknown key. Did you mean &quot;%1&quot;?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cluster n&amp;ame</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Names the plan file, the folder of the bundles and the cluster domain.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Committing no&amp;de</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster needs up to %2 connections; the server allows %1, of which other clients use %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster needs up to %2 connections; the server allows %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read access is OK</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read access is OK. The committing node will create the folder %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has failed: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not respond</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has ended: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is a folder; choose the zip from WSO2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Starting %1...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is not empty; choose a new folder for the sandbox</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this sandbox is already running; stop it, or choose another folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this sandbox was created for another pack; choose a new folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this plan uses servers or folders outside the sandbox; move it to another folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Downloading the JDBC driver and the SVN client libraries...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Starting MariaDB and Subversion...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Creating the databases...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Unpacking the product pack for %1...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The sandbox needs these programs: %1. On Debian, install them with: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Test passed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Error</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No response</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If the active node fails, the standby node takes over.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No address</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>(no name)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>High-availability pair</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Both nodes have all roles</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ZooKeeper: %1 of %2 responded</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Event store</source>
+        <translation type="unfinished">Armazenamento de eventos</translation>
+    </message>
+    <message>
+        <source>Used by all nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 commits</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Download %1 (%2) with --fetch-jars</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Download them with --fetch-jars</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The default administrator password, admin, is still used on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The default keystore password, wso2carbon, is still used on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the IP address of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add it under Host names, or to DNS</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The unknown key &quot;%1&quot; is ignored</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Correct it in the plan file.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The indexer runs, but has dropped out of the group of indexers (as of %1)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart this indexer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No indexer is running, so every search finds nothing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Searches miss events. Index shards without a running owner: %1 of %2 (as of %3)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start or restart the indexers, one after another</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copies of the index belong to a node ID that no node has: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give this ID to the indexer that has replaced the former one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot;, logged at %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot;, logged first at %2 and last at %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The log has an error that DAS Setup does not know</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Earlier: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The other nodes lost this server at %1, although it kept running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open the cluster port in both directions, then restart this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server is down: the other nodes lost it at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check its host, then start the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It lost the connection to %1 at %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Events are not stored, because no running receiver is the active one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compare domain and members, then restart this receiver</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check where log4j.properties sends the log</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose its log with --logs %1=FILE</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cluster members and roles are not verified, because the log does not reach back to the start of the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Send a test event to check that the cluster works</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server is shutting down</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Wait until it has stopped, then start it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server has ended without shutting down. Its log ends at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check whether the host has restarted or run out of memory, then start the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The start is stuck, because the cluster has lost the flag for which every starting node waits</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop all nodes, then start them. Restarting only this node does not help</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The start that began at %1 is stuck</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the end of the log, then restart the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Wait a few minutes, then check again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Testing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Test outdated</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Tested at %1. %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 → %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compared with the installation folders on this computer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compared with the files that were last read from the nodes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compared with the last deployment from this computer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compared with the original files of the product pack.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>JDBC URL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No pending changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 on %2 will change</source>
+        <comment>28 files, 7 nodes</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files</source>
+        <translation type="unfinished">
+            <numerusform>%n arquivo</numerusform>
+            <numerusform>%n arquivos</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes</source>
+        <translation type="unfinished">
+            <numerusform>%n nó</numerusform>
+            <numerusform>%n nós</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Complete cluster configuration</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more changes</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Running servers must restart, and servers with the old and the new values do not form one cluster.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Running servers must restart to use the new values.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Running servers need no restart.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copied</source>
+        <translation type="unfinished">Copiado</translation>
+    </message>
+    <message>
+        <source>A Carbon application failed to deploy, and the server has removed its artifacts again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A publisher is refused because of its password, so its events are lost</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A stream was removed before its event receiver</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Accepted events were not stored, or not indexed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add that name to the certificate, or set the hostname in portal/configs/designer.json to a name that it has</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that all indexers and the event store run, and read the cause below this line</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that receiver&apos;s address, certificate and password in the file in deployment/server/eventpublishers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compare the stream&apos;s definition on this node with that of the publisher</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Correct the password where the publisher keeps it: in api-manager.xml, in its files in deployment/server/eventpublishers, or in its own settings</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Dashboards stay empty, because the certificate lacks the host name that the portal uses</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the stream on this node, in the version that the publisher sends</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Events are dropped, because their stream is not deployed on this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Events are dropped, because they do not match their stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Events are dropped, because this node cannot pass them on to the address in this line</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If this continues although all nodes run, restart this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If you have removed both, or have cancelled a test event, nothing needs to be done</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Install Java 8, set JAVA_HOME to it, and start the server again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the cause below this line, and deploy the file in deployment/server/eventsink again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the error above this line, correct the application, and deploy it again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reduce the heap size of this node in the plan, or add memory</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes, compare rdbms-config.xml with the original file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run the script again. If this repeats, let each Spark worker run only one executor</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark has lost the connection to another analyzer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start all indexers. While it waits, this node may log new members late: check the status again in two minutes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start that analyzer, and open Spark&apos;s ports between the analyzers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start the receiver at that address, and let this node reach it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop the server, delete repository/deployment/server/.svn, and start the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The database has cancelled a write because of a deadlock, so a script has failed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The database refused a write, and the record store does not log the reason</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The events of a stream are not stored, because its event store could not be deployed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host has too little memory for the server&apos;s heap</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The synchronizer fails at every run, probably because its first checkout was interrupted</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This Java is too new for the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This node cannot sign in at the receiver in this line, so its events do not arrive there</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -8315,70 +8903,6 @@
     <message>
         <source>All issues</source>
         <translation>Todos os problemas</translation>
-    </message>
-</context>
-<context>
-    <name>das::AnsibleTarget</name>
-    <message>
-        <source>Files for Ansible</source>
-        <translation>Arquivos para o Ansible</translation>
-    </message>
-    <message>
-        <source>File</source>
-        <translation>Arquivo</translation>
-    </message>
-    <message>
-        <source>Folder for the Ansible files</source>
-        <translation>Pasta dos arquivos do Ansible</translation>
-    </message>
-    <message>
-        <source>Inventory and playbooks that deploy the bundles, start the nodes and restore backups.</source>
-        <translation>Inventário e playbooks que distribuem os bundles, iniciam os nós e revertem.</translation>
-    </message>
-    <message>
-        <source>&amp;Create Ansible files</source>
-        <translation>&amp;Criar arquivos do Ansible</translation>
-    </message>
-    <message>
-        <source>They contain no passwords: enter those in the Ansible vault. Existing settings and vaults are kept.</source>
-        <translation>Eles não contêm senhas: digite-as no vault do Ansible. Configurações e vaults existentes são mantidos.</translation>
-    </message>
-    <message>
-        <source>In %1, %2. Follow the steps in README.md.</source>
-        <translation>Em %1, %2. O README.md de lá traz os passos.</translation>
-    </message>
-    <message>
-        <source>The Ansible files were not created</source>
-        <translation>Os arquivos do Ansible não foram criados</translation>
-    </message>
-    <message>
-        <source>Preparing host %1 of %2: %3</source>
-        <translation>Preparando host %1 de %2: %3</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n hosts</source>
-        <translation>
-            <numerusform>%n host</numerusform>
-            <numerusform>%n hosts</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Ansible files for %n hosts will be created</source>
-        <translation>
-            <numerusform>Serão criados arquivos do Ansible para %n host</numerusform>
-            <numerusform>Serão criados arquivos do Ansible para %n hosts</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Ansible files for %n hosts created</source>
-        <translation>
-            <numerusform>Arquivos do Ansible criados para %n host</numerusform>
-            <numerusform>Arquivos do Ansible criados para %n hosts</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Ansible</source>
-        <translation>Ansible</translation>
     </message>
 </context>
 <context>
@@ -8390,10 +8914,6 @@
     <message>
         <source>checked before restoring</source>
         <translation>verificado antes de restaurar</translation>
-    </message>
-    <message>
-        <source>no files</source>
-        <translation>nenhum arquivo</translation>
     </message>
     <message>
         <source>%1, %2</source>
@@ -8412,8 +8932,12 @@
         <translation>Arquivos</translation>
     </message>
     <message>
-        <source>Edited later</source>
-        <translation>Editado à mão depois</translation>
+        <source>No</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Modified since</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -8566,10 +9090,6 @@
         <translation>Os bundles contêm senhas. Compartilhe-os somente por um canal seguro.</translation>
     </message>
     <message>
-        <source>In %1, %2. They contain passwords. Share them only over a secure channel.</source>
-        <translation>Em %1, %2. Eles contêm senhas. Compartilhe-os somente por um canal seguro.</translation>
-    </message>
-    <message>
         <source>The bundles were not created</source>
         <translation>Os bundles não foram criados</translation>
     </message>
@@ -8610,10 +9130,6 @@
         </translation>
     </message>
     <message>
-        <source>One zip per node, or Ansible playbooks, for someone else to run.</source>
-        <translation>Um zip para cada nó, ou playbooks para o Ansible, para outros executarem.</translation>
-    </message>
-    <message>
         <source>Include the whole product (%1 each)</source>
         <translation>Pacotes completos (%1 cada)</translation>
     </message>
@@ -8622,40 +9138,153 @@
         <translation>Pacotes completos: precisa do ZIP do pacote</translation>
     </message>
     <message>
-        <source>The nodes also need %1.</source>
-        <translation>Os nós também precisam de %1.</translation>
+        <source>new</source>
+        <translation type="unfinished">novo</translation>
     </message>
     <message>
-        <source>Each zip configures one node. Unzip it there, and follow das-setup/README.md.</source>
-        <translation>Cada zip configura um nó. Descompacte-o nele e siga das-setup/README.md.</translation>
+        <source>replaces the one from %1</source>
+        <translation type="unfinished">substitui o de %1</translation>
     </message>
     <message>
-        <source>The order of the steps is in cluster/RUNBOOK.md.</source>
-        <translation>A ordem das etapas está em cluster/RUNBOOK.md.</translation>
+        <source>Creates one zip per node, for someone else to install.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation type="unfinished">Tamanho</translation>
+    </message>
+    <message>
+        <source>Choose a product pack</source>
+        <translation type="unfinished">Escolha um pacote do produto</translation>
+    </message>
+    <message>
+        <source>The bundles cannot be created yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose a folder</source>
+        <translation type="unfinished">Escolha uma pasta</translation>
+    </message>
+    <message>
+        <source>Enter the full path of the folder</source>
+        <translation type="unfinished">Digite o caminho completo da pasta</translation>
+    </message>
+    <message>
+        <source>Bundles are created from the original files.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Show</source>
+        <translation type="unfinished">Mos&amp;trar</translation>
+    </message>
+    <message>
+        <source>Cannot open the runbook</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Runbook</source>
+        <translation type="unfinished">Runbook</translation>
+    </message>
+    <message>
+        <source>Replace files that this plan did not create?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 already contains such files. To keep them in place, choose another folder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Replaced files are kept, with ~ at the end of their names.</source>
+        <translation type="unfinished">O que teve de dar lugar é mantido, com ~ no fim do nome.</translation>
+    </message>
+    <message>
+        <source>&amp;Replace files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">Cancelar</translation>
+    </message>
+    <message>
+        <source>The files are created here, on this computer. They are not copied to the nodes.</source>
+        <translation type="unfinished">Onde os arquivos são criados nesta máquina. Nada chega aos nós por si só.</translation>
+    </message>
+    <message>
+        <source>Choos&amp;e...</source>
+        <translation type="unfinished">Escolhe&amp;r...</translation>
+    </message>
+    <message>
+        <source>&amp;Folder</source>
+        <translation type="unfinished">&amp;Pasta</translation>
+    </message>
+    <message>
+        <source>Stopped. Nothing was created</source>
+        <translation type="unfinished">Parado. Nada foi criado</translation>
+    </message>
+    <message>
+        <source>The folder has not changed.</source>
+        <translation type="unfinished">A pasta está como antes.</translation>
+    </message>
+    <message>
+        <source>The bundles (%1) contain passwords. Share them only over a secure channel.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open &amp;runbook</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>The nodes also need %n jars that the bundles lack.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
     </message>
 </context>
 <context>
-    <name>das::CausesView</name>
-    <message>
-        <source>Start the node, or choose its log file</source>
-        <translation>Inicie o nó ou escolha o log dele</translation>
-    </message>
-    <message>
-        <source>no log</source>
-        <translation>ainda sem log</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>nodes, what is wrong</comment>
-        <translation>%1: %2</translation>
-    </message>
+    <name>das::ChangeSummary</name>
     <message>
         <source>Go to %1</source>
-        <translation>Ir para %1</translation>
+        <translation type="unfinished">Ir para %1</translation>
     </message>
     <message>
-        <source>Issues in the logs</source>
-        <translation>Problemas nos logs</translation>
+        <source>The changes cannot be computed yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Comparing the files...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keep old &amp;password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Change &amp;password...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes were not compared, because the product pack is missing.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The nodes get the new %1 password.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes have another %1 password than you entered.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes keep their passwords.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the %1 password before you deploy.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -8697,133 +9326,174 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::ChangesPage</name>
+    <name>das::ChangesView</name>
     <message>
-        <source>Comparing</source>
-        <translation>Comparando</translation>
-    </message>
-    <message>
-        <source>Not available yet</source>
-        <translation>Ainda não disponível</translation>
-    </message>
-    <message>
-        <source>%1 files on %2 nodes</source>
-        <translation>%1 arquivos em %2 nós</translation>
-    </message>
-    <message>
-        <source>The tree lists the changed files of each node, with the reason for each change. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Passwords are hidden until you select Show passwords.</source>
-        <translation>A árvore lista cada nó, os arquivos que mudam nele e para que serve cada alteração. F8 vai para a próxima alteração e Shift+F8 para a anterior, de arquivo em arquivo. Ctrl+F procura um nó, um arquivo ou um valor. As senhas aparecem como pontos até você marcar Mostrar senhas; ao sair da página, elas voltam a ficar ocultas.</translation>
+        <source>Changes</source>
+        <translation type="unfinished">Alterações</translation>
     </message>
     <message>
         <source>Find node, file, or value</source>
-        <translation>Procurar nó, arquivo ou valor</translation>
-    </message>
-    <message>
-        <source>Group by</source>
-        <translation>Ordem da árvore</translation>
-    </message>
-    <message>
-        <source>Group by node</source>
-        <translation>Por nó</translation>
-    </message>
-    <message>
-        <source>Group by file</source>
-        <translation>Por arquivo</translation>
-    </message>
-    <message>
-        <source>Show pass&amp;words</source>
-        <translation>Mostrar &amp;senhas</translation>
-    </message>
-    <message>
-        <source>Previous change (Shift+F8)</source>
-        <translation>Alteração anterior (Shift+F8)</translation>
-    </message>
-    <message>
-        <source>Next change (F8)</source>
-        <translation>Próxima alteração (F8)</translation>
-    </message>
-    <message>
-        <source>Copy the changes in this file</source>
-        <translation>Copiar a diferença deste arquivo</translation>
-    </message>
-    <message>
-        <source>Changes in the file</source>
-        <translation>Diferença do arquivo</translation>
-    </message>
-    <message>
-        <source>%1 nodes, %2 files, %3 lines</source>
-        <translation>%1 nós, %2 arquivos, %3 linhas</translation>
-    </message>
-    <message>
-        <source>The changes are not available yet</source>
-        <translation>As alterações ainda não podem ser mostradas</translation>
-    </message>
-    <message>
-        <source>Enter the %1 password on the Deploy page.</source>
-        <translation>Falta a senha de %1. Você pode digitá-la na página Implantar.</translation>
-    </message>
-    <message>
-        <source>Enter the %1 passwords on the Deploy page.</source>
-        <translation>Faltam as senhas de %1. Você pode digitá-las na página Implantar.</translation>
-    </message>
-    <message>
-        <source>on %1</source>
-        <translation>em %1</translation>
-    </message>
-    <message>
-        <source>This file is added. It is not text: %1.</source>
-        <translation>Este arquivo é adicionado. Não é texto: %1.</translation>
-    </message>
-    <message>
-        <source>This file is replaced. It is not text.</source>
-        <translation>Este arquivo é substituído. Não é texto.</translation>
-    </message>
-    <message>
-        <source>Change %1 of %2</source>
-        <translation>Alteração %1 de %2</translation>
+        <translation type="unfinished">Procurar nó, arquivo ou valor</translation>
     </message>
     <message>
         <source>Filters the tree. Press Enter to go to the tree, or Escape to clear the filter.</source>
-        <translation>Deixa na árvore só o que contém este texto. Enter vai para a árvore, Esc mostra tudo novamente.</translation>
+        <translation type="unfinished">Deixa na árvore só o que contém este texto. Enter vai para a árvore, Esc mostra tudo novamente.</translation>
+    </message>
+    <message>
+        <source>Group by</source>
+        <translation type="unfinished">Ordem da árvore</translation>
     </message>
     <message>
         <source>Groups the changes by node or by file.</source>
-        <translation>Agrupa as alterações por nó ou por arquivo.</translation>
+        <translation type="unfinished">Agrupa as alterações por nó ou por arquivo.</translation>
+    </message>
+    <message>
+        <source>Group by node</source>
+        <translation type="unfinished">Por nó</translation>
+    </message>
+    <message>
+        <source>Group by file</source>
+        <translation type="unfinished">Por arquivo</translation>
+    </message>
+    <message>
+        <source>Show pass&amp;words</source>
+        <translation type="unfinished">Mostrar &amp;senhas</translation>
     </message>
     <message>
         <source>Passwords are hidden again when you leave the page.</source>
-        <translation>Ao sair da página, elas são ocultadas novamente.</translation>
+        <translation type="unfinished">Ao sair da página, elas são ocultadas novamente.</translation>
     </message>
     <message>
-        <source>Comparing with the product pack: %1 of %2 nodes</source>
-        <translation>Comparando com o pacote do produto: %1 de %2 nós</translation>
+        <source>Previous change (Shift+F8)</source>
+        <translation type="unfinished">Alteração anterior (Shift+F8)</translation>
     </message>
     <message>
-        <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
-        <translation>Todas as alterações nos arquivos dos nós. Nada foi implantado ainda.</translation>
+        <source>Next change (F8)</source>
+        <translation type="unfinished">Próxima alteração (F8)</translation>
     </message>
     <message>
-        <source>Go to %1</source>
-        <translation>Ir para %1</translation>
+        <source>Copy the changes in this file</source>
+        <translation type="unfinished">Copiar a diferença deste arquivo</translation>
+    </message>
+    <message>
+        <source>Changes in the file</source>
+        <translation type="unfinished">Diferença do arquivo</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n lines</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>on %1</source>
+        <translation type="unfinished">em %1</translation>
+    </message>
+    <message>
+        <source>This file is added. It is not text: %1.</source>
+        <translation type="unfinished">Este arquivo é adicionado. Não é texto: %1.</translation>
+    </message>
+    <message>
+        <source>This file is replaced. It is not text.</source>
+        <translation type="unfinished">Este arquivo é substituído. Não é texto.</translation>
+    </message>
+    <message>
+        <source>Change %1 of %2</source>
+        <translation type="unfinished">Alteração %1 de %2</translation>
     </message>
 </context>
 <context>
-    <name>das::CommandBlock</name>
+    <name>das::ClusterPanel</name>
     <message>
-        <source>the command of %1</source>
-        <translation>o comando de %1</translation>
+        <source>The state is not known</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Copy</source>
-        <translation>Copiar</translation>
+        <source>No issues were found</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Copy %1</source>
-        <translation>Copiar %1</translation>
+        <source>Details</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Copied</source>
-        <translation>Copiado</translation>
+        <source>Dashboard: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Management console: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The default user is admin, with the password admin.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy settings for &amp;publishers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 (%2): %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Start</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Re&amp;start...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reading log...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show &amp;log</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Addresses</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sending a test event...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Test event at %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>das::ClusterTasks</name>
+    <message>
+        <source>Compare the fingerprints with those of the hosts.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Trust %n unknown host keys?</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Trust</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">Cancelar</translation>
+    </message>
+    <message>
+        <source>Password for SSH on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Password for sudo on %1</source>
+        <translation type="unfinished">Senha do sudo em %1</translation>
     </message>
 </context>
 <context>
@@ -8871,6 +9541,10 @@ antes: %2</translation>
     <message>
         <source>Copied: %1</source>
         <translation>Copiado: %1</translation>
+    </message>
+    <message>
+        <source>The test failed.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -8974,10 +9648,6 @@ antes: %2</translation>
         </translation>
     </message>
     <message>
-        <source>%1. Nothing else changes on the server.</source>
-        <translation>%1. Nada mais é alterado no servidor.</translation>
-    </message>
-    <message>
         <source>&amp;Create</source>
         <translation>&amp;Criar</translation>
     </message>
@@ -9007,10 +9677,6 @@ antes: %2</translation>
     <message>
         <source>%1 and %2</source>
         <translation>%1 e %2</translation>
-    </message>
-    <message>
-        <source>Most clusters need only one database server. Enter its host, user and password, then test the connection. The table lists the databases. Create creates those that are missing. If the databases are on several servers, add connections. Passwords are not saved in the plan, but you can save them in the keyring. Tests change nothing.</source>
-        <translation>Para a maioria dos clusters, um servidor basta: informe o host e uma senha e teste. A tabela diz o que fica em cada banco de dados; os nomes podem ser alterados, e Criar cria o que falta. Adicionar conexão serve para bancos de dados em vários servidores. As senhas são mantidas na memória e, se você pedir, no chaveiro do ambiente gráfico. O teste não altera nada.</translation>
     </message>
     <message>
         <source>Re&amp;move connection</source>
@@ -9061,10 +9727,6 @@ antes: %2</translation>
         <translation>No Oracle, cada banco de dados é um usuário (esquema)</translation>
     </message>
     <message>
-        <source>Each node has its own registry database, such as %1. Change the names on the Nodes and roles page.</source>
-        <translation>Cada nó tem seu próprio banco de dados de registro, por exemplo %1. A página Nós e papéis tem os nomes deles.</translation>
-    </message>
-    <message>
         <source>new connection</source>
         <translation>mais uma conexão</translation>
     </message>
@@ -9097,6 +9759,18 @@ antes: %2</translation>
             <numerusform>%n bancos de dados criados.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Most clusters need only one database server. Enter its host, user and password, then test the connection. The table lists the databases. &quot;Create&quot; adds the missing databases and their tables. If the databases are on several servers, add connections. Passwords are not saved in the plan, but you can save them in the keyring. Tests change nothing.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Each node has its own registry database, such as %1. Change the names on the Nodes page.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1. Empty databases get the tables from the product pack, if it has them. Nothing else changes on the server.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::DeployModel</name>
@@ -9119,10 +9793,6 @@ antes: %2</translation>
     <message>
         <source>State</source>
         <translation>Estado</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Arquivos</translation>
     </message>
 </context>
 <context>
@@ -9148,24 +9818,12 @@ antes: %2</translation>
         <translation>Falhou</translation>
     </message>
     <message>
-        <source>Not deployed</source>
-        <translation>Não implantado</translation>
-    </message>
-    <message>
         <source>Deployment in progress</source>
         <translation>Implantação em andamento</translation>
     </message>
     <message>
         <source>Enter the %1 password</source>
         <translation>Digite a senha de %1</translation>
-    </message>
-    <message>
-        <source>Enter the %1 passwords</source>
-        <translation>Digite as senhas de %1</translation>
-    </message>
-    <message>
-        <source>On this computer, DAS Setup changes the installation folders directly and keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation>Neste computador, o DAS Setup altera os diretórios de instalação diretamente e mantém um backup. Todos os nós mudam, ou nenhum. Um bundle de nó é um zip com os arquivos alterados, um script que os implanta e outro que restaura os anteriores. A pasta cluster contém o runbook e o SQL. Os bundles contêm senhas, por isso só você pode lê-los.</translation>
     </message>
     <message>
         <source>S&amp;ubversion password</source>
@@ -9202,10 +9860,6 @@ antes: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Create &amp;Ansible playbooks instead</source>
-        <translation>Como playbooks para o &amp;Ansible</translation>
-    </message>
-    <message>
         <source>View</source>
         <translation>O que a página mostra</translation>
     </message>
@@ -9221,16 +9875,24 @@ antes: %2</translation>
         <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>No pending changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Comparing the files...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
     <message>
         <source>&amp;Open folder</source>
         <translation>Abrir pa&amp;sta</translation>
-    </message>
-    <message>
-        <source>Copy &amp;list</source>
-        <translation>Cop&amp;iar lista</translation>
     </message>
     <message>
         <source>&amp;Stop</source>
@@ -9369,24 +10031,12 @@ antes: %2</translation>
         <translation>remoção de uma biblioteca do cliente SVN</translation>
     </message>
     <message>
-        <source>Fine to begin with: you deploy each artifact on every node.</source>
-        <translation>Basta para começar: você implanta cada artefato em cada nó.</translation>
+        <source>Simplest option. You deploy each artifact on every node.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
     <name>das::DiagramToolBar</name>
-    <message>
-        <source>%1 %</source>
-        <translation>%1%</translation>
-    </message>
-    <message>
-        <source>Fit</source>
-        <translation>Ajustar</translation>
-    </message>
-    <message>
-        <source>Zoom: %1</source>
-        <translation>Zoom: %1</translation>
-    </message>
     <message>
         <source>S&amp;top test</source>
         <translation>&amp;Parar teste</translation>
@@ -9398,30 +10048,6 @@ antes: %2</translation>
     <message>
         <source>Test the connections of the whole plan (Ctrl+T)</source>
         <translation>Testar as conexões de todo o plano (Ctrl+T)</translation>
-    </message>
-    <message>
-        <source>Zoom out</source>
-        <translation>Reduzir</translation>
-    </message>
-    <message>
-        <source>Zoom of the drawing</source>
-        <translation>Zoom do desenho</translation>
-    </message>
-    <message>
-        <source>Zoom in</source>
-        <translation>Ampliar</translation>
-    </message>
-    <message>
-        <source>Zoom out (Ctrl+-)</source>
-        <translation>Reduzir (Ctrl+-)</translation>
-    </message>
-    <message>
-        <source>Zoom in (Ctrl++)</source>
-        <translation>Ampliar (Ctrl++)</translation>
-    </message>
-    <message>
-        <source>&amp;Fit</source>
-        <translation>&amp;Ajustar</translation>
     </message>
     <message>
         <source>&amp;Export...</source>
@@ -9436,28 +10062,12 @@ antes: %2</translation>
         <translation>P&amp;NG, para documentos e e-mail...</translation>
     </message>
     <message>
-        <source>View of the cluster</source>
-        <translation>Visão do cluster</translation>
-    </message>
-    <message>
-        <source>Drawing</source>
-        <translation>Desenho</translation>
-    </message>
-    <message>
-        <source>Table</source>
-        <translation>Tabela</translation>
-    </message>
-    <message>
         <source>Includes all nodes and databases</source>
         <translation>Com nós e bancos de dados, para entregar</translation>
     </message>
     <message>
         <source>&amp;Report as HTML...</source>
         <translation>&amp;Relatório em HTML...</translation>
-    </message>
-    <message>
-        <source>PNG in &amp;16:9, for a presentation...</source>
-        <translation>PNG em &amp;16:9, para uma apresentação...</translation>
     </message>
 </context>
 <context>
@@ -9467,12 +10077,8 @@ antes: %2</translation>
         <translation>Desenho do cluster</translation>
     </message>
     <message>
-        <source>Selected: %1.</source>
-        <translation>Selecionado: %1.</translation>
-    </message>
-    <message>
-        <source>The Table tab shows the same data in rows.</source>
-        <translation>A aba Tabela mostra o mesmo em linhas.</translation>
+        <source>Use the arrow keys to select a node or a service.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -9496,6 +10102,10 @@ antes: %2</translation>
     <message>
         <source>User&apos;s guide</source>
         <translation>Guia do usuário</translation>
+    </message>
+    <message>
+        <source>&amp;Sign in</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -9575,77 +10185,6 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::FolderTarget</name>
-    <message>
-        <source>new</source>
-        <translation>novo</translation>
-    </message>
-    <message>
-        <source>replaces the one from %1</source>
-        <translation>substitui o de %1</translation>
-    </message>
-    <message>
-        <source>Size</source>
-        <translation>Tamanho</translation>
-    </message>
-    <message>
-        <source>The files cannot be created yet</source>
-        <translation>Os arquivos ainda não podem ser criados</translation>
-    </message>
-    <message>
-        <source>Choose a folder</source>
-        <translation>Escolha uma pasta</translation>
-    </message>
-    <message>
-        <source>&amp;Show</source>
-        <translation>Mos&amp;trar</translation>
-    </message>
-    <message>
-        <source>&amp;Folder</source>
-        <translation>&amp;Pasta</translation>
-    </message>
-    <message>
-        <source>Choos&amp;e...</source>
-        <translation>Escolhe&amp;r...</translation>
-    </message>
-    <message>
-        <source>Stopped. Nothing was created</source>
-        <translation>Parado. Nada foi criado</translation>
-    </message>
-    <message>
-        <source>The folder has not changed.</source>
-        <translation>A pasta está como antes.</translation>
-    </message>
-    <message>
-        <source>The files are created here, on this computer. They are not copied to the nodes.</source>
-        <translation>Onde os arquivos são criados nesta máquina. Nada chega aos nós por si só.</translation>
-    </message>
-    <message>
-        <source>Enter the full path of the folder</source>
-        <translation>Digite o caminho completo da pasta</translation>
-    </message>
-    <message>
-        <source>Replaced files are kept, with ~ at the end of their names.</source>
-        <translation>O que teve de dar lugar é mantido, com ~ no fim do nome.</translation>
-    </message>
-    <message>
-        <source>Replace files that this plan did not create?</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 already contains such files. To keep them in place, choose another folder.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>&amp;Replace files</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation type="unfinished">Cancelar</translation>
-    </message>
-</context>
-<context>
     <name>das::FormRow</name>
     <message>
         <source>change of %1</source>
@@ -9704,14 +10243,6 @@ antes: %2</translation>
 <context>
     <name>das::HomesTarget</name>
     <message>
-        <source>no installation folder in the plan</source>
-        <translation>sem diretório de instalação no plano</translation>
-    </message>
-    <message>
-        <source>not on this computer</source>
-        <translation>não está nesta máquina</translation>
-    </message>
-    <message>
         <source>earlier deployment interrupted</source>
         <translation>implantação anterior interrompida</translation>
     </message>
@@ -9732,20 +10263,8 @@ antes: %2</translation>
         <translation>Nó</translation>
     </message>
     <message>
-        <source>Installation folder</source>
-        <translation>Diretório de instalação</translation>
-    </message>
-    <message>
         <source>Nodes</source>
         <translation>Nós</translation>
-    </message>
-    <message>
-        <source>On this compu&amp;ter</source>
-        <translation>N&amp;este computador</translation>
-    </message>
-    <message>
-        <source>Changes the installation folders on this computer and keeps a backup.</source>
-        <translation>Altera os diretórios de instalação neste computador e mantém um backup.</translation>
     </message>
     <message>
         <source>Reading the installation folders</source>
@@ -9758,10 +10277,6 @@ antes: %2</translation>
     <message>
         <source>Restore the interrupted deployment first</source>
         <translation>Restaure primeiro a implantação interrompida</translation>
-    </message>
-    <message>
-        <source>All nodes on this computer are up to date</source>
-        <translation>Todos os nós neste computador estão atualizados</translation>
     </message>
     <message>
         <source>An earlier deployment was interrupted</source>
@@ -9778,30 +10293,6 @@ antes: %2</translation>
     <message>
         <source>Chec&amp;k again</source>
         <translation>Verificar &amp;de novo</translation>
-    </message>
-    <message>
-        <source>No node is installed on this computer</source>
-        <translation>Nenhum nó está instalado neste computador</translation>
-    </message>
-    <message>
-        <source>Check the installation folders on the Nodes and roles page. For other hosts, create bundles.</source>
-        <translation>Verifique os diretórios de instalação na página Nós e papéis. Para outros hosts, crie bundles.</translation>
-    </message>
-    <message>
-        <source>&amp;Show</source>
-        <translation>Mos&amp;trar</translation>
-    </message>
-    <message>
-        <source>Up to date</source>
-        <translation>Atualizado</translation>
-    </message>
-    <message>
-        <source>All nodes on this computer are up to date.</source>
-        <translation>Todos os nós neste computador estão atualizados.</translation>
-    </message>
-    <message>
-        <source> %1 more are on other hosts.</source>
-        <translation> %1 do plano estão em outras máquinas.</translation>
     </message>
     <message>
         <source>A backup is kept in das-setup-backup of each installation folder.</source>
@@ -9826,14 +10317,6 @@ antes: %2</translation>
     <message>
         <source>Preparing node %1 of %2: %3</source>
         <translation>Preparando o nó %1 de %2: %3</translation>
-    </message>
-    <message>
-        <source>Stopped. Nothing was changed</source>
-        <translation>Parado. Nada foi alterado</translation>
-    </message>
-    <message>
-        <source>All nodes still have their previous files.</source>
-        <translation>Todos os nós ainda têm seus arquivos anteriores.</translation>
     </message>
     <message>
         <source>The deployment failed</source>
@@ -9901,7 +10384,120 @@ antes: %2</translation>
         <translation type="unfinished">Cancelar</translation>
     </message>
     <message>
-        <source>%1 files changed. You can undo this deployment on the Backups tab.</source>
+        <source>Choose a folder that contains the configuration of this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose the zip of the product pack, which is unpacked into this folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The folder has changed since the review</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no folder chosen</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>will be unpacked</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation type="unfinished">Arquivos</translation>
+    </message>
+    <message>
+        <source>Folder on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In&amp;to DAS_HOME folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Changes installation folders on this computer and keeps a backup.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the folders again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose the folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose a parent folder for all nodes, or a folder in each row. The paths on the hosts stay as they are in the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>The product pack is unpacked into %n folders first.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The chosen folders match the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have no folder and are skipped.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No pending changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Review changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose &amp;parent folder...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Installation folder (DAS_HOME) of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>change of %1</source>
+        <translation type="unfinished">alteração de %1</translation>
+    </message>
+    <message>
+        <source>Parent folder of the installation folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>change of the folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files changed. You can undo this deployment on the Backups tab.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stopped. No node was configured</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All nodes still have their previous files. Folders that were already unpacked remain.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -10018,10 +10614,6 @@ antes: %2</translation>
         <source>Close</source>
         <translation>Fechar</translation>
     </message>
-    <message>
-        <source>Show &amp;topology</source>
-        <translation>Mostrar &amp;topologia</translation>
-    </message>
     <message numerus="yes">
         <source>%n nodes imported</source>
         <translation>
@@ -10054,12 +10646,12 @@ antes: %2</translation>
         <translation>Arquivo</translation>
     </message>
     <message>
-        <source>Not managed (%1)</source>
-        <translation>Não gerenciado (%1)</translation>
+        <source>Settings that are not managed</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Imported (%1)</source>
-        <translation>Passa para o plano (%1)</translation>
+        <source>&amp;Review</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10118,19 +10710,39 @@ antes: %2</translation>
         <translation>Cancelar (%1 de %2)</translation>
     </message>
     <message>
-        <source>Download jars</source>
-        <translation>Baixar jars</translation>
+        <source>Downloads the missing JDBC drivers and SVN client libraries.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Download</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
-    <name>das::LogsSummary</name>
+    <name>das::LiveCluster</name>
     <message>
-        <source>Logs read</source>
-        <translation>Logs lidos</translation>
+        <source>%1 was not started</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Re&amp;fresh</source>
-        <translation>At&amp;ualizar</translation>
+        <source>The log of %1 cannot be read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Password of the DAS user %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Send a test event?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Send test event</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">Cancelar</translation>
     </message>
 </context>
 <context>
@@ -10138,10 +10750,6 @@ antes: %2</translation>
     <message>
         <source>&amp;Add node</source>
         <translation>&amp;Adicionar nó</translation>
-    </message>
-    <message>
-        <source>Add by &amp;range...</source>
-        <translation>Adicionar por &amp;intervalo...</translation>
     </message>
     <message>
         <source>Duplicate the selected nodes</source>
@@ -10174,13 +10782,6 @@ antes: %2</translation>
     <message>
         <source>add node</source>
         <translation>adicionar nó</translation>
-    </message>
-    <message numerus="yes">
-        <source>add %n nodes</source>
-        <translation>
-            <numerusform>adicionar %n nó</numerusform>
-            <numerusform>adicionar %n nós</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>duplicate %n nodes</source>
@@ -10232,6 +10833,10 @@ antes: %2</translation>
             <numerusform>alteração de %n nó</numerusform>
             <numerusform>alteração de %n nós</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Clear the selected cells</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10323,12 +10928,12 @@ antes: %2</translation>
         <translation>Verifique os nós para continuar</translation>
     </message>
     <message>
-        <source>The nodes are not checked</source>
-        <translation>Os nós não foram verificados</translation>
-    </message>
-    <message>
         <source>Chec&amp;k nodes</source>
         <translation>Veri&amp;ficar nós</translation>
+    </message>
+    <message>
+        <source>Nodes not checked yet</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10356,14 +10961,6 @@ antes: %2</translation>
 <context>
     <name>das::NodesPage</name>
     <message>
-        <source>One row per node. Select several rows to change them together.</source>
-        <translation>Uma linha por nó. Selecione várias linhas para alterá-las juntas.</translation>
-    </message>
-    <message>
-        <source>Nothing was changed.</source>
-        <translation>Nada foi alterado.</translation>
-    </message>
-    <message>
         <source>No nodes</source>
         <translation>Ainda não há nós</translation>
     </message>
@@ -10385,18 +10982,6 @@ antes: %2</translation>
     <message>
         <source>Names and paths</source>
         <translation>Nomes</translation>
-    </message>
-    <message>
-        <source>Add a node or a range of nodes, or paste rows from a spreadsheet.</source>
-        <translation>Adicione um, adicione um intervalo de endereços ou cole linhas de uma planilha.</translation>
-    </message>
-    <message>
-        <source>Test host names</source>
-        <translation>Testar nomes</translation>
-    </message>
-    <message>
-        <source>Test whether this computer resolves the host names (Ctrl+T)</source>
-        <translation>Se este computador conhece os nomes (Ctrl+T)</translation>
     </message>
     <message>
         <source>View</source>
@@ -10432,6 +11017,14 @@ antes: %2</translation>
     <message>
         <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
         <translation>Criptografa as senhas nos arquivos de configuração. Cada início exige a senha da keystore.</translation>
+    </message>
+    <message>
+        <source>One row per node. A range such as 192.0.2.[21-27] in a cell fills the rows below it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a node, or paste rows from a spreadsheet.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10473,14 +11066,6 @@ antes: %2</translation>
         <translation>Escolher pasta...</translation>
     </message>
     <message>
-        <source>Use sample</source>
-        <translation>Usar exemplo</translation>
-    </message>
-    <message>
-        <source>To try DAS Setup without a product pack, use the sample pack.</source>
-        <translation>Para experimentar o DAS Setup sem um pacote do produto, use o pacote de exemplo.</translation>
-    </message>
-    <message>
         <source>Choose the product pack</source>
         <translation>Escolher o pacote do produto</translation>
     </message>
@@ -10491,10 +11076,6 @@ antes: %2</translation>
     <message>
         <source>Choose the folder of the product pack</source>
         <translation>Escolher a pasta do pacote do produto</translation>
-    </message>
-    <message>
-        <source>Cannot create the sample pack</source>
-        <translation>O pacote de exemplo não foi gravado</translation>
     </message>
     <message>
         <source>choice of the product pack</source>
@@ -10526,6 +11107,53 @@ antes: %2</translation>
     <message>
         <source>&amp;Use %1</source>
         <translation>&amp;Usar %1</translation>
+    </message>
+</context>
+<context>
+    <name>das::PasswordChange</name>
+    <message>
+        <source>Test and use</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The service whose password has changed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>New password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">Cancelar</translation>
+    </message>
+    <message>
+        <source>Change password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the %1 password too. The test needs it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Testing the password...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Change the password on its server first. DAS Setup signs in with it, and the next deployment writes it to the nodes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test failed, so the nodes keep their password. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This computer could not sign in, so the nodes keep their password.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10651,6 +11279,75 @@ antes: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::PlanDrawing</name>
+    <message>
+        <source>Nothing was changed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation type="unfinished">%1 a %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections</source>
+        <translation type="unfinished">
+            <numerusform>%n conexão</numerusform>
+            <numerusform>%n conexões</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n services</source>
+        <translation type="unfinished">
+            <numerusform>%n serviço</numerusform>
+            <numerusform>%n serviços</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 Password missing: %2.</source>
+        <translation type="unfinished">%1 Sem a senha não se testa: %2.</translation>
+    </message>
+    <message>
+        <source>&amp;Go to node</source>
+        <translation type="unfinished">Ir para o &amp;nó</translation>
+    </message>
+    <message>
+        <source>%1, used by all nodes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Go to service</source>
+        <translation type="unfinished">Ir para o &amp;serviço</translation>
+    </message>
+    <message>
+        <source>Made by %1 %2, %3</source>
+        <translation type="unfinished">Feito com %1 %2, %3</translation>
+    </message>
+    <message>
+        <source>Export report</source>
+        <translation type="unfinished">Exportar relatório</translation>
+    </message>
+    <message>
+        <source>Export drawing</source>
+        <translation type="unfinished">Exportar desenho</translation>
+    </message>
+    <message>
+        <source>%1 file (*.%2)</source>
+        <translation type="unfinished">Arquivo %1 (*.%2)</translation>
+    </message>
+    <message>
+        <source>Exporting</source>
+        <translation type="unfinished">Exportando</translation>
+    </message>
+    <message>
+        <source>Exported as %1</source>
+        <translation type="unfinished">Exportado como %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written</source>
+        <translation type="unfinished">%1 não pode ser gravado</translation>
+    </message>
+</context>
+<context>
     <name>das::PlanFiles</name>
     <message>
         <source>Plans (*.dasplan)</source>
@@ -10708,6 +11405,10 @@ antes: %2</translation>
         <source>Cancel</source>
         <translation>Cancelar</translation>
     </message>
+    <message>
+        <source>full path of the product pack</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::PlanSession</name>
@@ -10735,6 +11436,14 @@ antes: %2</translation>
         <source>domain named after the plan</source>
         <translation>domínio com o nome do plano</translation>
     </message>
+    <message>
+        <source>Click Download on the Review page</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>change of the cluster name</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::PlannedChanges</name>
@@ -10749,10 +11458,6 @@ antes: %2</translation>
     <message>
         <source>Add nodes to the plan</source>
         <translation>Adicione nós ao plano</translation>
-    </message>
-    <message>
-        <source>Subversion</source>
-        <translation>Subversion</translation>
     </message>
 </context>
 <context>
@@ -10937,8 +11642,53 @@ antes: %2</translation>
         <translation>A senha é salva no chaveiro, não no plano.</translation>
     </message>
     <message>
-        <source>The password is not saved.</source>
-        <translation>A senha não é salva.</translation>
+        <source>Passwords are not stored in the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>das::ReviewPage</name>
+    <message>
+        <source>Check what the next deployment will change.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Comparing</source>
+        <translation type="unfinished">Comparando</translation>
+    </message>
+    <message>
+        <source>No pending changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files will change</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card with the mouse or the arrow keys to see its issues. To change its values, press Enter or double-click. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show changes lists every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Nodes keep their passwords unless you choose Change password.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Drivers: %n files are missing.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Show drawing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Show changes</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10966,10 +11716,6 @@ antes: %2</translation>
     <message>
         <source>waits for group %1</source>
         <translation>espera o grupo %1</translation>
-    </message>
-    <message>
-        <source>Start</source>
-        <translation>Ordem</translation>
     </message>
     <message>
         <source>Node</source>
@@ -11006,6 +11752,10 @@ antes: %2</translation>
     <message>
         <source>Nodes with the same number start together, when those before have joined. Nodes without a number keep running.</source>
         <translation>Os nós com o mesmo número iniciam juntos, quando os anteriores tiverem entrado. Os que não têm número continuam em execução.</translation>
+    </message>
+    <message>
+        <source>Order</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -11334,75 +12084,73 @@ antes: %2</translation>
         <source>Show lo&amp;g</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Files that were not in the review</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files that you have not reviewed would change</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing was changed. The nodes have other files or passwords than this computer expected. If you continue, running servers restart as the table shows.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show f&amp;iles</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
-    <name>das::RunbookPage</name>
+    <name>das::SandboxBanner</name>
     <message>
-        <source>Copy the whole runbook</source>
-        <translation>Copiar o runbook inteiro</translation>
+        <source>Cancel</source>
+        <translation type="unfinished">Cancelar</translation>
     </message>
     <message>
-        <source>&amp;Save as...</source>
-        <translation>&amp;Salvar como...</translation>
+        <source>Close</source>
+        <translation type="unfinished">Fechar</translation>
     </message>
     <message>
-        <source>Add nodes to see their start commands.</source>
-        <translation>Adicione nós para ver seus comandos de início.</translation>
+        <source>The sandbox is ready.</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Choose a product to see the start commands.</source>
-        <translation>Escolha um produto para ver os comandos de início.</translation>
+        <source>Open the sandbox</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Add &amp;nodes</source>
-        <translation>Adicionar &amp;nós</translation>
+        <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the last page.</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Choose the pro&amp;duct</source>
-        <translation>Escolher o &amp;produto</translation>
+        <source>This sandbox runs MariaDB and Subversion on this computer. Its sample pack contains no server, so the nodes need no jars and cannot start.</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Save the runbook</source>
-        <translation>Salvar o runbook</translation>
+        <source>Set up my own cluster</source>
+        <translation type="unfinished"></translation>
     </message>
+</context>
+<context>
+    <name>das::SandboxRun</name>
     <message>
-        <source>Markdown (*.md)</source>
-        <translation>Markdown (*.md)</translation>
-    </message>
-    <message>
-        <source>The runbook was not saved</source>
-        <translation>O runbook não foi salvo</translation>
-    </message>
-    <message>
-        <source>Steps to install and start the cluster.</source>
-        <translation>Etapas para instalar e iniciar o cluster.</translation>
-    </message>
-    <message>
-        <source>Copy &amp;runbook</source>
-        <translation>Copiar run&amp;book</translation>
-    </message>
-    <message>
-        <source>%1 of %2 done</source>
-        <translation>%1 de %2 feitos</translation>
-    </message>
-    <message>
-        <source>Run these commands in order, each on the node named beside it. DAS Setup does not run them. Tick off each step when it is done; the plan remembers it. Databases and Hadoop come before the first node, and the nodes of one role start together. The bundles contain the same runbook in cluster/RUNBOOK.md.</source>
-        <translation>Estes são os comandos do runbook, em sua ordem, com os valores deste plano. O DAS Setup não executa nenhum deles. Copie um, execute-o no nó indicado ao lado e continue quando ele terminar. A ordem importa: as tabelas e o Hadoop vêm antes do primeiro nó, e os nós de um mesmo papel iniciam juntos. O que for marcado fica marcado com o plano. O texto inteiro também está em cluster/RUNBOOK.md dos bundles.</translation>
-    </message>
-    <message>
-        <source>Not needed</source>
-        <translation>Não necessário</translation>
+        <source>Starting the sandbox...</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
     <name>das::SelectionPanel</name>
     <message>
-        <source>Nothing selected</source>
-        <translation>Nada selecionado</translation>
+        <source>Details</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Select a box to see its values. Press Enter to edit them.</source>
-        <translation>Selecione uma caixa para ver seus valores. Enter abre a página correspondente.</translation>
+        <source>Select a node or a service to see its issues and ports.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -11468,10 +12216,6 @@ antes: %2</translation>
         <translation>Sem driver JDBC. Recomendado: %1</translation>
     </message>
     <message>
-        <source>JDBC driver %1, in %2</source>
-        <translation>driver %1, em %2</translation>
-    </message>
-    <message>
         <source>Choose the JDBC driver</source>
         <translation>Escolher o jar do driver</translation>
     </message>
@@ -11482,6 +12226,10 @@ antes: %2</translation>
     <message>
         <source>change of the JDBC driver</source>
         <translation>alteração do jar do driver</translation>
+    </message>
+    <message>
+        <source>Driver: %1</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -11628,18 +12376,6 @@ antes: %2</translation>
         <translation>Qualquer número de nós, qualquer combinação de papéis.</translation>
     </message>
     <message>
-        <source>Fill in &amp;sample values (7 nodes)</source>
-        <translation>Pr&amp;eencher com valores de exemplo (7 nós)</translation>
-    </message>
-    <message>
-        <source>The plan contains your own values.</source>
-        <translation>O plano tem valores próprios.</translation>
-    </message>
-    <message>
-        <source>Fill in &amp;sample values</source>
-        <translation>Preencher valores de &amp;exemplo</translation>
-    </message>
-    <message>
         <source>S&amp;how issues</source>
         <translation>&amp;Mostrar problemas</translation>
     </message>
@@ -11660,14 +12396,6 @@ antes: %2</translation>
         <translation>escolha do padrão</translation>
     </message>
     <message>
-        <source>fill in sample values</source>
-        <translation>preencher valores de exemplo</translation>
-    </message>
-    <message>
-        <source>remove sample values</source>
-        <translation>retirar valores de exemplo</translation>
-    </message>
-    <message>
         <source>Add the installation folder of a node</source>
         <translation>Adicionar o diretório de instalação de um nó</translation>
     </message>
@@ -11677,18 +12405,6 @@ antes: %2</translation>
             <numerusform>Este plano foi importado de %n diretório de instalação: %1.</numerusform>
             <numerusform>Este plano foi importado de %n diretórios de instalação: %1.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Enters the nodes and hosts of WSO2&apos;s guide, to try DAS Setup.</source>
-        <translation>Põe no plano os nós, hosts e nomes do guia, para experimentar a configuração.</translation>
-    </message>
-    <message>
-        <source>Choose a product and a deployment pattern, or open an existing plan.</source>
-        <translation>Escolha um produto e um padrão de implantação, ou abra um plano existente.</translation>
-    </message>
-    <message>
-        <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. The sample values come from WSO2&apos;s seven-node guide; use them only to try DAS Setup. A plan is one file without passwords. Open plan opens a saved plan. Import existing cluster creates a plan from installation folders that were configured by hand, and lists their differences. Another pattern does not overwrite the values that you have entered.</source>
-        <translation>Escolha o que roda nos nós, ou deixe que o pacote o diga, e como os papéis se distribuem entre eles. Todas as páginas seguintes partem dessa escolha, e todos os valores ainda podem ser alterados. Os valores de exemplo são os do guia de sete nós: experimente-os, mas não os coloque em operação. Um plano é um só arquivo, que não contém senhas; Abrir plano continua com um que você salvou. Ler cluster existente cria um plano a partir de diretórios de instalação configurados manualmente e lista o que não combina neles. Quando o plano já tem valores próprios, outro padrão não os sobrescreve.</translation>
     </message>
     <message>
         <source>Existing plan or cluster</source>
@@ -11718,6 +12434,54 @@ antes: %2</translation>
         <source>Saved</source>
         <translation>Salvo</translation>
     </message>
+    <message>
+        <source>Name the cluster and choose its product, or open an existing plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a name for the cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a name for the cluster. The plan then saves itself in the folder das-setup of your home folder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Open plan opens a saved plan. Import existing cluster creates a plan from installation folders that were configured by hand, and lists their differences. Another pattern does not overwrite the values that you have entered.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>such as Orders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Try it on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Starts MariaDB and Subversion on this computer, and opens a plan with two nodes in ~/das-setup. If you have chosen the zip from WSO2, the nodes can start too.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open e&amp;xample</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Opens the plan of WSO2&apos;s guide, with seven nodes and HBase. Its hosts do not exist.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>New to DAS Setup?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cannot create the sample pack</source>
+        <translation type="unfinished">O pacote de exemplo não foi gravado</translation>
+    </message>
+    <message>
+        <source>Example</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::StepList</name>
@@ -11736,10 +12500,6 @@ antes: %2</translation>
 <context>
     <name>das::StepNames</name>
     <message>
-        <source>Start</source>
-        <translation>Início</translation>
-    </message>
-    <message>
         <source>Databases</source>
         <translation>Bancos de dados</translation>
     </message>
@@ -11748,265 +12508,32 @@ antes: %2</translation>
         <translation>Armazenamento de eventos</translation>
     </message>
     <message>
-        <source>Nodes and roles</source>
-        <translation>Nós e papéis</translation>
-    </message>
-    <message>
-        <source>Deployment synchronizer</source>
-        <translation>Sincronizador de implantação</translation>
-    </message>
-    <message>
-        <source>Topology</source>
-        <translation>Topologia</translation>
-    </message>
-    <message>
-        <source>Changes</source>
-        <translation>Alterações</translation>
-    </message>
-    <message>
         <source>Deploy</source>
         <translation>Implantar</translation>
-    </message>
-    <message>
-        <source>Runbook</source>
-        <translation>Runbook</translation>
-    </message>
-    <message>
-        <source>Verify</source>
-        <translation>Verificar</translation>
     </message>
     <message>
         <source>the %1 page</source>
         <translation>página %1</translation>
     </message>
     <message>
-        <source>Plan</source>
-        <translation>Planejar</translation>
-    </message>
-    <message>
         <source>Review</source>
         <translation>Revisar</translation>
     </message>
     <message>
-        <source>Run</source>
-        <translation>Executar</translation>
-    </message>
-</context>
-<context>
-    <name>das::StepRow</name>
-    <message>
-        <source>%1. %2</source>
-        <translation>%1. %2</translation>
+        <source>Product</source>
+        <translation type="unfinished">Produto</translation>
     </message>
     <message>
-        <source>&amp;Copy all %1</source>
-        <translation>&amp;Copiar todos os %1</translation>
-    </message>
-</context>
-<context>
-    <name>das::TopologyPage</name>
-    <message>
-        <source>Review the cluster before you deploy it.</source>
-        <translation>Revise o cluster antes de implantá-lo.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n nó</numerusform>
-            <numerusform>%n nós</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n services</source>
-        <translation>
-            <numerusform>%n serviço</numerusform>
-            <numerusform>%n serviços</numerusform>
-        </translation>
+        <source>Nodes</source>
+        <translation type="unfinished">Nós</translation>
     </message>
     <message>
-        <source>Nothing was changed.</source>
-        <translation>Nada foi alterado.</translation>
-    </message>
-    <message>
-        <source>%1 Password missing: %2.</source>
-        <translation>%1 Sem a senha não se testa: %2.</translation>
-    </message>
-    <message>
-        <source>&amp;Go to node</source>
-        <translation>Ir para o &amp;nó</translation>
-    </message>
-    <message>
-        <source>&amp;Go to service</source>
-        <translation>Ir para o &amp;serviço</translation>
-    </message>
-    <message>
-        <source>%1, used by %2.</source>
-        <translation>%1, usado por %2.</translation>
-    </message>
-    <message>
-        <source>Made by %1 %2, %3</source>
-        <translation>Feito com %1 %2, %3</translation>
-    </message>
-    <message>
-        <source>%1 file (*.%2)</source>
-        <translation>Arquivo %1 (*.%2)</translation>
-    </message>
-    <message>
-        <source>Export drawing</source>
-        <translation>Exportar desenho</translation>
-    </message>
-    <message>
-        <source>Exporting</source>
-        <translation>Exportando</translation>
-    </message>
-    <message>
-        <source>Exported as %1</source>
-        <translation>Exportado como %1</translation>
-    </message>
-    <message>
-        <source>Export report</source>
-        <translation>Exportar relatório</translation>
-    </message>
-    <message>
-        <source>%1 cannot be written</source>
-        <translation>%1 não pode ser gravado</translation>
-    </message>
-    <message>
-        <source>%1 to %2</source>
-        <translation>%1 a %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n connections</source>
-        <translation>
-            <numerusform>%n conexão</numerusform>
-            <numerusform>%n conexões</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The drawing shows the plan. Coloured boxes have issues: select a box to see them below. To change its values, press Enter or double-click. Arrow keys move between boxes, Ctrl+wheel zooms, F fits the drawing to the window. The Table tab shows the same data as text. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
+        <source>Synchronizer</source>
         <translation type="unfinished"></translation>
     </message>
-</context>
-<context>
-    <name>das::TopologyTableView</name>
     <message>
-        <source>Nodes and services of the cluster</source>
-        <translation>Nós e serviços do cluster</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>Nome</translation>
-    </message>
-    <message>
-        <source>Address</source>
-        <translation>Endereço</translation>
-    </message>
-    <message>
-        <source>Ports</source>
-        <translation>Portas</translation>
-    </message>
-    <message>
-        <source>Connects to</source>
-        <translation>Conecta-se a</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>Estado</translation>
-    </message>
-    <message>
-        <source>Issue</source>
-        <translation>Problema</translation>
-    </message>
-</context>
-<context>
-    <name>das::VerifyPage</name>
-    <message>
-        <source>Verify in the logs that all nodes have joined the cluster.</source>
-        <translation>Se os nós iniciados formam um só cluster, segundo seus logs.</translation>
-    </message>
-    <message>
-        <source>Copy &amp;report</source>
-        <translation>Copiar &amp;relatório</translation>
-    </message>
-    <message>
-        <source>&amp;Save report...</source>
-        <translation>&amp;Salvar relatório...</translation>
-    </message>
-    <message>
-        <source>Nodes and their logs</source>
-        <translation>Nós e seus logs</translation>
-    </message>
-    <message>
-        <source>No nodes</source>
-        <translation>Ainda não há nós</translation>
-    </message>
-    <message>
-        <source>Add nodes, deploy them and start them.</source>
-        <translation>Adicione nós, implante-os e inicie-os.</translation>
-    </message>
-    <message>
-        <source>Add &amp;nodes</source>
-        <translation>Adicionar &amp;nós</translation>
-    </message>
-    <message>
-        <source>Use defau&amp;lt log</source>
-        <translation>Usar o &amp;log padrão</translation>
-    </message>
-    <message>
-        <source>C&amp;hoose log...</source>
-        <translation>&amp;Escolher log...</translation>
-    </message>
-    <message>
-        <source>Select a node first</source>
-        <translation>Selecione o nó primeiro</translation>
-    </message>
-    <message>
-        <source>The log of %1</source>
-        <translation>O log de %1</translation>
-    </message>
-    <message>
-        <source>Logs (wso2carbon.log* *.log);;All files (*)</source>
-        <translation>Logs (wso2carbon.log* *.log);;Todos os arquivos (*)</translation>
-    </message>
-    <message>
-        <source>Which node does this log belong to?</source>
-        <translation>Não está claro de quem é este log</translation>
-    </message>
-    <message>
-        <source>%1
-
-Drop the log on the row of its node.</source>
-        <translation>%1
-
-Solte o log na linha do seu nó.</translation>
-    </message>
-    <message>
-        <source>Save the report</source>
-        <translation>Salvar o relatório</translation>
-    </message>
-    <message>
-        <source>Text (*.txt)</source>
-        <translation>Texto (*.txt)</translation>
-    </message>
-    <message>
-        <source>The report was not saved</source>
-        <translation>O relatório não foi salvo</translation>
-    </message>
-    <message>
-        <source>Start the nodes as described in the runbook. This page reads wso2carbon.log in each installation folder and updates while it is open. If nodes run on other hosts, copy their logs to this computer. Then select a node and press Space to choose its log, or drop the files on the table. Add the logs of all nodes: each log lists only the members that joined later. You can close DAS Setup at any time.</source>
-        <translation>Inicie os nós como diz o runbook e depois veja aqui. O wso2carbon.log de cada nó é lido do diretório de instalação dele, com os rotacionados ao lado, e acompanhado enquanto esta página está aberta. Se os diretórios de instalação estiverem em outras máquinas, copie os logs para cá e escolha-os: selecione um nó e pressione Espaço ou solte os arquivos na tabela. Um nó só registra os membros que entram depois dele; por isso, todos os logs são necessários para saber quem está junto. O assistente pode ser fechado a qualquer momento.</translation>
-    </message>
-    <message>
-        <source>Select a node to choose its log.</source>
-        <translation>Selecione um nó para escolher outro log para ele.</translation>
-    </message>
-    <message>
-        <source>%1 has no log.</source>
-        <translation>%1 ainda não tem log.</translation>
-    </message>
-    <message>
-        <source>After a deployment over SSH, DAS Setup copies the logs from the nodes. Refresh copies them again.</source>
-        <translation>Os logs de um cluster distribuído daqui são copiados por SSH, e de novo a cada “Verificar de novo”.</translation>
+        <source>Cluster</source>
+        <translation type="unfinished">Cluster</translation>
     </message>
 </context>
 <context>

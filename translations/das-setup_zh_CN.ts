@@ -2,6 +2,105 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
 <context>
+    <name>ClusterPage</name>
+    <message>
+        <source>The live state of the nodes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2 running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Deploy page, and changes nothing. Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Send test event sends one event to each receiver, and reads it back from the event store and the index. The arrows show how far it has come.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Send &amp;test event</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open &amp;dashboard</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Open console</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes are not checked</source>
+        <translation type="unfinished">节点未检查</translation>
+    </message>
+    <message>
+        <source>Checking connects over SSH and changes nothing.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the address and folder of each node first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Observed at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Checking the nodes...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Chec&amp;k again</source>
+        <translation type="unfinished">重新检查(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k nodes</source>
+        <translation type="unfinished">检查节点(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Starting</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restarting</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart %1?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server stops, and does no work until it has started again. This can take several minutes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Restart</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">取消</translation>
+    </message>
+    <message>
+        <source>End of the log of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server has not written a log.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -476,10 +575,6 @@
     <message>
         <source>Set &quot;%1&quot; there, or this value on all others</source>
         <translation>在该处写入“%1”，或将此处的值写到其他所有节点</translation>
-    </message>
-    <message>
-        <source>All nodes must have the same.</source>
-        <translation>所有节点的此项必须相同。</translation>
     </message>
     <message>
         <source>A plan cannot contain the value &quot;%1&quot;</source>
@@ -1402,84 +1497,8 @@
         <translation>%1 在本机上无法解析</translation>
     </message>
     <message>
-        <source>The name server does not respond for %1</source>
-        <translation>本机的解析器不应答 %1</translation>
-    </message>
-    <message>
-        <source>Each node gets the line “%1 %2” in its hosts file</source>
-        <translation>每个节点都会从部署包的 hosts 文件得到“%1 %2”这一行</translation>
-    </message>
-    <message>
         <source>Check the spelling, or add its address to the hosts table of the plan</source>
         <translation>检查拼写，或在计划的主机表中填写其地址</translation>
-    </message>
-    <message>
-        <source>It is this computer itself</source>
-        <translation>它指的是本机</translation>
-    </message>
-    <message>
-        <source>%1 is %2 in the plan, but resolves to %3 on this computer</source>
-        <translation>%1 在计划中为 %2，在本机上解析为 %3</translation>
-    </message>
-    <message>
-        <source>Correct the plan, or the hosts file or name server of this computer</source>
-        <translation>其中一个有误：请更正计划，或本机的 hosts 文件或名称服务器</translation>
-    </message>
-    <message>
-        <source>%1 resolves to %2</source>
-        <translation>%1 解析为 %2</translation>
-    </message>
-    <message>
-        <source>Not tested: it does not resolve here</source>
-        <translation>未尝试：在此处无法解析</translation>
-    </message>
-    <message>
-        <source>%1 has no reverse DNS entry</source>
-        <translation>%1 无法反向解析为名称</translation>
-    </message>
-    <message>
-        <source>HBase and HDFS need it. Add it to the name server, or add the line “%1 %2” to the hosts file of each host</source>
-        <translation>HBase 和 HDFS 会对其计算机做正向和反向解析：请在名称服务器中添加反向记录，或在每台计算机的 hosts 文件中添加“%1 %2”这一行</translation>
-    </message>
-    <message>
-        <source>The reverse DNS entry of %1 is %2, not %3</source>
-        <translation>%1 反向解析为 %2，而不是 %3</translation>
-    </message>
-    <message>
-        <source>Put the name from the plan first in the hosts file, or in the reverse DNS entry</source>
-        <translation>将计划所用的名称放在 hosts 文件该行的首位，或写入名称服务器的反向记录</translation>
-    </message>
-    <message>
-        <source>The reverse DNS entry of %1 is %2</source>
-        <translation>%1 反向解析为 %2</translation>
-    </message>
-    <message>
-        <source>In the plan, %1 has the loopback address %2</source>
-        <translation>计划本身为 %1 指定了回环地址 %2</translation>
-    </message>
-    <message>
-        <source>This is correct only if everything runs on one host</source>
-        <translation>该地址只能访问同一台计算机：仅在全部运行于一台计算机时才正确</translation>
-    </message>
-    <message>
-        <source>%1 resolves to the loopback address %2 on this computer, but is %3 in the plan</source>
-        <translation>%1 在本机上解析为回环地址 %2；计划中为 %3</translation>
-    </message>
-    <message>
-        <source>Replace the line of %1 in /etc/hosts with “%2 %1”. Otherwise other hosts cannot reach its server</source>
-        <translation>将 /etc/hosts 中 %1 的行替换为“%2 %1”：服务器若从中获取地址，其他计算机就无法访问它</translation>
-    </message>
-    <message>
-        <source>%1 resolves to the loopback address %2</source>
-        <translation>%1 解析为回环地址 %2</translation>
-    </message>
-    <message>
-        <source>On each node, this is the node itself. Use a name or address that the others can reach</source>
-        <translation>在每个节点上它都指该节点自身：请使用其他节点访问它时所用的名称或地址</translation>
-    </message>
-    <message>
-        <source>It is not a loopback address</source>
-        <translation>它不是回环地址</translation>
     </message>
     <message>
         <source>Stopped</source>
@@ -1504,18 +1523,6 @@
     <message>
         <source>Find it with “ss -ltnp” and stop it, or use another port or port offset for %1</source>
         <translation>用“ss -ltnp”查看占用者；将其停止，或为 %1 指定其他端口或端口偏移量</translation>
-    </message>
-    <message>
-        <source>Name to address</source>
-        <translation>名称到地址</translation>
-    </message>
-    <message>
-        <source>Address to name</source>
-        <translation>地址到名称</translation>
-    </message>
-    <message>
-        <source>Loopback</source>
-        <translation>回环</translation>
     </message>
     <message>
         <source>Free ports</source>
@@ -1870,10 +1877,6 @@
         <translation>%1 个节点，每个有 %2 个连接池，每池 %3 个连接。 </translation>
     </message>
     <message>
-        <source>The server allows %1 connections. This cluster may open %2, and others use %3</source>
-        <translation>服务器允许 %1 个连接，此集群可能打开 %2 个，另有 %3 个被占用</translation>
-    </message>
-    <message>
         <source>Set max_connections to %1 in my.cnf</source>
         <translation>在 my.cnf 中将 max_connections 设为 %1</translation>
     </message>
@@ -1884,10 +1887,6 @@
     <message>
         <source>Increase MAX_USER_CONNECTIONS of the user to %1</source>
         <translation>将该账户的 MAX_USER_CONNECTIONS 调高到 %1</translation>
-    </message>
-    <message>
-        <source>The server allows %1 connections. This cluster may open %2</source>
-        <translation>服务器允许 %1 个连接，此集群可能打开 %2 个</translation>
     </message>
     <message>
         <source>Before it has tables: ALTER DATABASE %1 CHARACTER SET latin1</source>
@@ -2146,10 +2145,6 @@
         <translation>未尝试：没有存储库</translation>
     </message>
     <message>
-        <source>The user can read</source>
-        <translation>该用户可以读取</translation>
-    </message>
-    <message>
         <source>Committing requires a user</source>
         <translation>不登录就不能提交</translation>
     </message>
@@ -2330,22 +2325,6 @@
         <translation>无法放置到位</translation>
     </message>
     <message>
-        <source>(no id)</source>
-        <translation>（无 ID）</translation>
-    </message>
-    <message>
-        <source>no address</source>
-        <translation>无地址</translation>
-    </message>
-    <message>
-        <source>offset %1</source>
-        <translation>偏移量 %1</translation>
-    </message>
-    <message>
-        <source>commits to Subversion</source>
-        <translation>提交到 Subversion</translation>
-    </message>
-    <message>
         <source>fully distributed</source>
         <translation>完全分布式</translation>
     </message>
@@ -2390,10 +2369,6 @@
         <translation>%1 条提示</translation>
     </message>
     <message>
-        <source>and %1 more</source>
-        <translation>及另外 %1 个</translation>
-    </message>
-    <message>
         <source>Receiver</source>
         <translation>接收器</translation>
     </message>
@@ -2422,45 +2397,12 @@
         <translation>分析器</translation>
     </message>
     <message>
-        <source>Dashboards</source>
-        <translation>仪表板</translation>
-    </message>
-    <message>
         <source>All roles</source>
         <translation>所有角色</translation>
     </message>
     <message>
         <source>No role</source>
         <translation>无角色</translation>
-    </message>
-    <message>
-        <source>Thrift %1</source>
-        <translation>Thrift %1</translation>
-    </message>
-    <message>
-        <source>Binary %1</source>
-        <translation>Binary %1</translation>
-    </message>
-    <message>
-        <source>Spark %1</source>
-        <translation>Spark %1</translation>
-    </message>
-    <message>
-        <source>Spark web UI %1</source>
-        <translation>Spark 页面 %1</translation>
-    </message>
-    <message>
-        <source>Port offsets differ</source>
-        <translation>端口因偏移量而异</translation>
-    </message>
-    <message>
-        <source>No additional ports</source>
-        <translation>没有自己的端口</translation>
-    </message>
-    <message>
-        <source>%1 to %2</source>
-        <comment>a range: receiver1 to 80</comment>
-        <translation>%1 至 %2</translation>
     </message>
     <message>
         <source>Cluster</source>
@@ -2491,26 +2433,6 @@
         <translation>%1 个数据库</translation>
     </message>
     <message>
-        <source>Cluster port %1</source>
-        <translation>集群端口 %1</translation>
-    </message>
-    <message>
-        <source>Cluster ports %1 to %2</source>
-        <translation>集群端口 %1 至 %2</translation>
-    </message>
-    <message>
-        <source>No nodes</source>
-        <translation>尚无节点</translation>
-    </message>
-    <message>
-        <source>Cluster %1</source>
-        <translation>集群 %1</translation>
-    </message>
-    <message>
-        <source>connection passed</source>
-        <translation>连接已验证</translation>
-    </message>
-    <message>
         <source>warning</source>
         <translation>警告</translation>
     </message>
@@ -2521,34 +2443,6 @@
     <message>
         <source>not tested</source>
         <translation>未测试</translation>
-    </message>
-    <message>
-        <source>cannot be reached</source>
-        <translation>无法访问</translation>
-    </message>
-    <message>
-        <source>Services: %1.</source>
-        <translation>服务：%1。</translation>
-    </message>
-    <message>
-        <source>ok</source>
-        <translation>正常</translation>
-    </message>
-    <message>
-        <source>passed</source>
-        <translation>已验证</translation>
-    </message>
-    <message>
-        <source>all %1 services</source>
-        <translation>全部 %1 项服务</translation>
-    </message>
-    <message>
-        <source>all nodes</source>
-        <translation>所有节点</translation>
-    </message>
-    <message>
-        <source>Services</source>
-        <translation>服务</translation>
     </message>
     <message>
         <source>Switch to Custom</source>
@@ -3411,16 +3305,8 @@
         <translation>将其略去</translation>
     </message>
     <message>
-        <source>%1 is not in the hosts table</source>
-        <translation>%1 不在主机表中</translation>
-    </message>
-    <message>
         <source>Every node must resolve every Hadoop host, through DNS or its hosts file.</source>
         <translation>每个节点都必须能通过 DNS 或其 hosts 文件解析所有 Hadoop 主机。</translation>
-    </message>
-    <message>
-        <source>Add it to the hosts table, or to DNS</source>
-        <translation>将其添加到表中，或确保 DNS 能解析它</translation>
     </message>
     <message>
         <source>A host name in the hosts table is missing</source>
@@ -3607,48 +3493,16 @@
         <translation>从此行起阅读日志</translation>
     </message>
     <message>
-        <source>no log</source>
-        <translation>无日志</translation>
-    </message>
-    <message>
-        <source>stopped</source>
-        <translation>已停止</translation>
-    </message>
-    <message>
         <source>started in %1 s</source>
         <translation>启动用时 %1 秒</translation>
-    </message>
-    <message>
-        <source>not started</source>
-        <translation>未启动</translation>
     </message>
     <message>
         <source>coordinator</source>
         <translation>协调者</translation>
     </message>
     <message>
-        <source>stores running</source>
-        <translation>存储已就绪</translation>
-    </message>
-    <message>
         <source>Spark master</source>
         <translation>Spark master</translation>
-    </message>
-    <message>
-        <source>Spark worker</source>
-        <translation>Spark worker</translation>
-    </message>
-    <message>
-        <source>Spark client</source>
-        <translation>Spark client</translation>
-    </message>
-    <message>
-        <source>HA %1</source>
-        <translation>HA %1</translation>
-    </message>
-    <message>
-        <source>commits artifacts</source>
-        <translation>提交构件</translation>
     </message>
     <message>
         <source>An index is too long for the database&apos;s character set</source>
@@ -4099,16 +3953,8 @@
         <translation>日志不是文件：是管道或设备</translation>
     </message>
     <message>
-        <source>the log cannot be read</source>
-        <translation>无法读取日志</translation>
-    </message>
-    <message>
         <source>Log missing: %1</source>
         <translation>没有日志：%1</translation>
-    </message>
-    <message>
-        <source>Start the node, or choose its log with --logs %1=FILE</source>
-        <translation>启动该节点，或用 --logs %1=FILE 指定其日志</translation>
     </message>
     <message>
         <source>The log contains no server messages</source>
@@ -4117,10 +3963,6 @@
     <message>
         <source>Start the node, or choose its wso2carbon.log with --logs %1=FILE</source>
         <translation>启动该节点，或用 --logs %1=FILE 指定其 wso2carbon.log</translation>
-    </message>
-    <message>
-        <source>The log does not contain the start of the server</source>
-        <translation>日志从服务器启动之后开始，因此其中所有行都被视为同一次运行</translation>
     </message>
     <message>
         <source>Copy the older wso2carbon.log.YYYY-MM-DD to the same folder</source>
@@ -4143,16 +3985,8 @@
         <translation>启动尚未完成</translation>
     </message>
     <message>
-        <source>Wait for &quot;WSO2 Carbon started in&quot;, then verify again</source>
-        <translation>等待出现“WSO2 Carbon started in”，然后重新验证</translation>
-    </message>
-    <message>
         <source>The server is stopped</source>
         <translation>服务器已停止</translation>
-    </message>
-    <message>
-        <source>Start it again</source>
-        <translation>重新启动它</translation>
     </message>
     <message>
         <source>Clustering is off</source>
@@ -4191,24 +4025,12 @@
         <translation>如果两者都在运行，则是其间的网络曾中断：请双向开放集群端口，然后重新启动其中一个</translation>
     </message>
     <message>
-        <source>%1 left the cluster at %2</source>
-        <translation>%1 于 %2 离开，且未返回</translation>
-    </message>
-    <message>
-        <source>%1 lost the connection at %2</source>
-        <translation>%1 于 %2 与其失去联系</translation>
-    </message>
-    <message>
         <source>Not in one cluster with %1</source>
         <translation>没有日志显示它与 %1 在同一集群中</translation>
     </message>
     <message>
         <source>Compare domain, addresses and members (das-setup diff). Open the cluster port in both directions</source>
         <translation>比较域、地址和成员（das-setup diff），并双向开放集群端口</translation>
-    </message>
-    <message>
-        <source>Not verified with %1: a log is missing, or a server is still starting</source>
-        <translation>未能验证它与 %1 在同一集群中：缺少日志，或启动尚未完成</translation>
     </message>
     <message>
         <source>%1 is in the cluster, but not in the plan</source>
@@ -4233,10 +4055,6 @@
     <message>
         <source>Compare the node&apos;s files with the plan: das-setup diff</source>
         <translation>将节点的文件与计划比较：das-setup diff</translation>
-    </message>
-    <message>
-        <source>the installation folder is missing in the plan</source>
-        <translation>计划未为该节点指定安装目录</translation>
     </message>
     <message>
         <source>%1 does not exist</source>
@@ -4326,18 +4144,6 @@
         <source>the node that commits</source>
         <translation>启用了 AutoCommit 的节点</translation>
     </message>
-    <message>
-        <source>No artifacts committed to Subversion yet</source>
-        <translation>尚未向 Subversion 提交任何内容</translation>
-    </message>
-    <message>
-        <source>Normal until you deploy an artifact on this node</source>
-        <translation>在此处部署第一个构件之前属正常情况</translation>
-    </message>
-    <message>
-        <source>, missing: %1</source>
-        <translation>，缺少：%1</translation>
-    </message>
     <message numerus="yes">
         <source> (%n times)</source>
         <translation>
@@ -4407,10 +4213,6 @@
     <message>
         <source>unknown argument: %1</source>
         <translation>此处不可用：%1</translation>
-    </message>
-    <message>
-        <source>a verb is missing</source>
-        <translation>缺少命令</translation>
     </message>
     <message>
         <source>%1 takes one value</source>
@@ -4529,10 +4331,6 @@
         <translation>根据一个计划文件设置 WSO2 DAS 或 EI Analytics 集群：检查计划，显示将要更改的每一行，并为每个节点写入部署包。</translation>
     </message>
     <message>
-        <source>Verbs:</source>
-        <translation>命令：</translation>
-    </message>
-    <message>
         <source>Options:</source>
         <translation>选项：</translation>
     </message>
@@ -4559,10 +4357,6 @@
     <message>
         <source>The plan file to create</source>
         <translation>将计划写入此文件</translation>
-    </message>
-    <message>
-        <source>Prints one line for each test: status, service, target, result, fix. Exit code 1: a test failed.</source>
-        <translation>每项测试一行：状态、测试、目标、测试结果、处理方法。退出代码 1：有测试失败。</translation>
     </message>
     <message>
         <source>Timeout for each target, in seconds</source>
@@ -4619,18 +4413,6 @@
     <message>
         <source>Creates the plan and a small sample pack in this folder</source>
         <translation>将计划及其使用的小型示例安装包写入此文件夹</translation>
-    </message>
-    <message>
-        <source>Verifies from the logs that all nodes have joined the cluster</source>
-        <translation>读取每个节点的 wso2carbon.log：显示已加入的成员和出现的错误</translation>
-    </message>
-    <message>
-        <source>Exit code 1: a node is missing, or a log contains errors. Exit code 3: a log cannot be read, or all logs are missing.</source>
-        <translation>退出代码 1：缺少成员，或日志中有错误。退出代码 3：有日志无法读取，或没有任何日志。</translation>
-    </message>
-    <message>
-        <source>Reads this log instead of the one in the installation folder</source>
-        <translation>不在节点安装目录中的日志；也会读取同一位置的旧日志文件</translation>
     </message>
     <message>
         <source>Cannot create the folder %1.</source>
@@ -5001,10 +4783,6 @@
         <translation>新集群请使用空文件夹</translation>
     </message>
     <message>
-        <source>The user can read. The node that commits creates %1</source>
-        <translation>该用户可以读取；%1 由提交节点创建</translation>
-    </message>
-    <message>
         <source>, or create the missing folder: svn mkdir --parents %1</source>
         <translation>，或代为创建缺少的文件夹：svn mkdir --parents %1</translation>
     </message>
@@ -5111,10 +4889,6 @@
     <message>
         <source>Add it to the hosts table. For an HA nameservice, enter the active NameNode as hdfs://host:port</source>
         <translation>在该处添加。如果它是 HA nameservice，请以 hdfs://host:port 指定活动的 NameNode</translation>
-    </message>
-    <message>
-        <source>Add the missing logs</source>
-        <translation>只有正在运行的节点才会记录加入的节点：请提供所有日志</translation>
     </message>
     <message>
         <source>the log contains several containers, such as %1; save each in a separate file</source>
@@ -5233,10 +5007,6 @@
         <translation>Spark 使用由计算机名称解析出的地址，而该计算机没有此地址</translation>
     </message>
     <message>
-        <source>Restart this node</source>
-        <translation>重新启动此节点</translation>
-    </message>
-    <message>
         <source>Stop the node, delete the write.lock named in this line, then start the node</source>
         <translation>停止该节点，删除该行所指的 write.lock，然后重新启动</translation>
     </message>
@@ -5283,10 +5053,6 @@
     <message>
         <source>all %1</source>
         <translation>全部 %1 个节点</translation>
-    </message>
-    <message>
-        <source>the largest pool of %1</source>
-        <translation>%1 的连接池上限</translation>
     </message>
     <message>
         <source>the kind of database server</source>
@@ -5471,10 +5237,6 @@
     <message>
         <source>On every ESB node, replace this line in repository/conf/synapse.properties. Then restart the ESB.</source>
         <translation>在 ESB 的每个节点上，于 repository/conf/synapse.properties 中替换同名的行。然后重新启动 ESB。</translation>
-    </message>
-    <message>
-        <source>Keep all addresses in one pair of braces. With two pairs, every event counts twice.</source>
-        <translation>所有地址都放在同一对花括号中：如果分成两对，每个请求会被计算两次。</translation>
     </message>
     <message>
         <source>Statistics of API Manager</source>
@@ -5797,18 +5559,6 @@
         <translation>在两者的 output-event-adapters.xml 中写入相同的邮件服务器</translation>
     </message>
     <message>
-        <source>stores events</source>
-        <translation>存储事件</translation>
-    </message>
-    <message>
-        <source>does not store events</source>
-        <translation>将事件留给另一方存储</translation>
-    </message>
-    <message>
-        <source>Events are not stored: each receiver relies on the other</source>
-        <translation>没有节点存储事件：每个接收器都将其留给另一方</translation>
-    </message>
-    <message>
         <source>Drop the database and create it with CHARACTER SET latin1. Its tables appear after some minutes</source>
         <translation>删除该数据库，并用 CHARACTER SET latin1 重新创建：其中的表会在几分钟后出现</translation>
     </message>
@@ -6017,10 +5767,6 @@
         <translation>输入完整路径</translation>
     </message>
     <message>
-        <source>The administrator still has the default password, admin: %1</source>
-        <translation>管理员仍使用安装包的初始密码 admin：%1</translation>
-    </message>
-    <message>
         <source>Anyone could sign in to the management console.</source>
         <translation>这个密码人人皆知，用它可以进入管理控制台，并访问服务器保存的所有内容。</translation>
     </message>
@@ -6041,10 +5787,6 @@
         <translation>任何拥有安装包的人都能读取加密传输的内容，并冒充此服务器。</translation>
     </message>
     <message>
-        <source>The keystore still has the default password, wso2carbon: %1</source>
-        <translation>密钥库仍使用安装包的初始密码 wso2carbon：%1</translation>
-    </message>
-    <message>
         <source>Only the file permissions protect the key.</source>
         <translation>这个密码人人皆知：只有文件权限在保护密钥。</translation>
     </message>
@@ -6055,14 +5797,6 @@
     <message>
         <source>The certificate of the server expires within %1 days: %2</source>
         <translation>服务器的证书将在 %1 天内过期：%2</translation>
-    </message>
-    <message>
-        <source>Not in the cluster</source>
-        <translation>与其他节点不在同一集群中</translation>
-    </message>
-    <message>
-        <source>Other errors</source>
-        <translation>其他错误</translation>
     </message>
     <message>
         <source>Choose a supported product</source>
@@ -6295,10 +6029,6 @@
         <translation>另一个部署尚未完成（%1）。仍要继续吗？</translation>
     </message>
     <message>
-        <source>is being checked</source>
-        <translation>正在检查</translation>
-    </message>
-    <message>
         <source>its files change</source>
         <translation>其文件会更改</translation>
     </message>
@@ -6329,10 +6059,6 @@
     <message>
         <source>Downloads missing jars with Maven and includes them</source>
         <translation>用 Maven 下载缺少的 jar 并将其包含在内</translation>
-    </message>
-    <message>
-        <source>Draws the flow of events in 16:9, for a presentation</source>
-        <translation>以 16:9 绘制事件流，用于演示</translation>
     </message>
     <message>
         <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
@@ -6381,10 +6107,6 @@
     <message>
         <source>Publishers</source>
         <translation>发布者</translation>
-    </message>
-    <message>
-        <source>Stores</source>
-        <translation>存储</translation>
     </message>
     <message>
         <source>Dashboard users</source>
@@ -6483,10 +6205,6 @@
         <translation>此节点曾等待已离开的索引节点</translation>
     </message>
     <message>
-        <source>Compares the plan with the snapshots, the installation folders on this computer, or the original files. Exit code 1: there are differences.</source>
-        <translation>将计划与快照、本机上的安装目录或原始文件进行比较。退出代码 1：存在差异。</translation>
-    </message>
-    <message>
         <source>Skipped; %1 answers the question: %2</source>
         <translation>已跳过；可用 %1 回答此问题：%2</translation>
     </message>
@@ -6503,10 +6221,6 @@
     <message>
         <source>Skipped: %1 needs a password for sudo, or another SSH user</source>
         <translation>已跳过：%1 需要 sudo 密码或其他 SSH 用户</translation>
-    </message>
-    <message>
-        <source>USER@HOST of a node, or the installation folders or snapshots of all nodes</source>
-        <translation>一个节点的 USER@HOST，或所有节点的安装目录或快照</translation>
     </message>
     <message>
         <source>Signs in to the other members without asking</source>
@@ -6745,10 +6459,6 @@
         <translation>每个节点的 carbon.xml 中的 SvnUrlAppendTenantId。如果不启用，所有租户共用一个文件夹，其构件会混在一起。</translation>
     </message>
     <message>
-        <source>No&amp;de that commits</source>
-        <translation>提交节点(&amp;G)</translation>
-    </message>
-    <message>
         <source>Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; other nodes do not commit them.</source>
         <translation>carbon.xml 中的 AutoCommit：此节点启用，其他所有节点关闭。请只在此处部署；部署在其他节点上的内容只会留在该节点。</translation>
     </message>
@@ -6873,14 +6583,6 @@
         <translation>用于新节点或丢失的节点：从哪个节点获取配置、密钥库和 jar。</translation>
     </message>
     <message>
-        <source>Users: HTTPS %1</source>
-        <translation>用户：HTTPS %1</translation>
-    </message>
-    <message>
-        <source>Get them with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
-        <translation>请使用“下载 jar”或 bundle --fetch-jars 获取</translation>
-    </message>
-    <message>
         <source>Use the SVN client libraries in %1</source>
         <translation>使用 %1 中的 SVN 客户端库</translation>
     </message>
@@ -6949,20 +6651,8 @@
         <translation>SVN 客户端无法写入服务器用户的主文件夹</translation>
     </message>
     <message>
-        <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
-        <translation>请启动所有索引器。等待期间，此节点可能延迟记录新成员：请两分钟后再次验证</translation>
-    </message>
-    <message>
         <source>restarts together with all others; the database must accept the previous password</source>
         <translation>与所有其他节点一起重启；数据库必须接受先前的密码</translation>
-    </message>
-    <message>
-        <source>Get %1 (%2) with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
-        <translation>请使用“下载 jar”或 bundle --fetch-jars 获取 %1 (%2)</translation>
-    </message>
-    <message>
-        <source>%1 is not on this computer, so its files and jars are not checked</source>
-        <translation>%1 不在此计算机上，因此未检查其文件和 JAR</translation>
     </message>
     <message>
         <source>%1 would not join: the plan keeps the membership settings of axis2.xml, which the original file lacks. Choose the node whose settings it takes (&quot;like&quot;)</source>
@@ -7182,12 +6872,6 @@
         <source>%1 on %2</source>
         <translation>%2 上的 %1</translation>
     </message>
-    <message numerus="yes">
-        <source>%n connections not tested</source>
-        <translation>
-            <numerusform>%n 个连接未测试</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Testing %1 of %2. You can keep working.</source>
         <translation>正在测试，%1 / %2。您可以继续工作。</translation>
@@ -7199,16 +6883,6 @@
     <message>
         <source>Stopped at %1. %2</source>
         <translation>已于 %1 停止。%2</translation>
-    </message>
-    <message>
-        <source>Tested at %1 in %2. %3</source>
-        <translation>已于 %1 测试，用时 %2。%3</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n connections failed</source>
-        <translation>
-            <numerusform>%n 个连接失败</numerusform>
-        </translation>
     </message>
     <message>
         <source>Duplicate name: %1</source>
@@ -7234,10 +6908,6 @@
         <source>passed</source>
         <comment>a test</comment>
         <translation>通过</translation>
-    </message>
-    <message>
-        <source>warned</source>
-        <translation>警告</translation>
     </message>
     <message>
         <source>failed</source>
@@ -7272,10 +6942,6 @@
     <message>
         <source>%1 similar</source>
         <translation>还有 %1 项类似结果</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 毫秒</translation>
     </message>
     <message>
         <source>%1 is not a valid product pack</source>
@@ -7322,202 +6988,8 @@
         <translation>方括号“[”未闭合</translation>
     </message>
     <message>
-        <source>no log chosen</source>
-        <translation>未选择日志</translation>
-    </message>
-    <message>
-        <source>not a server log</source>
-        <translation>不是服务器日志</translation>
-    </message>
-    <message>
-        <source>not readable</source>
-        <translation>无法读取</translation>
-    </message>
-    <message>
-        <source>starting</source>
-        <translation>正在启动</translation>
-    </message>
-    <message>
-        <source>started</source>
-        <translation>已启动</translation>
-    </message>
-    <message>
-        <source>joined</source>
-        <translation>已加入</translation>
-    </message>
-    <message>
-        <source>read</source>
-        <translation>已读取</translation>
-    </message>
-    <message>
-        <source>reading</source>
-        <translation>正在读取</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <comment>a count</comment>
-        <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>  |  </source>
-        <comment>between two clusters</comment>
-        <translation>  |  </translation>
-    </message>
-    <message>
-        <source>Cannot read the logs</source>
-        <translation>没有可读取的日志</translation>
-    </message>
-    <message>
-        <source>%1 is not a server log.</source>
-        <translation>%1 中没有服务器的任何行。</translation>
-    </message>
-    <message>
-        <source>Not started</source>
-        <translation>尚未启动</translation>
-    </message>
-    <message>
-        <source>Start the nodes. If they run on other hosts, choose copies of their logs, or drop them here.</source>
-        <translation>请启动节点。如果它们在其他主机上运行，请选择其日志的副本，或拖放到此处。</translation>
-    </message>
-    <message>
-        <source>No logs found</source>
-        <translation>未找到任何日志的位置</translation>
-    </message>
-    <message>
-        <source>Choose each node&apos;s wso2carbon.log, or drop the files here.</source>
-        <translation>请选择每个节点的 wso2carbon.log，或将文件拖放到此处。</translation>
-    </message>
-    <message>
-        <source>Missing: %1.</source>
-        <translation>缺少：%1。</translation>
-    </message>
-    <message>
-        <source>The node has started</source>
-        <translation>节点已启动</translation>
-    </message>
-    <message>
-        <source>The node has not started</source>
-        <translation>节点尚未启动</translation>
-    </message>
-    <message>
-        <source>All %1 nodes have joined the cluster</source>
-        <translation>全部 %1 个节点在同一集群中</translation>
-    </message>
-    <message>
-        <source>No nodes have joined yet</source>
-        <translation>尚无两个节点在同一集群中</translation>
-    </message>
-    <message>
-        <source>Nothing to verify</source>
-        <translation>尚无可验证的内容</translation>
-    </message>
-    <message>
-        <source>The plan has no nodes.</source>
-        <translation>计划中没有节点。</translation>
-    </message>
-    <message>
-        <source>Reading the logs</source>
-        <translation>正在读取日志</translation>
-    </message>
-    <message>
-        <source>Reading the log of %1</source>
-        <translation>正在读取 %1 的日志</translation>
-    </message>
-    <message>
-        <source>You can keep working. Leaving this page stops reading.</source>
-        <translation>您可以继续工作。离开此页面会停止读取。</translation>
-    </message>
-    <message>
-        <source>Logs not read</source>
-        <translation>尚未读取任何内容</translation>
-    </message>
-    <message>
-        <source>The nodes form more than one cluster</source>
-        <translation>集群不止一个，而计划中只有一个</translation>
-    </message>
-    <message>
-        <source>No log chosen</source>
-        <translation>未选择日志</translation>
-    </message>
-    <message>
-        <source>No node has started</source>
-        <translation>尚无节点启动</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n errors in the cluster</source>
-        <translation>
-            <numerusform>集群中有 %n 个错误</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Errors are listed first.</source>
-        <translation>有问题的内容排在最前。</translation>
-    </message>
-    <message>
         <source>Started</source>
         <translation>已启动</translation>
-    </message>
-    <message>
-        <source>%1 of %2 joined</source>
-        <translation>%1 / %2 已加入</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %n warnings</source>
-        <translation>
-            <numerusform>%1，%n 个警告</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The logs are updated while this page is open.</source>
-        <translation>此页面打开期间会持续跟踪日志。</translation>
-    </message>
-    <message>
-        <source>No issues in the logs. They are updated while this page is open.</source>
-        <translation>日志中没有问题。此页面打开期间会持续跟踪日志。</translation>
-    </message>
-    <message>
-        <source>The node failed to start</source>
-        <translation>节点启动失败</translation>
-    </message>
-    <message>
-        <source>Failed to start</source>
-        <translation>启动失败</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 nodes have not joined the cluster</source>
-        <translation>
-            <numerusform>%1 个节点中有 %n 个不在集群中</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 missing</source>
-        <translation>
-            <numerusform>缺少 %n / %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 of %2 have joined so far</source>
-        <translation>目前 %2 个节点中有 %1 个已加入</translation>
-    </message>
-    <message>
-        <source>Not verified</source>
-        <translation>尚未验证</translation>
-    </message>
-    <message>
-        <source>More than one cluster</source>
-        <translation>集群不止一个</translation>
-    </message>
-    <message>
-        <source>failed to start</source>
-        <translation>启动失败</translation>
-    </message>
-    <message>
-        <source>Cannot copy the logs from the nodes</source>
-        <translation>无法从节点复制日志</translation>
-    </message>
-    <message>
-        <source>not in the cluster</source>
-        <translation>不在集群中</translation>
     </message>
     <message>
         <source>%1 and %2 share the datasource %3; give both the same database and user</source>
@@ -7568,22 +7040,6 @@
         <translation>文件</translation>
     </message>
     <message>
-        <source>Open dashboard</source>
-        <translation>打开仪表板</translation>
-    </message>
-    <message>
-        <source>Open console</source>
-        <translation>打开控制台</translation>
-    </message>
-    <message>
-        <source>Copy settings for publishers</source>
-        <translation>复制发布者设置</translation>
-    </message>
-    <message>
-        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
-        <translation>请以 user-mgt.xml 中的 AdminUser 登录：初始为 admin，密码为 admin。</translation>
-    </message>
-    <message>
         <source>Cannot read the pack</source>
         <translation>安装包无法读取</translation>
     </message>
@@ -7618,18 +7074,6 @@
     <message>
         <source>%1, at character %2</source>
         <translation>%1，位于第 %2 个字符</translation>
-    </message>
-    <message>
-        <source>Cluster members</source>
-        <translation>集群成员</translation>
-    </message>
-    <message>
-        <source>The number of other nodes in its cluster, according to all logs.</source>
-        <translation>综合所有日志，可确认与该节点在同一集群中的其他节点数量。</translation>
-    </message>
-    <message>
-        <source>Latest message</source>
-        <translation>最新消息</translation>
     </message>
     <message>
         <source>is missing; copy it from the original product pack</source>
@@ -8203,94 +7647,1236 @@
         <source>Test the user with das-setup test. After a conflict, empty deployment/server and restart the server</source>
         <translation type="unfinished"></translation>
     </message>
-</context>
-<context>
-    <name>das::AddRangePopover</name>
     <message>
-        <source>Roles</source>
-        <translation>角色</translation>
+        <source>The bundles are ready. Continue with %1</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>New nodes</source>
-        <translation>将添加的节点</translation>
+        <source>The product pack %1 does not exist, so its files and jars are not checked</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Note</source>
-        <translation>备注</translation>
+        <source>Enter the path of the zip from WSO2</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
+        <source>Did you mean &quot;%1&quot;?</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Add nodes</source>
-        <translation>添加节点</translation>
+        <source>unknown option: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>unknown command: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Next: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Management console: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Dashboards: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To check that events arrive, run the command &quot;status&quot; with --event.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>files to change: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compares the plan with the snapshots, the installation folders on this computer, the last deployment over SSH from this computer, or the original files. Exit code 1: there are differences.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Downloaded %1 of %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>tries it on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password of the product&apos;s administrator, for the test event</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Commands:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>imported nodes: %1, issues: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>USER@HOST of a node, the installation folders or snapshots of all nodes, or their parent folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 targets</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>failed: %1, warnings: %2, skipped: %3, passed: %4</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Prints one line for the passed checks of each service, and one for each other check: status, service, target, result, fix. Exit code 1: a test failed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has failed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The connection tests have passed, and the plan is deployed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Plan</source>
+        <translation type="unfinished">计划</translation>
+    </message>
+    <message>
+        <source>Passwords</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes have started. They accept the default user admin on all network interfaces.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This pack contains no server, so no jars were downloaded and the nodes cannot start. To start them, use --pack with the zip from WSO2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The sandbox runs until you press Ctrl-C. In another terminal, try:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Testing the connections...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stopping the sandbox...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Runs a small cluster on this computer, to try DAS Setup</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It starts MariaDB and Subversion on 127.0.0.1, writes DIR/sandbox.dasplan and DIR/secrets.json, creates the databases, and deploys two nodes into DIR. All servers stop with Ctrl-C. The same command starts them again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A new folder, or the folder of an earlier sandbox</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The zip from WSO2. With it, the nodes start too, which needs Maven and Java 8. Default: a sample pack without a server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stops the servers as soon as the sandbox is complete</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reads copied logs instead of asking the nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keeps asking the nodes, and prints each change until you press Ctrl-C</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Also sends a test event to each receiver, and reads it back</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>With --event: deploys the test stream without asking</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Shows whether the cluster is working, and if not, why not</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. Exit code 1: a node is not running, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No event was sent. Use --yes to deploy the test stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Waiting for the servers to deploy the test stream, and later to remove it. Each can take a minute</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Password of the administrator %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the log ends at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>sees %1 of %2 peers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>, not seen: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Starts the sandbox in this folder, and opens its plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>wso2carbon.log has no line of the running server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>active receiver since %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>standby receiver since %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark leader since %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>standby Spark master since %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2 index shards as of %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It is unknown whether the nodes are running.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Both nodes are running.</source>
+        <translation type="unfinished"></translation>
     </message>
     <message numerus="yes">
-        <source>Add %n nodes</source>
-        <translation>
-            <numerusform>添加 %n 个节点</numerusform>
+        <source>All %n nodes are running.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 addresses for %2 nodes</source>
-        <translation>%1 个地址对应 %2 个节点</translation>
+        <source>No node is running.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 nodes are running.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>There are %n errors.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>There are %n warnings.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
     </message>
     <message>
-        <source>%1 names for %2 nodes</source>
-        <translation>%1 个名称对应 %2 个节点</translation>
+        <source>it was not read</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 host names for %2 nodes</source>
-        <translation>%1 个主机名对应 %2 个节点</translation>
+        <source>Active</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>no address</source>
-        <translation>尚无地址</translation>
+        <source>Standby</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>new host</source>
-        <translation>新计算机</translation>
+        <source>Spark standby</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>same host as %1</source>
-        <translation>%1 所在的计算机</translation>
+        <source>Running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Running, %n errors</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Running, %n warnings</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
     </message>
     <message>
-        <source>%1 already exists</source>
-        <translation>%1 已存在</translation>
+        <source>Unknown</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Write a range as [1-7], or as [01-12] to keep the zeros.</source>
-        <translation>范围写作 [1-7]；[01-12] 会保留前导零。</translation>
+        <source>Unreachable</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Ports and port offsets are chosen without conflicts.</source>
-        <translation>端口和偏移量会自动选择，以避免冲突。</translation>
+        <source>Starting</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Add nodes by range</source>
-        <translation>按范围添加节点</translation>
+        <source>Test event stored</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>A&amp;ddresses</source>
-        <translation>地址(&amp;D)</translation>
+        <source>The password is no longer accepted</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Na&amp;mes</source>
-        <translation>名称(&amp;M)</translation>
+        <source>Send the test event again</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>&amp;Host names</source>
-        <translation>主机名(&amp;H)</translation>
+        <source>%1 has refused the event: %2</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Enter one address per new node, or one for all.</source>
-        <translation>为每个新节点各写一个地址，或所有新节点使用同一台计算机。</translation>
+        <source>Read the server&apos;s log</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Enter one name per new node, or one that counts up.</source>
-        <translation>为每个新节点各写一个名称，或使用一个递增编号的名称。</translation>
+        <source>%1 could not check the password: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the server&apos;s log, and test its connection to the user store</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The REST API at %1 reports an error (HTTP status %2): %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The REST API at %1 does not respond as expected (HTTP status %2)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that the server has deployed analytics.war and accepts the administrator&apos;s password, or open the table %1 in the console&apos;s Data Explorer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test event could not be read back at the step &quot;%1&quot; on %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test is incomplete, because the step &quot;%1&quot; on %2 was skipped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test stream could not be removed from %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test event stopped at the step &quot;%1&quot; on %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sign in</source>
+        <translation type="unfinished">登录</translation>
+    </message>
+    <message>
+        <source>Deploy stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Send</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Store</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Index</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Clean up</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test was cancelled</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No test event was sent, because no node is a receiver</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test event of each receiver was stored and indexed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test event of each receiver was stored</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server runs, but does not listen on these ports: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Find errors in the log, then restart the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark&apos;s executors keep ending, so scripts fail or hang</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the plan again, which links the other analyzers&apos; installation folders to this one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the executor&apos;s log</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The disk has only %1 MB free</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Free at least 2 GB for logs, indexes and Spark</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server&apos;s certificate expired on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server&apos;s certificate expires on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These files have changed since the last deployment: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If the changes are intended, make sure that the plan agrees with them</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server&apos;s process is suspended</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Resume it with kill -CONT, or restart the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A deployment to this node has not finished (%1). Wait until it ends, or deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that the server has finished starting, that its port offset is the one in the plan, and that no firewall rejects the port</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This computer cannot connect to %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no response</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open port %1 for this computer in the firewall, or send the test event from a computer in the network of the nodes. The event does not use the SSH jump host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The TLS handshake with %1 has failed: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that the server listens on this port, and that it offers TLS 1.2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password was not sent to %1, because this computer does not trust its certificate (SHA-256 %2), and the node&apos;s keystore could not be read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use a keystore in the JKS format, or a certificate that this computer trusts for the node&apos;s address or host name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password was not sent to %1, because its certificate (SHA-256 %2) is not the one in the node&apos;s keystore, and this computer does not trust it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If the keystore was replaced, restart the server. Otherwise check which program responds on this port</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not respond in the expected protocol</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the node&apos;s port offset, and which program listens on this port</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has closed the connection without a response</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has not responded within %2 s</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the server&apos;s log, and check the load of its host</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The node could not be inspected, so its certificate is unknown</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Signing in as %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Access denied for %1 with the default password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the administrator&apos;s password (%1)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the administrator&apos;s password (%1), and that this user has the permission to publish events</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sending the event</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server has acknowledged the event</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reading the event of %1 from the event store</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The event store has the event of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has acknowledged the event, but the event store does not have it after %2 s</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the logs of the receivers, test their connection to the event store, and check that %1 uses the same event store</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Searching for the event of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start the indexers. All of them are stopped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A search finds the event of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The event of %1 is stored, but a search does not find it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart an indexer that has dropped out of its group. If the indexers have a backlog, test again later</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No event is sent while the state of a receiver is unknown, because each running receiver needs the test stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This node commits the artifacts to Subversion, and was not seen running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start it, because only this node can deploy the test stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test needs the stream %1. Its three files are written to %2 and removed afterwards. No server restarts. The table %1 stays in the event store, with one record for each receiver. Deploy the test stream?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploying the test stream was not confirmed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Waiting for the test stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test stream could not be written to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server has deployed the stream %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The log does not show within %1 s that the test stream is deployed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the log at this line: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that %1 commits to Subversion, and that %2 updates from it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that the server has finished starting, and that it logs messages of the level INFO</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Removing the test stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Delete the three files named %1 below repository/deployment/server on this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The files of the test stream are removed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Checking...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reached</source>
+        <translation type="unfinished">可访问</translation>
+    </message>
+    <message>
+        <source>Configured</source>
+        <translation type="unfinished">已配置</translation>
+    </message>
+    <message>
+        <source>Joined</source>
+        <translation type="unfinished">已加入</translation>
+    </message>
+    <message>
+        <source>Restored</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Removed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation type="unfinished">失败</translation>
+    </message>
+    <message>
+        <source>In progress</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarts to join the other indexers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It is still not in the group of indexers after two restarts, so searches may miss events</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop all nodes, then run the same command again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>restarted, because it had dropped out of the group of indexers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keep all addresses in one pair of braces. With two pairs, every event counts twice. Send events only to receivers: other nodes acknowledge them too, but discard them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All nodes must use the same value.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>maxActive (%1)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Maven cannot reach its repository; check the network</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Unpacking was cancelled</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>unknown key. Did you mean &quot;%1&quot;?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cluster n&amp;ame</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Names the plan file, the folder of the bundles and the cluster domain.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Committing no&amp;de</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster needs up to %2 connections; the server allows %1, of which other clients use %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster needs up to %2 connections; the server allows %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read access is OK</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read access is OK. The committing node will create the folder %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has failed: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not respond</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has ended: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is a folder; choose the zip from WSO2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Starting %1...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is not empty; choose a new folder for the sandbox</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this sandbox is already running; stop it, or choose another folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this sandbox was created for another pack; choose a new folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this plan uses servers or folders outside the sandbox; move it to another folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Downloading the JDBC driver and the SVN client libraries...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Starting MariaDB and Subversion...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Creating the databases...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Unpacking the product pack for %1...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The sandbox needs these programs: %1. On Debian, install them with: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Test passed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Error</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No response</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If the active node fails, the standby node takes over.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No address</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>(no name)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>High-availability pair</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Both nodes have all roles</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ZooKeeper: %1 of %2 responded</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Event store</source>
+        <translation type="unfinished">事件存储</translation>
+    </message>
+    <message>
+        <source>Used by all nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 commits</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Download %1 (%2) with --fetch-jars</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Download them with --fetch-jars</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The default administrator password, admin, is still used on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The default keystore password, wso2carbon, is still used on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the IP address of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add it under Host names, or to DNS</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The unknown key &quot;%1&quot; is ignored</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Correct it in the plan file.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The indexer runs, but has dropped out of the group of indexers (as of %1)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart this indexer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No indexer is running, so every search finds nothing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Searches miss events. Index shards without a running owner: %1 of %2 (as of %3)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start or restart the indexers, one after another</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copies of the index belong to a node ID that no node has: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give this ID to the indexer that has replaced the former one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot;, logged at %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot;, logged first at %2 and last at %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The log has an error that DAS Setup does not know</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Earlier: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The other nodes lost this server at %1, although it kept running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open the cluster port in both directions, then restart this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server is down: the other nodes lost it at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check its host, then start the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It lost the connection to %1 at %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Events are not stored, because no running receiver is the active one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compare domain and members, then restart this receiver</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check where log4j.properties sends the log</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose its log with --logs %1=FILE</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cluster members and roles are not verified, because the log does not reach back to the start of the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Send a test event to check that the cluster works</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server is shutting down</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Wait until it has stopped, then start it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server has ended without shutting down. Its log ends at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check whether the host has restarted or run out of memory, then start the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The start is stuck, because the cluster has lost the flag for which every starting node waits</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop all nodes, then start them. Restarting only this node does not help</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The start that began at %1 is stuck</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the end of the log, then restart the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Wait a few minutes, then check again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Testing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Test outdated</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Tested at %1. %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 → %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compared with the installation folders on this computer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compared with the files that were last read from the nodes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compared with the last deployment from this computer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compared with the original files of the product pack.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>JDBC URL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No pending changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 on %2 will change</source>
+        <comment>28 files, 7 nodes</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files</source>
+        <translation type="unfinished">
+            <numerusform>%n 个文件</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes</source>
+        <translation type="unfinished">
+            <numerusform>%n 个节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Complete cluster configuration</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more changes</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Running servers must restart, and servers with the old and the new values do not form one cluster.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Running servers must restart to use the new values.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Running servers need no restart.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copied</source>
+        <translation type="unfinished">已复制</translation>
+    </message>
+    <message>
+        <source>A Carbon application failed to deploy, and the server has removed its artifacts again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A publisher is refused because of its password, so its events are lost</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A stream was removed before its event receiver</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Accepted events were not stored, or not indexed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add that name to the certificate, or set the hostname in portal/configs/designer.json to a name that it has</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that all indexers and the event store run, and read the cause below this line</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check that receiver&apos;s address, certificate and password in the file in deployment/server/eventpublishers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compare the stream&apos;s definition on this node with that of the publisher</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Correct the password where the publisher keeps it: in api-manager.xml, in its files in deployment/server/eventpublishers, or in its own settings</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Dashboards stay empty, because the certificate lacks the host name that the portal uses</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the stream on this node, in the version that the publisher sends</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Events are dropped, because their stream is not deployed on this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Events are dropped, because they do not match their stream</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Events are dropped, because this node cannot pass them on to the address in this line</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If this continues although all nodes run, restart this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If you have removed both, or have cancelled a test event, nothing needs to be done</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Install Java 8, set JAVA_HOME to it, and start the server again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the cause below this line, and deploy the file in deployment/server/eventsink again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read the error above this line, correct the application, and deploy it again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reduce the heap size of this node in the plan, or add memory</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes, compare rdbms-config.xml with the original file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run the script again. If this repeats, let each Spark worker run only one executor</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark has lost the connection to another analyzer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start all indexers. While it waits, this node may log new members late: check the status again in two minutes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start that analyzer, and open Spark&apos;s ports between the analyzers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start the receiver at that address, and let this node reach it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop the server, delete repository/deployment/server/.svn, and start the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The database has cancelled a write because of a deadlock, so a script has failed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The database refused a write, and the record store does not log the reason</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The events of a stream are not stored, because its event store could not be deployed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host has too little memory for the server&apos;s heap</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The synchronizer fails at every run, probably because its first checkout was interrupted</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This Java is too new for the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This node cannot sign in at the receiver in this line, so its events do not arrive there</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -8298,67 +8884,6 @@
     <message>
         <source>All issues</source>
         <translation>所有问题</translation>
-    </message>
-</context>
-<context>
-    <name>das::AnsibleTarget</name>
-    <message>
-        <source>Files for Ansible</source>
-        <translation>Ansible 文件</translation>
-    </message>
-    <message>
-        <source>File</source>
-        <translation>文件</translation>
-    </message>
-    <message>
-        <source>Folder for the Ansible files</source>
-        <translation>Ansible 文件的文件夹</translation>
-    </message>
-    <message>
-        <source>Inventory and playbooks that deploy the bundles, start the nodes and restore backups.</source>
-        <translation>用于分发部署包、启动节点和回退的 inventory 和 playbook。</translation>
-    </message>
-    <message>
-        <source>&amp;Create Ansible files</source>
-        <translation>创建 Ansible 文件(&amp;C)</translation>
-    </message>
-    <message>
-        <source>They contain no passwords: enter those in the Ansible vault. Existing settings and vaults are kept.</source>
-        <translation>其中不含密码：请在 Ansible vault 中输入。现有设置和 vault 会保留。</translation>
-    </message>
-    <message>
-        <source>In %1, %2. Follow the steps in README.md.</source>
-        <translation>位于 %1，%2。步骤见其中的 README.md。</translation>
-    </message>
-    <message>
-        <source>The Ansible files were not created</source>
-        <translation>未创建 Ansible 文件</translation>
-    </message>
-    <message>
-        <source>Preparing host %1 of %2: %3</source>
-        <translation>正在准备第 %1 台主机，共 %2 台：%3</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n hosts</source>
-        <translation>
-            <numerusform>%n 台主机</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Ansible files for %n hosts will be created</source>
-        <translation>
-            <numerusform>将为 %n 台主机创建 Ansible 文件</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Ansible files for %n hosts created</source>
-        <translation>
-            <numerusform>已为 %n 台主机创建 Ansible 文件</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Ansible</source>
-        <translation>Ansible</translation>
     </message>
 </context>
 <context>
@@ -8370,10 +8895,6 @@
     <message>
         <source>checked before restoring</source>
         <translation>恢复前检查</translation>
-    </message>
-    <message>
-        <source>no files</source>
-        <translation>无文件</translation>
     </message>
     <message>
         <source>%1, %2</source>
@@ -8392,8 +8913,12 @@
         <translation>文件</translation>
     </message>
     <message>
-        <source>Edited later</source>
-        <translation>之后的手动编辑</translation>
+        <source>No</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Modified since</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -8542,10 +9067,6 @@
         <translation>部署包含有密码。请只通过安全渠道共享。</translation>
     </message>
     <message>
-        <source>In %1, %2. They contain passwords. Share them only over a secure channel.</source>
-        <translation>位于 %1，%2。其中包含密码。请只通过安全渠道共享。</translation>
-    </message>
-    <message>
         <source>The bundles were not created</source>
         <translation>未创建部署包</translation>
     </message>
@@ -8582,10 +9103,6 @@
         </translation>
     </message>
     <message>
-        <source>One zip per node, or Ansible playbooks, for someone else to run.</source>
-        <translation>每个节点一个 zip，或供 Ansible 使用的 playbook，由他人运行。</translation>
-    </message>
-    <message>
         <source>Include the whole product (%1 each)</source>
         <translation>完整安装包（每个 %1）</translation>
     </message>
@@ -8594,40 +9111,151 @@
         <translation>完整安装包：需要安装包的 ZIP</translation>
     </message>
     <message>
-        <source>The nodes also need %1.</source>
-        <translation>节点还需要 %1。</translation>
+        <source>new</source>
+        <translation type="unfinished">新增</translation>
     </message>
     <message>
-        <source>Each zip configures one node. Unzip it there, and follow das-setup/README.md.</source>
-        <translation>每个 zip 配置一个节点。请在该节点上解压，并按照 das-setup/README.md 操作。</translation>
+        <source>replaces the one from %1</source>
+        <translation type="unfinished">替换 %1 的版本</translation>
     </message>
     <message>
-        <source>The order of the steps is in cluster/RUNBOOK.md.</source>
-        <translation>步骤顺序见 cluster/RUNBOOK.md。</translation>
+        <source>Creates one zip per node, for someone else to install.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation type="unfinished">大小</translation>
+    </message>
+    <message>
+        <source>Choose a product pack</source>
+        <translation type="unfinished">请选择产品安装包</translation>
+    </message>
+    <message>
+        <source>The bundles cannot be created yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose a folder</source>
+        <translation type="unfinished">请选择文件夹</translation>
+    </message>
+    <message>
+        <source>Enter the full path of the folder</source>
+        <translation type="unfinished">请输入文件夹的完整路径</translation>
+    </message>
+    <message>
+        <source>Bundles are created from the original files.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Show</source>
+        <translation type="unfinished">显示(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Cannot open the runbook</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Runbook</source>
+        <translation type="unfinished">运行手册</translation>
+    </message>
+    <message>
+        <source>Replace files that this plan did not create?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 already contains such files. To keep them in place, choose another folder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Replaced files are kept, with ~ at the end of their names.</source>
+        <translation type="unfinished">为其让位的文件已保留，名称末尾带有 ~。</translation>
+    </message>
+    <message>
+        <source>&amp;Replace files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">取消</translation>
+    </message>
+    <message>
+        <source>The files are created here, on this computer. They are not copied to the nodes.</source>
+        <translation type="unfinished">在本机上创建文件的位置。不会自动传送到节点。</translation>
+    </message>
+    <message>
+        <source>Choos&amp;e...</source>
+        <translation type="unfinished">选择(&amp;E)...</translation>
+    </message>
+    <message>
+        <source>&amp;Folder</source>
+        <translation type="unfinished">文件夹(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Stopped. Nothing was created</source>
+        <translation type="unfinished">已停止。未创建任何内容</translation>
+    </message>
+    <message>
+        <source>The folder has not changed.</source>
+        <translation type="unfinished">文件夹保持原样。</translation>
+    </message>
+    <message>
+        <source>The bundles (%1) contain passwords. Share them only over a secure channel.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open &amp;runbook</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>The nodes also need %n jars that the bundles lack.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
     </message>
 </context>
 <context>
-    <name>das::CausesView</name>
-    <message>
-        <source>Start the node, or choose its log file</source>
-        <translation>启动该节点，或选择其日志</translation>
-    </message>
-    <message>
-        <source>no log</source>
-        <translation>尚无日志</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>nodes, what is wrong</comment>
-        <translation>%1：%2</translation>
-    </message>
+    <name>das::ChangeSummary</name>
     <message>
         <source>Go to %1</source>
-        <translation>转到“%1”</translation>
+        <translation type="unfinished">转到“%1”</translation>
     </message>
     <message>
-        <source>Issues in the logs</source>
-        <translation>日志中的问题</translation>
+        <source>The changes cannot be computed yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Comparing the files...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keep old &amp;password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Change &amp;password...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes were not compared, because the product pack is missing.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The nodes get the new %1 password.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes have another %1 password than you entered.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes keep their passwords.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the %1 password before you deploy.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -8667,133 +9295,172 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::ChangesPage</name>
+    <name>das::ChangesView</name>
     <message>
-        <source>Comparing</source>
-        <translation>正在比较</translation>
-    </message>
-    <message>
-        <source>Not available yet</source>
-        <translation>尚无法查看</translation>
-    </message>
-    <message>
-        <source>%1 files on %2 nodes</source>
-        <translation>%2 个节点上的 %1 个文件</translation>
-    </message>
-    <message>
-        <source>The tree lists the changed files of each node, with the reason for each change. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Passwords are hidden until you select Show passwords.</source>
-        <translation>树中列出每个节点、其中更改的文件以及每项更改的用途。F8 转到下一处更改，Shift+F8 转到上一处，可跨文件移动。Ctrl+F 查找节点、文件或值。勾选“显示密码”之前，密码显示为圆点；离开此页面后会重新隐藏。</translation>
+        <source>Changes</source>
+        <translation type="unfinished">更改</translation>
     </message>
     <message>
         <source>Find node, file, or value</source>
-        <translation>查找节点、文件或值</translation>
-    </message>
-    <message>
-        <source>Group by</source>
-        <translation>树的排列方式</translation>
-    </message>
-    <message>
-        <source>Group by node</source>
-        <translation>按节点</translation>
-    </message>
-    <message>
-        <source>Group by file</source>
-        <translation>按文件</translation>
-    </message>
-    <message>
-        <source>Show pass&amp;words</source>
-        <translation>显示密码(&amp;W)</translation>
-    </message>
-    <message>
-        <source>Previous change (Shift+F8)</source>
-        <translation>上一处更改 (Shift+F8)</translation>
-    </message>
-    <message>
-        <source>Next change (F8)</source>
-        <translation>下一处更改 (F8)</translation>
-    </message>
-    <message>
-        <source>Copy the changes in this file</source>
-        <translation>复制此文件的差异</translation>
-    </message>
-    <message>
-        <source>Changes in the file</source>
-        <translation>文件差异</translation>
-    </message>
-    <message>
-        <source>%1 nodes, %2 files, %3 lines</source>
-        <translation>%1 个节点，%2 个文件，%3 行</translation>
-    </message>
-    <message>
-        <source>The changes are not available yet</source>
-        <translation>尚无法显示更改</translation>
-    </message>
-    <message>
-        <source>Enter the %1 password on the Deploy page.</source>
-        <translation>缺少 %1 的密码。您可以在“部署”页输入。</translation>
-    </message>
-    <message>
-        <source>Enter the %1 passwords on the Deploy page.</source>
-        <translation>缺少 %1 的密码。您可以在“部署”页输入。</translation>
-    </message>
-    <message>
-        <source>on %1</source>
-        <translation>位于 %1</translation>
-    </message>
-    <message>
-        <source>This file is added. It is not text: %1.</source>
-        <translation>此文件为新增文件。它不是文本：%1。</translation>
-    </message>
-    <message>
-        <source>This file is replaced. It is not text.</source>
-        <translation>此文件会被替换。它不是文本。</translation>
-    </message>
-    <message>
-        <source>Change %1 of %2</source>
-        <translation>第 %1 处更改，共 %2 处</translation>
+        <translation type="unfinished">查找节点、文件或值</translation>
     </message>
     <message>
         <source>Filters the tree. Press Enter to go to the tree, or Escape to clear the filter.</source>
-        <translation>树中只保留含有此文本的内容。按 Enter 键转到树，按 Esc 键重新显示全部。</translation>
+        <translation type="unfinished">树中只保留含有此文本的内容。按 Enter 键转到树，按 Esc 键重新显示全部。</translation>
+    </message>
+    <message>
+        <source>Group by</source>
+        <translation type="unfinished">树的排列方式</translation>
     </message>
     <message>
         <source>Groups the changes by node or by file.</source>
-        <translation>按节点或按文件对更改分组。</translation>
+        <translation type="unfinished">按节点或按文件对更改分组。</translation>
+    </message>
+    <message>
+        <source>Group by node</source>
+        <translation type="unfinished">按节点</translation>
+    </message>
+    <message>
+        <source>Group by file</source>
+        <translation type="unfinished">按文件</translation>
+    </message>
+    <message>
+        <source>Show pass&amp;words</source>
+        <translation type="unfinished">显示密码(&amp;W)</translation>
     </message>
     <message>
         <source>Passwords are hidden again when you leave the page.</source>
-        <translation>离开此页面后会再次隐藏。</translation>
+        <translation type="unfinished">离开此页面后会再次隐藏。</translation>
     </message>
     <message>
-        <source>Comparing with the product pack: %1 of %2 nodes</source>
-        <translation>正在与产品安装包比较：第 %1 个节点，共 %2 个</translation>
+        <source>Previous change (Shift+F8)</source>
+        <translation type="unfinished">上一处更改 (Shift+F8)</translation>
     </message>
     <message>
-        <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
-        <translation>对节点文件的所有更改。尚未部署任何内容。</translation>
+        <source>Next change (F8)</source>
+        <translation type="unfinished">下一处更改 (F8)</translation>
     </message>
     <message>
-        <source>Go to %1</source>
-        <translation>转到“%1”</translation>
+        <source>Copy the changes in this file</source>
+        <translation type="unfinished">复制此文件的差异</translation>
+    </message>
+    <message>
+        <source>Changes in the file</source>
+        <translation type="unfinished">文件差异</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n lines</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This file is added. It is not text: %1.</source>
+        <translation type="unfinished">此文件为新增文件。它不是文本：%1。</translation>
+    </message>
+    <message>
+        <source>This file is replaced. It is not text.</source>
+        <translation type="unfinished">此文件会被替换。它不是文本。</translation>
+    </message>
+    <message>
+        <source>Change %1 of %2</source>
+        <translation type="unfinished">第 %1 处更改，共 %2 处</translation>
     </message>
 </context>
 <context>
-    <name>das::CommandBlock</name>
+    <name>das::ClusterPanel</name>
     <message>
-        <source>the command of %1</source>
-        <translation>%1 的命令</translation>
+        <source>The state is not known</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Copy</source>
-        <translation>复制</translation>
+        <source>No issues were found</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Copy %1</source>
-        <translation>复制 %1</translation>
+        <source>Details</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Copied</source>
-        <translation>已复制</translation>
+        <source>Dashboard: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Management console: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The default user is admin, with the password admin.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy settings for &amp;publishers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 (%2): %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Start</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Re&amp;start...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reading log...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show &amp;log</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Addresses</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sending a test event...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Test event at %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>das::ClusterTasks</name>
+    <message>
+        <source>Compare the fingerprints with those of the hosts.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Trust %n unknown host keys?</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Trust</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">取消</translation>
+    </message>
+    <message>
+        <source>Password for SSH on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Password for sudo on %1</source>
+        <translation type="unfinished">%1 上的 sudo 密码</translation>
     </message>
 </context>
 <context>
@@ -8841,6 +9508,10 @@ before: %2</source>
     <message>
         <source>Copied: %1</source>
         <translation>已复制：%1</translation>
+    </message>
+    <message>
+        <source>The test failed.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -8943,10 +9614,6 @@ before: %2</source>
         </translation>
     </message>
     <message>
-        <source>%1. Nothing else changes on the server.</source>
-        <translation>%1。服务器上的其他内容均不更改。</translation>
-    </message>
-    <message>
         <source>&amp;Create</source>
         <translation>创建(&amp;C)</translation>
     </message>
@@ -8975,10 +9642,6 @@ before: %2</source>
     <message>
         <source>%1 and %2</source>
         <translation>%1 和 %2</translation>
-    </message>
-    <message>
-        <source>Most clusters need only one database server. Enter its host, user and password, then test the connection. The table lists the databases. Create creates those that are missing. If the databases are on several servers, add connections. Passwords are not saved in the plan, but you can save them in the keyring. Tests change nothing.</source>
-        <translation>大多数集群只需一台服务器：输入其主机和密码，然后测试。表格显示哪些内容保存在哪个数据库中；名称可以更改，“创建”会创建缺少的数据库。“添加连接”用于数据库分布在多台服务器上的情况。密码保存在内存中，如果您要求，也会保存到桌面密钥环。测试不会更改任何内容。</translation>
     </message>
     <message>
         <source>Re&amp;move connection</source>
@@ -9029,10 +9692,6 @@ before: %2</source>
         <translation>在 Oracle 中，每个数据库是一个用户（模式）</translation>
     </message>
     <message>
-        <source>Each node has its own registry database, such as %1. Change the names on the Nodes and roles page.</source>
-        <translation>每个节点都有自己的注册表数据库，例如 %1。其名称位于“节点和角色”页面。</translation>
-    </message>
-    <message>
         <source>new connection</source>
         <translation>添加连接</translation>
     </message>
@@ -9062,6 +9721,18 @@ before: %2</source>
             <numerusform>已创建 %n 个数据库。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Most clusters need only one database server. Enter its host, user and password, then test the connection. The table lists the databases. &quot;Create&quot; adds the missing databases and their tables. If the databases are on several servers, add connections. Passwords are not saved in the plan, but you can save them in the keyring. Tests change nothing.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Each node has its own registry database, such as %1. Change the names on the Nodes page.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1. Empty databases get the tables from the product pack, if it has them. Nothing else changes on the server.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::DeployModel</name>
@@ -9084,10 +9755,6 @@ before: %2</source>
     <message>
         <source>State</source>
         <translation>状态</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>文件</translation>
     </message>
 </context>
 <context>
@@ -9113,24 +9780,12 @@ before: %2</source>
         <translation>失败</translation>
     </message>
     <message>
-        <source>Not deployed</source>
-        <translation>未部署</translation>
-    </message>
-    <message>
         <source>Deployment in progress</source>
         <translation>正在部署</translation>
     </message>
     <message>
         <source>Enter the %1 password</source>
         <translation>请输入 %1 的密码</translation>
-    </message>
-    <message>
-        <source>Enter the %1 passwords</source>
-        <translation>请输入 %1 的密码</translation>
-    </message>
-    <message>
-        <source>On this computer, DAS Setup changes the installation folders directly and keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation>在本机上，DAS Setup 直接更改安装目录并保留备份。要么更改所有节点，要么一个也不更改。节点部署包是一个 zip，包含更改的文件、部署它们的脚本，以及恢复以前文件的脚本。cluster 文件夹包含运行手册和 SQL。部署包含有密码，因此只有您能读取。</translation>
     </message>
     <message>
         <source>S&amp;ubversion password</source>
@@ -9165,10 +9820,6 @@ before: %2</source>
         </translation>
     </message>
     <message>
-        <source>Create &amp;Ansible playbooks instead</source>
-        <translation>生成 Ansible playbook(&amp;A)</translation>
-    </message>
-    <message>
         <source>View</source>
         <translation>页面显示的内容</translation>
     </message>
@@ -9184,16 +9835,24 @@ before: %2</source>
         <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>No pending changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Comparing the files...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
     <message>
         <source>&amp;Open folder</source>
         <translation>打开文件夹(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Copy &amp;list</source>
-        <translation>复制列表(&amp;L)</translation>
     </message>
     <message>
         <source>&amp;Stop</source>
@@ -9331,24 +9990,12 @@ before: %2</source>
         <translation>移除 SVN 客户端库</translation>
     </message>
     <message>
-        <source>Fine to begin with: you deploy each artifact on every node.</source>
-        <translation>起步时够用：由您在每个节点上部署每个构件。</translation>
+        <source>Simplest option. You deploy each artifact on every node.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
     <name>das::DiagramToolBar</name>
-    <message>
-        <source>%1 %</source>
-        <translation>%1 %</translation>
-    </message>
-    <message>
-        <source>Fit</source>
-        <translation>适合窗口</translation>
-    </message>
-    <message>
-        <source>Zoom: %1</source>
-        <translation>缩放：%1</translation>
-    </message>
     <message>
         <source>S&amp;top test</source>
         <translation>停止测试(&amp;T)</translation>
@@ -9360,30 +10007,6 @@ before: %2</source>
     <message>
         <source>Test the connections of the whole plan (Ctrl+T)</source>
         <translation>测试整个计划的连接 (Ctrl+T)</translation>
-    </message>
-    <message>
-        <source>Zoom out</source>
-        <translation>缩小</translation>
-    </message>
-    <message>
-        <source>Zoom of the drawing</source>
-        <translation>图形缩放</translation>
-    </message>
-    <message>
-        <source>Zoom in</source>
-        <translation>放大</translation>
-    </message>
-    <message>
-        <source>Zoom out (Ctrl+-)</source>
-        <translation>缩小 (Ctrl+-)</translation>
-    </message>
-    <message>
-        <source>Zoom in (Ctrl++)</source>
-        <translation>放大 (Ctrl++)</translation>
-    </message>
-    <message>
-        <source>&amp;Fit</source>
-        <translation>适合窗口(&amp;F)</translation>
     </message>
     <message>
         <source>&amp;Export...</source>
@@ -9398,28 +10021,12 @@ before: %2</source>
         <translation>PNG，用于文档和邮件(&amp;P)...</translation>
     </message>
     <message>
-        <source>View of the cluster</source>
-        <translation>集群视图</translation>
-    </message>
-    <message>
-        <source>Drawing</source>
-        <translation>图形</translation>
-    </message>
-    <message>
-        <source>Table</source>
-        <translation>表格</translation>
-    </message>
-    <message>
         <source>Includes all nodes and databases</source>
         <translation>包含节点和数据库，用于交接</translation>
     </message>
     <message>
         <source>&amp;Report as HTML...</source>
         <translation>HTML 报告(&amp;R)...</translation>
-    </message>
-    <message>
-        <source>PNG in &amp;16:9, for a presentation...</source>
-        <translation>&amp;16:9 的 PNG，用于演示...</translation>
     </message>
 </context>
 <context>
@@ -9429,12 +10036,8 @@ before: %2</source>
         <translation>集群图形</translation>
     </message>
     <message>
-        <source>Selected: %1.</source>
-        <translation>已选择：%1。</translation>
-    </message>
-    <message>
-        <source>The Table tab shows the same data in rows.</source>
-        <translation>“表格”选项卡以行的形式显示相同内容。</translation>
+        <source>Use the arrow keys to select a node or a service.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -9458,6 +10061,10 @@ before: %2</source>
     <message>
         <source>User&apos;s guide</source>
         <translation>用户指南</translation>
+    </message>
+    <message>
+        <source>&amp;Sign in</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -9536,77 +10143,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::FolderTarget</name>
-    <message>
-        <source>new</source>
-        <translation>新增</translation>
-    </message>
-    <message>
-        <source>replaces the one from %1</source>
-        <translation>替换 %1 的版本</translation>
-    </message>
-    <message>
-        <source>Size</source>
-        <translation>大小</translation>
-    </message>
-    <message>
-        <source>The files cannot be created yet</source>
-        <translation>尚无法创建文件</translation>
-    </message>
-    <message>
-        <source>Choose a folder</source>
-        <translation>请选择文件夹</translation>
-    </message>
-    <message>
-        <source>&amp;Show</source>
-        <translation>显示(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Folder</source>
-        <translation>文件夹(&amp;F)</translation>
-    </message>
-    <message>
-        <source>Choos&amp;e...</source>
-        <translation>选择(&amp;E)...</translation>
-    </message>
-    <message>
-        <source>Stopped. Nothing was created</source>
-        <translation>已停止。未创建任何内容</translation>
-    </message>
-    <message>
-        <source>The folder has not changed.</source>
-        <translation>文件夹保持原样。</translation>
-    </message>
-    <message>
-        <source>The files are created here, on this computer. They are not copied to the nodes.</source>
-        <translation>在本机上创建文件的位置。不会自动传送到节点。</translation>
-    </message>
-    <message>
-        <source>Enter the full path of the folder</source>
-        <translation>请输入文件夹的完整路径</translation>
-    </message>
-    <message>
-        <source>Replaced files are kept, with ~ at the end of their names.</source>
-        <translation>为其让位的文件已保留，名称末尾带有 ~。</translation>
-    </message>
-    <message>
-        <source>Replace files that this plan did not create?</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 already contains such files. To keep them in place, choose another folder.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>&amp;Replace files</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation type="unfinished">取消</translation>
-    </message>
-</context>
-<context>
     <name>das::FormRow</name>
     <message>
         <source>change of %1</source>
@@ -9663,14 +10199,6 @@ before: %2</source>
 <context>
     <name>das::HomesTarget</name>
     <message>
-        <source>no installation folder in the plan</source>
-        <translation>计划中没有安装目录</translation>
-    </message>
-    <message>
-        <source>not on this computer</source>
-        <translation>不在本机上</translation>
-    </message>
-    <message>
         <source>earlier deployment interrupted</source>
         <translation>较早的部署已中断</translation>
     </message>
@@ -9691,20 +10219,8 @@ before: %2</source>
         <translation>节点</translation>
     </message>
     <message>
-        <source>Installation folder</source>
-        <translation>安装目录</translation>
-    </message>
-    <message>
         <source>Nodes</source>
         <translation>节点</translation>
-    </message>
-    <message>
-        <source>On this compu&amp;ter</source>
-        <translation>在本机上(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Changes the installation folders on this computer and keeps a backup.</source>
-        <translation>更改本机上的安装目录，并保留备份。</translation>
     </message>
     <message>
         <source>Reading the installation folders</source>
@@ -9717,10 +10233,6 @@ before: %2</source>
     <message>
         <source>Restore the interrupted deployment first</source>
         <translation>请先恢复中断的部署</translation>
-    </message>
-    <message>
-        <source>All nodes on this computer are up to date</source>
-        <translation>本机上的所有节点都是最新的</translation>
     </message>
     <message>
         <source>An earlier deployment was interrupted</source>
@@ -9737,30 +10249,6 @@ before: %2</source>
     <message>
         <source>Chec&amp;k again</source>
         <translation>重新检查(&amp;L)</translation>
-    </message>
-    <message>
-        <source>No node is installed on this computer</source>
-        <translation>本机上未安装任何节点</translation>
-    </message>
-    <message>
-        <source>Check the installation folders on the Nodes and roles page. For other hosts, create bundles.</source>
-        <translation>请在“节点和角色”页检查安装目录。对于其他主机，请创建部署包。</translation>
-    </message>
-    <message>
-        <source>&amp;Show</source>
-        <translation>显示(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Up to date</source>
-        <translation>最新</translation>
-    </message>
-    <message>
-        <source>All nodes on this computer are up to date.</source>
-        <translation>本机上的所有节点都是最新的。</translation>
-    </message>
-    <message>
-        <source> %1 more are on other hosts.</source>
-        <translation> 计划中有 %1 个位于其他计算机上。</translation>
     </message>
     <message>
         <source>A backup is kept in das-setup-backup of each installation folder.</source>
@@ -9785,14 +10273,6 @@ before: %2</source>
     <message>
         <source>Preparing node %1 of %2: %3</source>
         <translation>正在准备第 %1 个节点，共 %2 个：%3</translation>
-    </message>
-    <message>
-        <source>Stopped. Nothing was changed</source>
-        <translation>已停止。未更改任何内容</translation>
-    </message>
-    <message>
-        <source>All nodes still have their previous files.</source>
-        <translation>所有节点仍保留以前的文件。</translation>
     </message>
     <message>
         <source>The deployment failed</source>
@@ -9853,7 +10333,117 @@ before: %2</source>
         <translation type="unfinished">取消</translation>
     </message>
     <message>
-        <source>%1 files changed. You can undo this deployment on the Backups tab.</source>
+        <source>Choose a folder that contains the configuration of this node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose the zip of the product pack, which is unpacked into this folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The folder has changed since the review</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no folder chosen</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>will be unpacked</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation type="unfinished">文件</translation>
+    </message>
+    <message>
+        <source>Folder on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In&amp;to DAS_HOME folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Changes installation folders on this computer and keeps a backup.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the folders again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose the folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose a parent folder for all nodes, or a folder in each row. The paths on the hosts stay as they are in the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>The product pack is unpacked into %n folders first.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The chosen folders match the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have no folder and are skipped.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No pending changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Review changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose &amp;parent folder...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Installation folder (DAS_HOME) of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>change of %1</source>
+        <translation type="unfinished">更改 %1</translation>
+    </message>
+    <message>
+        <source>Parent folder of the installation folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>change of the folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files changed. You can undo this deployment on the Backups tab.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stopped. No node was configured</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All nodes still have their previous files. Folders that were already unpacked remain.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -9967,10 +10557,6 @@ before: %2</source>
         <source>Close</source>
         <translation>关闭</translation>
     </message>
-    <message>
-        <source>Show &amp;topology</source>
-        <translation>显示拓扑(&amp;T)</translation>
-    </message>
     <message numerus="yes">
         <source>%n nodes imported</source>
         <translation>
@@ -10002,12 +10588,12 @@ before: %2</source>
         <translation>文件</translation>
     </message>
     <message>
-        <source>Not managed (%1)</source>
-        <translation>未管理（%1）</translation>
+        <source>Settings that are not managed</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Imported (%1)</source>
-        <translation>已纳入计划（%1）</translation>
+        <source>&amp;Review</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10064,19 +10650,39 @@ before: %2</source>
         <translation>取消（已完成 %1/%2）</translation>
     </message>
     <message>
-        <source>Download jars</source>
-        <translation>下载 jar</translation>
+        <source>Downloads the missing JDBC drivers and SVN client libraries.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Download</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
-    <name>das::LogsSummary</name>
+    <name>das::LiveCluster</name>
     <message>
-        <source>Logs read</source>
-        <translation>已读取日志</translation>
+        <source>%1 was not started</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Re&amp;fresh</source>
-        <translation>刷新(&amp;F)</translation>
+        <source>The log of %1 cannot be read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Password of the DAS user %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Send a test event?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Send test event</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">取消</translation>
     </message>
 </context>
 <context>
@@ -10084,10 +10690,6 @@ before: %2</source>
     <message>
         <source>&amp;Add node</source>
         <translation>添加节点(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Add by &amp;range...</source>
-        <translation>按范围添加(&amp;R)...</translation>
     </message>
     <message>
         <source>Duplicate the selected nodes</source>
@@ -10120,12 +10722,6 @@ before: %2</source>
     <message>
         <source>add node</source>
         <translation>添加节点</translation>
-    </message>
-    <message numerus="yes">
-        <source>add %n nodes</source>
-        <translation>
-            <numerusform>添加 %n 个节点</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>duplicate %n nodes</source>
@@ -10172,6 +10768,10 @@ before: %2</source>
         <translation>
             <numerusform>更改 %n 个节点</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Clear the selected cells</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10257,12 +10857,12 @@ before: %2</source>
         <translation>请检查节点以继续</translation>
     </message>
     <message>
-        <source>The nodes are not checked</source>
-        <translation>节点未检查</translation>
-    </message>
-    <message>
         <source>Chec&amp;k nodes</source>
         <translation>检查节点(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Nodes not checked yet</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10290,14 +10890,6 @@ before: %2</source>
 <context>
     <name>das::NodesPage</name>
     <message>
-        <source>One row per node. Select several rows to change them together.</source>
-        <translation>每个节点一行。选择多行可一起更改。</translation>
-    </message>
-    <message>
-        <source>Nothing was changed.</source>
-        <translation>未更改任何内容。</translation>
-    </message>
-    <message>
         <source>No nodes</source>
         <translation>尚无节点</translation>
     </message>
@@ -10318,18 +10910,6 @@ before: %2</source>
     <message>
         <source>Names and paths</source>
         <translation>名称和文件夹</translation>
-    </message>
-    <message>
-        <source>Add a node or a range of nodes, or paste rows from a spreadsheet.</source>
-        <translation>添加一个节点、添加一段地址，或从电子表格粘贴行。</translation>
-    </message>
-    <message>
-        <source>Test host names</source>
-        <translation>测试名称</translation>
-    </message>
-    <message>
-        <source>Test whether this computer resolves the host names (Ctrl+T)</source>
-        <translation>本机能否解析这些名称 (Ctrl+T)</translation>
     </message>
     <message>
         <source>View</source>
@@ -10364,6 +10944,14 @@ before: %2</source>
     <message>
         <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
         <translation>加密配置文件中的密码。每次启动都需要密钥库密码。</translation>
+    </message>
+    <message>
+        <source>One row per node. A range such as 192.0.2.[21-27] in a cell fills the rows below it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a node, or paste rows from a spreadsheet.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10405,14 +10993,6 @@ before: %2</source>
         <translation>选择文件夹...</translation>
     </message>
     <message>
-        <source>Use sample</source>
-        <translation>使用示例</translation>
-    </message>
-    <message>
-        <source>To try DAS Setup without a product pack, use the sample pack.</source>
-        <translation>如需在没有产品安装包的情况下试用 DAS Setup，请使用示例安装包。</translation>
-    </message>
-    <message>
         <source>Choose the product pack</source>
         <translation>选择产品安装包</translation>
     </message>
@@ -10423,10 +11003,6 @@ before: %2</source>
     <message>
         <source>Choose the folder of the product pack</source>
         <translation>选择产品安装包的文件夹</translation>
-    </message>
-    <message>
-        <source>Cannot create the sample pack</source>
-        <translation>未写入示例安装包</translation>
     </message>
     <message>
         <source>choice of the product pack</source>
@@ -10458,6 +11034,53 @@ before: %2</source>
     <message>
         <source>&amp;Use %1</source>
         <translation>使用 %1(&amp;U)</translation>
+    </message>
+</context>
+<context>
+    <name>das::PasswordChange</name>
+    <message>
+        <source>Test and use</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The service whose password has changed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>New password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">取消</translation>
+    </message>
+    <message>
+        <source>Change password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the %1 password too. The test needs it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Testing the password...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Change the password on its server first. DAS Setup signs in with it, and the next deployment writes it to the nodes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test failed, so the nodes keep their password. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This computer could not sign in, so the nodes keep their password.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10580,6 +11203,73 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::PlanDrawing</name>
+    <message>
+        <source>Nothing was changed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections</source>
+        <translation type="unfinished">
+            <numerusform>%n 个连接</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n services</source>
+        <translation type="unfinished">
+            <numerusform>%n 项服务</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 Password missing: %2.</source>
+        <translation type="unfinished">%1 因没有密码而未测试：%2。</translation>
+    </message>
+    <message>
+        <source>&amp;Go to node</source>
+        <translation type="unfinished">转到节点(&amp;G)</translation>
+    </message>
+    <message>
+        <source>%1, used by all nodes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Go to service</source>
+        <translation type="unfinished">转到服务(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Made by %1 %2, %3</source>
+        <translation type="unfinished">由 %1 %2 生成，%3</translation>
+    </message>
+    <message>
+        <source>Export report</source>
+        <translation type="unfinished">导出报告</translation>
+    </message>
+    <message>
+        <source>Export drawing</source>
+        <translation type="unfinished">导出图形</translation>
+    </message>
+    <message>
+        <source>%1 file (*.%2)</source>
+        <translation type="unfinished">%1 文件 (*.%2)</translation>
+    </message>
+    <message>
+        <source>Exporting</source>
+        <translation type="unfinished">正在导出</translation>
+    </message>
+    <message>
+        <source>Exported as %1</source>
+        <translation type="unfinished">已导出为 %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written</source>
+        <translation type="unfinished">%1 无法写入</translation>
+    </message>
+</context>
+<context>
     <name>das::PlanFiles</name>
     <message>
         <source>Plans (*.dasplan)</source>
@@ -10637,6 +11327,10 @@ before: %2</source>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
+    <message>
+        <source>full path of the product pack</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::PlanSession</name>
@@ -10664,6 +11358,14 @@ before: %2</source>
         <source>domain named after the plan</source>
         <translation>按计划名称设置域</translation>
     </message>
+    <message>
+        <source>Click Download on the Review page</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>change of the cluster name</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::PlannedChanges</name>
@@ -10678,10 +11380,6 @@ before: %2</source>
     <message>
         <source>Add nodes to the plan</source>
         <translation>请向计划添加节点</translation>
-    </message>
-    <message>
-        <source>Subversion</source>
-        <translation>Subversion</translation>
     </message>
 </context>
 <context>
@@ -10863,8 +11561,51 @@ before: %2</source>
         <translation>密码保存在密钥环中，而不是计划中。</translation>
     </message>
     <message>
-        <source>The password is not saved.</source>
-        <translation>不保存密码。</translation>
+        <source>Passwords are not stored in the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>das::ReviewPage</name>
+    <message>
+        <source>Check what the next deployment will change.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Comparing</source>
+        <translation type="unfinished">正在比较</translation>
+    </message>
+    <message>
+        <source>No pending changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files will change</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The drawing shows the plan, and its arrows show the flow of events. Select a card with the mouse or the arrow keys to see its issues. To change its values, press Enter or double-click. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show changes lists every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Nodes keep their passwords unless you choose Change password.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Drivers: %n files are missing.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Show drawing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Show changes</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10892,10 +11633,6 @@ before: %2</source>
     <message>
         <source>waits for group %1</source>
         <translation>正在等待第 %1 组</translation>
-    </message>
-    <message>
-        <source>Start</source>
-        <translation>启动顺序</translation>
     </message>
     <message>
         <source>Node</source>
@@ -10932,6 +11669,10 @@ before: %2</source>
     <message>
         <source>Nodes with the same number start together, when those before have joined. Nodes without a number keep running.</source>
         <translation>编号相同的节点会在前面的节点加入后一起启动。没有编号的节点会继续运行。</translation>
+    </message>
+    <message>
+        <source>Order</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -11248,75 +11989,72 @@ before: %2</source>
         <source>Show lo&amp;g</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Files that were not in the review</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files that you have not reviewed would change</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing was changed. The nodes have other files or passwords than this computer expected. If you continue, running servers restart as the table shows.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show f&amp;iles</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
-    <name>das::RunbookPage</name>
+    <name>das::SandboxBanner</name>
     <message>
-        <source>Copy the whole runbook</source>
-        <translation>复制整个运行手册</translation>
+        <source>Cancel</source>
+        <translation type="unfinished">取消</translation>
     </message>
     <message>
-        <source>&amp;Save as...</source>
-        <translation>另存为(&amp;S)...</translation>
+        <source>Close</source>
+        <translation type="unfinished">关闭</translation>
     </message>
     <message>
-        <source>Add nodes to see their start commands.</source>
-        <translation>添加节点后可看到其启动命令。</translation>
+        <source>The sandbox is ready.</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Choose a product to see the start commands.</source>
-        <translation>选择产品后可看到启动命令。</translation>
+        <source>Open the sandbox</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Add &amp;nodes</source>
-        <translation>添加节点(&amp;N)</translation>
+        <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the last page.</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Choose the pro&amp;duct</source>
-        <translation>选择产品(&amp;D)</translation>
+        <source>This sandbox runs MariaDB and Subversion on this computer. Its sample pack contains no server, so the nodes need no jars and cannot start.</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Save the runbook</source>
-        <translation>保存运行手册</translation>
+        <source>Set up my own cluster</source>
+        <translation type="unfinished"></translation>
     </message>
+</context>
+<context>
+    <name>das::SandboxRun</name>
     <message>
-        <source>Markdown (*.md)</source>
-        <translation>Markdown (*.md)</translation>
-    </message>
-    <message>
-        <source>The runbook was not saved</source>
-        <translation>未保存运行手册</translation>
-    </message>
-    <message>
-        <source>Steps to install and start the cluster.</source>
-        <translation>安装并启动集群的步骤。</translation>
-    </message>
-    <message>
-        <source>Copy &amp;runbook</source>
-        <translation>复制运行手册(&amp;R)</translation>
-    </message>
-    <message>
-        <source>%1 of %2 done</source>
-        <translation>已完成 %1 / %2</translation>
-    </message>
-    <message>
-        <source>Run these commands in order, each on the node named beside it. DAS Setup does not run them. Tick off each step when it is done; the plan remembers it. Databases and Hadoop come before the first node, and the nodes of one role start together. The bundles contain the same runbook in cluster/RUNBOOK.md.</source>
-        <translation>这些是运行手册中的命令，按顺序排列，并已填入此计划的值。DAS Setup 不会运行其中任何命令。请复制一条，在其旁边标明的节点上运行，完成后再继续。顺序很重要：表和 Hadoop 先于第一个节点，同一角色的节点一起启动。勾选状态会随计划保留。全文也在部署包的 cluster/RUNBOOK.md 中。</translation>
-    </message>
-    <message>
-        <source>Not needed</source>
-        <translation>不需要</translation>
+        <source>Starting the sandbox...</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
     <name>das::SelectionPanel</name>
     <message>
-        <source>Nothing selected</source>
-        <translation>未选择任何内容</translation>
+        <source>Details</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Select a box to see its values. Press Enter to edit them.</source>
-        <translation>选择方框可查看其值。按 Enter 键转到对应页面。</translation>
+        <source>Select a node or a service to see its issues and ports.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -11382,10 +12120,6 @@ before: %2</source>
         <translation>没有 JDBC 驱动程序。推荐：%1</translation>
     </message>
     <message>
-        <source>JDBC driver %1, in %2</source>
-        <translation>驱动程序 %1，位于 %2</translation>
-    </message>
-    <message>
         <source>Choose the JDBC driver</source>
         <translation>选择驱动程序 jar</translation>
     </message>
@@ -11396,6 +12130,10 @@ before: %2</source>
     <message>
         <source>change of the JDBC driver</source>
         <translation>更改驱动程序 jar</translation>
+    </message>
+    <message>
+        <source>Driver: %1</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -11542,18 +12280,6 @@ before: %2</source>
         <translation>任意数量的节点，任意组合的角色。</translation>
     </message>
     <message>
-        <source>Fill in &amp;sample values (7 nodes)</source>
-        <translation>填入示例值（7 个节点）(&amp;S)</translation>
-    </message>
-    <message>
-        <source>The plan contains your own values.</source>
-        <translation>计划已有自己的值。</translation>
-    </message>
-    <message>
-        <source>Fill in &amp;sample values</source>
-        <translation>填入示例值(&amp;S)</translation>
-    </message>
-    <message>
         <source>S&amp;how issues</source>
         <translation>显示问题(&amp;H)</translation>
     </message>
@@ -11574,14 +12300,6 @@ before: %2</source>
         <translation>选择部署模式</translation>
     </message>
     <message>
-        <source>fill in sample values</source>
-        <translation>填入示例值</translation>
-    </message>
-    <message>
-        <source>remove sample values</source>
-        <translation>清除示例值</translation>
-    </message>
-    <message>
         <source>Add the installation folder of a node</source>
         <translation>添加节点的安装目录</translation>
     </message>
@@ -11590,18 +12308,6 @@ before: %2</source>
         <translation>
             <numerusform>此计划从 %n 个安装目录导入：%1。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Enters the nodes and hosts of WSO2&apos;s guide, to try DAS Setup.</source>
-        <translation>将指南中的节点、主机和名称填入计划，用于试用本程序。</translation>
-    </message>
-    <message>
-        <source>Choose a product and a deployment pattern, or open an existing plan.</source>
-        <translation>选择产品和部署模式，或打开现有计划。</translation>
-    </message>
-    <message>
-        <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. The sample values come from WSO2&apos;s seven-node guide; use them only to try DAS Setup. A plan is one file without passwords. Open plan opens a saved plan. Import existing cluster creates a plan from installation folders that were configured by hand, and lists their differences. Another pattern does not overwrite the values that you have entered.</source>
-        <translation>选择节点上运行的产品，或从安装包读取，并选择角色在节点上的分布方式。之后的每个页面都以此选择为起点，每个值仍可更改。示例值来自七节点指南：可用于试用，但不要用于实际运行。计划是一个不含密码的文件；“打开计划”可继续处理您保存的计划。“读取现有集群”会根据手动配置的安装目录生成计划，并列出其中不一致之处。计划有了自己的值之后，选择其他部署模式不会覆盖它们。</translation>
     </message>
     <message>
         <source>Existing plan or cluster</source>
@@ -11631,6 +12337,54 @@ before: %2</source>
         <source>Saved</source>
         <translation>保存时间</translation>
     </message>
+    <message>
+        <source>Name the cluster and choose its product, or open an existing plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a name for the cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a name for the cluster. The plan then saves itself in the folder das-setup of your home folder.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Open plan opens a saved plan. Import existing cluster creates a plan from installation folders that were configured by hand, and lists their differences. Another pattern does not overwrite the values that you have entered.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>such as Orders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Try it on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Starts MariaDB and Subversion on this computer, and opens a plan with two nodes in ~/das-setup. If you have chosen the zip from WSO2, the nodes can start too.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open e&amp;xample</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Opens the plan of WSO2&apos;s guide, with seven nodes and HBase. Its hosts do not exist.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>New to DAS Setup?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cannot create the sample pack</source>
+        <translation type="unfinished">未写入示例安装包</translation>
+    </message>
+    <message>
+        <source>Example</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::StepList</name>
@@ -11649,10 +12403,6 @@ before: %2</source>
 <context>
     <name>das::StepNames</name>
     <message>
-        <source>Start</source>
-        <translation>开始</translation>
-    </message>
-    <message>
         <source>Databases</source>
         <translation>数据库</translation>
     </message>
@@ -11661,262 +12411,32 @@ before: %2</source>
         <translation>事件存储</translation>
     </message>
     <message>
-        <source>Nodes and roles</source>
-        <translation>节点和角色</translation>
-    </message>
-    <message>
-        <source>Deployment synchronizer</source>
-        <translation>部署同步器</translation>
-    </message>
-    <message>
-        <source>Topology</source>
-        <translation>拓扑</translation>
-    </message>
-    <message>
-        <source>Changes</source>
-        <translation>更改</translation>
-    </message>
-    <message>
         <source>Deploy</source>
         <translation>部署</translation>
-    </message>
-    <message>
-        <source>Runbook</source>
-        <translation>运行手册</translation>
-    </message>
-    <message>
-        <source>Verify</source>
-        <translation>验证</translation>
     </message>
     <message>
         <source>the %1 page</source>
         <translation>“%1”页面</translation>
     </message>
     <message>
-        <source>Plan</source>
-        <translation>计划</translation>
-    </message>
-    <message>
         <source>Review</source>
         <translation>检查</translation>
     </message>
     <message>
-        <source>Run</source>
-        <translation>运行</translation>
-    </message>
-</context>
-<context>
-    <name>das::StepRow</name>
-    <message>
-        <source>%1. %2</source>
-        <translation>%1. %2</translation>
+        <source>Product</source>
+        <translation type="unfinished">产品</translation>
     </message>
     <message>
-        <source>&amp;Copy all %1</source>
-        <translation>复制全部 %1 条(&amp;C)</translation>
-    </message>
-</context>
-<context>
-    <name>das::TopologyPage</name>
-    <message>
-        <source>Review the cluster before you deploy it.</source>
-        <translation>部署之前请检查集群。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n 个节点</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n services</source>
-        <translation>
-            <numerusform>%n 项服务</numerusform>
-        </translation>
+        <source>Nodes</source>
+        <translation type="unfinished">节点</translation>
     </message>
     <message>
-        <source>Nothing was changed.</source>
-        <translation>未更改任何内容。</translation>
-    </message>
-    <message>
-        <source>%1 Password missing: %2.</source>
-        <translation>%1 因没有密码而未测试：%2。</translation>
-    </message>
-    <message>
-        <source>&amp;Go to node</source>
-        <translation>转到节点(&amp;G)</translation>
-    </message>
-    <message>
-        <source>&amp;Go to service</source>
-        <translation>转到服务(&amp;G)</translation>
-    </message>
-    <message>
-        <source>%1, used by %2.</source>
-        <translation>%1，使用者：%2。</translation>
-    </message>
-    <message>
-        <source>Made by %1 %2, %3</source>
-        <translation>由 %1 %2 生成，%3</translation>
-    </message>
-    <message>
-        <source>%1 file (*.%2)</source>
-        <translation>%1 文件 (*.%2)</translation>
-    </message>
-    <message>
-        <source>Export drawing</source>
-        <translation>导出图形</translation>
-    </message>
-    <message>
-        <source>Exporting</source>
-        <translation>正在导出</translation>
-    </message>
-    <message>
-        <source>Exported as %1</source>
-        <translation>已导出为 %1</translation>
-    </message>
-    <message>
-        <source>Export report</source>
-        <translation>导出报告</translation>
-    </message>
-    <message>
-        <source>%1 cannot be written</source>
-        <translation>%1 无法写入</translation>
-    </message>
-    <message>
-        <source>%1 to %2</source>
-        <translation>%1，通往%2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n connections</source>
-        <translation>
-            <numerusform>%n 个连接</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The drawing shows the plan. Coloured boxes have issues: select a box to see them below. To change its values, press Enter or double-click. Arrow keys move between boxes, Ctrl+wheel zooms, F fits the drawing to the window. The Table tab shows the same data as text. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
+        <source>Synchronizer</source>
         <translation type="unfinished"></translation>
     </message>
-</context>
-<context>
-    <name>das::TopologyTableView</name>
     <message>
-        <source>Nodes and services of the cluster</source>
-        <translation>集群的节点和服务</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>名称</translation>
-    </message>
-    <message>
-        <source>Address</source>
-        <translation>地址</translation>
-    </message>
-    <message>
-        <source>Ports</source>
-        <translation>端口</translation>
-    </message>
-    <message>
-        <source>Connects to</source>
-        <translation>连接到</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>Issue</source>
-        <translation>问题</translation>
-    </message>
-</context>
-<context>
-    <name>das::VerifyPage</name>
-    <message>
-        <source>Verify in the logs that all nodes have joined the cluster.</source>
-        <translation>根据日志判断已启动的节点是否组成一个集群。</translation>
-    </message>
-    <message>
-        <source>Copy &amp;report</source>
-        <translation>复制报告(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Save report...</source>
-        <translation>保存报告(&amp;S)...</translation>
-    </message>
-    <message>
-        <source>Nodes and their logs</source>
-        <translation>节点及其日志</translation>
-    </message>
-    <message>
-        <source>No nodes</source>
-        <translation>尚无节点</translation>
-    </message>
-    <message>
-        <source>Add nodes, deploy them and start them.</source>
-        <translation>添加节点，部署并启动它们。</translation>
-    </message>
-    <message>
-        <source>Add &amp;nodes</source>
-        <translation>添加节点(&amp;N)</translation>
-    </message>
-    <message>
-        <source>Use defau&amp;lt log</source>
-        <translation>使用默认日志(&amp;L)</translation>
-    </message>
-    <message>
-        <source>C&amp;hoose log...</source>
-        <translation>选择日志(&amp;H)...</translation>
-    </message>
-    <message>
-        <source>Select a node first</source>
-        <translation>请先选择节点</translation>
-    </message>
-    <message>
-        <source>The log of %1</source>
-        <translation>%1 的日志</translation>
-    </message>
-    <message>
-        <source>Logs (wso2carbon.log* *.log);;All files (*)</source>
-        <translation>日志 (wso2carbon.log* *.log);;所有文件 (*)</translation>
-    </message>
-    <message>
-        <source>Which node does this log belong to?</source>
-        <translation>无法确定这是哪个节点的日志</translation>
-    </message>
-    <message>
-        <source>%1
-
-Drop the log on the row of its node.</source>
-        <translation>%1
-
-请将日志拖放到其节点所在的行。</translation>
-    </message>
-    <message>
-        <source>Save the report</source>
-        <translation>保存报告</translation>
-    </message>
-    <message>
-        <source>Text (*.txt)</source>
-        <translation>文本 (*.txt)</translation>
-    </message>
-    <message>
-        <source>The report was not saved</source>
-        <translation>未保存报告</translation>
-    </message>
-    <message>
-        <source>Start the nodes as described in the runbook. This page reads wso2carbon.log in each installation folder and updates while it is open. If nodes run on other hosts, copy their logs to this computer. Then select a node and press Space to choose its log, or drop the files on the table. Add the logs of all nodes: each log lists only the members that joined later. You can close DAS Setup at any time.</source>
-        <translation>请按运行手册启动节点，然后在此处查看。每个节点的 wso2carbon.log 会从其安装目录读取，包括旁边已轮转的日志，并在此页面打开期间持续跟踪。如果安装目录在其他计算机上，请将日志复制到本机并选择它们：选择节点并按空格键，或将文件拖放到表格上。节点只记录在它之后加入的成员，因此需要所有日志才能判断哪些节点在同一集群中。可以随时关闭本程序。</translation>
-    </message>
-    <message>
-        <source>Select a node to choose its log.</source>
-        <translation>选择节点可为其选择其他日志。</translation>
-    </message>
-    <message>
-        <source>%1 has no log.</source>
-        <translation>%1 尚无日志。</translation>
-    </message>
-    <message>
-        <source>After a deployment over SSH, DAS Setup copies the logs from the nodes. Refresh copies them again.</source>
-        <translation>从这里部署的集群，其日志通过 SSH 复制，每次“重新检查”时都会重新复制。</translation>
+        <source>Cluster</source>
+        <translation type="unfinished">集群</translation>
     </message>
 </context>
 <context>
