@@ -1,5 +1,6 @@
 #pragma once
 
+#include "cluster/nodecontrol.h"
 #include "page/planpage.h"
 
 class QLabel;
@@ -12,7 +13,6 @@ class DiagramView;
 class ElidedLabel;
 class LiveCluster;
 class StateIcon;
-enum class NodeControl : quint8;
 
 /// The last page, which shows the live state of the nodes on the drawing.
 class ClusterPage : public PlanPage {
