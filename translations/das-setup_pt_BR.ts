@@ -2,105 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="pt_BR" sourcelanguage="en">
 <context>
-    <name>ClusterPage</name>
-    <message>
-        <source>The live state of the nodes.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Not checked</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 of %2 running</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 at %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Deploy page, and changes nothing. Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Send test event sends one event to each receiver, and reads it back from the event store and the index. The arrows show how far it has come.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Send &amp;test event</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Open &amp;dashboard</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>&amp;Open console</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The nodes are not checked</source>
-        <translation type="unfinished">Os nós não foram verificados</translation>
-    </message>
-    <message>
-        <source>Checking connects over SSH and changes nothing.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Enter the address and folder of each node first.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Observed at %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Checking the nodes...</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Chec&amp;k again</source>
-        <translation type="unfinished">Verificar &amp;de novo</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k nodes</source>
-        <translation type="unfinished">Veri&amp;ficar nós</translation>
-    </message>
-    <message>
-        <source>Starting</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Restarting</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Restart %1?</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The server stops, and does no work until it has started again. This can take several minutes.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>&amp;Restart</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation type="unfinished">Cancelar</translation>
-    </message>
-    <message>
-        <source>End of the log of %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The server has not written a log.</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -9404,6 +9305,105 @@ antes: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::ClusterPage</name>
+    <message>
+        <source>The live state of the nodes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2 running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Deploy page, and changes nothing. Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Send test event sends one event to each receiver, and reads it back from the event store and the index. The arrows show how far it has come.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Send &amp;test event</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open &amp;dashboard</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Open console</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes are not checked</source>
+        <translation type="unfinished">Os nós não foram verificados</translation>
+    </message>
+    <message>
+        <source>Checking connects over SSH and changes nothing.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the address and folder of each node first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Observed at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Checking the nodes...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Chec&amp;k again</source>
+        <translation type="unfinished">Verificar &amp;de novo</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k nodes</source>
+        <translation type="unfinished">Veri&amp;ficar nós</translation>
+    </message>
+    <message>
+        <source>Starting</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restarting</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart %1?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server stops, and does no work until it has started again. This can take several minutes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Restart</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation type="unfinished">Cancelar</translation>
+    </message>
+    <message>
+        <source>End of the log of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server has not written a log.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>das::ClusterPanel</name>
     <message>
         <source>The state is not known</source>
@@ -11282,7 +11282,7 @@ antes: %2</translation>
     <name>das::PlanDrawing</name>
     <message>
         <source>Nothing was changed.</source>
-        <translation type="unfinished"></translation>
+        <translation type="unfinished">Nada foi gravado.</translation>
     </message>
     <message>
         <source>%1 to %2</source>
