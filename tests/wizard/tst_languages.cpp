@@ -184,10 +184,10 @@ private slots:
         walk.session.update(u"change"_s, [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
         const ClusterPlan before = walk.session.plan();
         const QString english = walk.session.issues().first().message;
-        const QString heading = window.wizard().page(u"nodes"_s)->heading();
+        const QString heading = window.wizard().page(u"databases"_s)->heading();
 
         emit window.wizard().languageChosen(u"de"_s);
-        QTRY_VERIFY(window.wizard().page(u"nodes"_s)->heading() != heading);
+        QTRY_VERIFY(window.wizard().page(u"databases"_s)->heading() != heading);
         QCOMPARE(window.wizard().currentStepId(), u"nodes"_s);
         QVERIFY(window.wizard().isVisible());
         QVERIFY(walk.session.plan() == before);
@@ -199,7 +199,7 @@ private slots:
         QCOMPARE(QApplication::layoutDirection(), Qt::RightToLeft);
         window.setLanguage(u"en"_s);
         QCOMPARE(QApplication::layoutDirection(), Qt::LeftToRight);
-        QCOMPARE(window.wizard().page(u"nodes"_s)->heading(), heading);
+        QCOMPARE(window.wizard().page(u"databases"_s)->heading(), heading);
     }
 
     void unknown_language_falls_back_to_english()

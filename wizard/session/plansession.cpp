@@ -1,5 +1,6 @@
 #include "session/plansession.h"
 
+#include "pack/snapshot.h"
 #include "plan/databases.h"
 #include "plan/planjson.h"
 #include "plan/planvalues.h"
@@ -74,8 +75,7 @@ qsizetype indexOfNodeWithFile(const ClusterPlan &plan, const QString &file)
 {
     const auto node = std::ranges::find_if(plan.nodes, [&file](const NodePlan &candidate) {
         const QString &path = candidate.snapshotOrHomePath();
-        return !path.isEmpty() && file.startsWith(path) && !file.sliced(path.size()).isEmpty() &&
-               QStringView(u"/:!").contains(file[path.size()]);
+        return !path.isEmpty() && file.startsWith(path + u'/');
     });
     return node == plan.nodes.end() ? -1 : node - plan.nodes.begin();
 }
@@ -200,6 +200,13 @@ void PlanSession::setImportIssues(const QList<Issue> &issues)
     m_importIssues = issues;
     m_importIssues.removeIf([](const Issue &issue) { return !issue.id.startsWith("import."_L1); });
     m_importedPlan = m_plan;
+    // Issues name a file in a snapshot as "HOST:FOLDER/PATH", so keep that prefix for each node.
+    for (NodePlan &node : m_importedPlan.nodes) {
+        if (node.snapshot.isEmpty() || m_importIssues.isEmpty())
+            continue;
+        if (const Result<Snapshot> snapshot = openSnapshot(node.snapshot))
+            node.snapshot = snapshot->describe({}).chopped(1);
+    }
     emit issuesChanged();
 }
 
