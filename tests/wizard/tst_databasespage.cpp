@@ -517,7 +517,7 @@ void TestDatabasesPage::failed_test_leaves_the_databases_untested()
     screen.dialogs.path = u"/srv/mysql-connector-java-5.1.49-bin.jar"_s;
     screen.click("mysqlDriverJarButton");
     QVERIFY(tests.counts().isStale);
-    QCOMPARE(screen.page->status().state, StepState::Warning);
+    QCOMPARE(screen.page->status().state, StepState::NotVisited);
 }
 
 void TestDatabasesPage::connection_without_a_host_is_incomplete()
