@@ -15,7 +15,10 @@ QString iconOf(const NodeProgress &node, DeploymentStep step)
         return step == DeploymentStep::Reached ? u"ok"_s : u"todo"_s;
     if (node.step >= step)
         return u"ok"_s;
-    const bool isNext = int(step) == int(node.step) + 1;
+    // The step Starting has no column, so Started follows Configured too.
+    const bool isNext =
+        int(step) == int(node.step) + 1 ||
+        (step == DeploymentStep::Started && node.step == DeploymentStep::Configured);
     if (node.hasFailed && !node.hasNewHostKey())
         return isNext ? u"error"_s : u"skipped"_s;
     return node.isBusy() && isNext ? u"running"_s : u"todo"_s;
