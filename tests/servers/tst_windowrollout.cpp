@@ -135,8 +135,11 @@ class TestWindowRollout : public QObject {
     void startServices()
     {
         QVERIFY(test::NetworkSandbox::addLoopbackAddress(m_notes.databaseHost.toLatin1()));
-        for (std::size_t i = 0; i < kServicePorts.size(); ++i)
+        for (std::size_t i = 0; i < kServicePorts.size(); ++i) {
+            // The connections are never accepted, so the queue must hold those of all host checks.
+            m_services[i].setListenBacklogSize(1000);
             QVERIFY(m_services[i].listen(QHostAddress::AnyIPv4, kServicePorts[i]));
+        }
         QVERIFY2(m_mysql.start({u"--bind-address=0.0.0.0"_s}), m_mysql.output().constData());
         QVERIFY(m_mysql.execute(
             {u"CREATE USER 'wso2'@'%' IDENTIFIED BY '%1'"_s.arg(m_notes.databasePassword),
@@ -229,7 +232,7 @@ private slots:
         driver().click(u"rolloutTargetRadio"_s);
         driver().session().update({},
                                   [](ClusterPlan &plan) { plan.nodes[2].heapSize = u"512m"_s; });
-        press(Qt::Key_K, Qt::AltModifier);
+        driver().click(u"writeRemedyButton"_s);
         deployAll();
         QCOMPARE(headline(), u"7 nodes have joined the cluster"_s);
         const test::FolderSnapshot first = homes();
@@ -239,7 +242,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(!reviewedFiles().isEmpty(), kRollingOut);
         const QStringList reviewed = reviewedFiles();
         QCOMPARE(reviewed, QStringList(u"analyzer1/bin/wso2server.sh"_s));
-        press(Qt::Key_K, Qt::AltModifier);
+        driver().click(u"writeRemedyButton"_s);
         deployAll(); // This run only announces the restart.
         QCOMPARE(headline(), u"1 node will change, one after another"_s);
         deployAll();
