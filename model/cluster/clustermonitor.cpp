@@ -1,6 +1,10 @@
 #include "cluster/clustermonitor.h"
 
+#include "cluster/nodecontrol.h"
+
 #include <QFileInfo>
+
+#include <algorithm>
 
 namespace das {
 
@@ -20,6 +24,11 @@ ClusterWork withInspectedFolders(ClusterWork work, const HostSettings &settings)
 
 bool areNodesOnThisComputer(const ClusterPlan &plan, const SshAccess &access)
 {
+    const auto isCopy = [](const NodePlan &node) {
+        return node.folderOnThisComputer() != node.home;
+    };
+    if (std::ranges::any_of(plan.nodes, isCopy) && !haveNodesLocalAddresses(plan))
+        return false;
     QSet<QString> folders;
     for (const NodePlan &node : plan.nodes)
         folders.insert(QFileInfo(node.folderOnThisComputer()).canonicalFilePath());

@@ -308,6 +308,15 @@ private slots:
         QVERIFY(createMonitor()->refresh().nodes[0].hasIssue("spark.stopped"_L1));
     }
 
+    void local_copy_of_a_remote_node_is_not_that_node()
+    {
+        NodePlan &node = m_plan.nodes[0];
+        node.localFolder = std::exchange(node.home, u"/opt/das"_s);
+        QVERIFY(areNodesOnThisComputer(m_plan, {}));
+        node.ip = u"203.0.113.9"_s;
+        QVERIFY(!areNodesOnThisComputer(m_plan, {}));
+    }
+
     void nodes_that_share_a_path_are_not_on_this_computer()
     {
         QVERIFY(areNodesOnThisComputer(m_plan, {}));
