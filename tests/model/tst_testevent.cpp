@@ -85,7 +85,7 @@ struct EventCluster {
         HostSettings settings;
         settings.areOnThisComputer = true;
         ClusterMonitor monitor(
-            {.plan = plan, .profile = profileById(plan.product)},
+            {plan, {}, {}, profileById(plan.product)},
             {.settings = settings, .isCancelled = [this] { return isCancelled; }});
         monitor.refresh();
         return sendTestEvent(monitor, options);

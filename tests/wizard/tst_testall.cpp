@@ -52,7 +52,7 @@ ProbeTask memberTask(const QString &host, ProbeStatus status, const QString &fou
                          {{u"Server"_s, status, found}});
 }
 
-/// What the picture of the Review page shows, with a synchronizer that is not there.
+/// Returns the plan for the picture of the Review page. Its Subversion server does not exist.
 QList<ProbeTask> pictured()
 {
     return {
