@@ -92,6 +92,15 @@ private slots:
         driver.saveScreenshot(u"cluster-error"_s);
     }
 
+    void advanced_section_opens_only_for_its_own_fields()
+    {
+        test::WizardDriver driver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
+        driver.wizard().goToField(u"deploymentSync/url"_s);
+        QVERIFY(!driver.find(u"clientJarsList"_s)->isVisible());
+        driver.wizard().goToField(u"deploymentSync/clientJars"_s);
+        QVERIFY(driver.find(u"clientJarsList"_s)->isVisible());
+    }
+
 private:
     static void open(test::WizardDriver &driver)
     {

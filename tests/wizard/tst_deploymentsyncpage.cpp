@@ -58,6 +58,7 @@ void TestDeploymentSyncPage::typing_changes_the_plan()
     const Screen screen;
     screen.fill("svnUrlEdit", u"https://svn.example.com/x"_s);
     screen.fill("svnUserEdit", u"me"_s);
+    screen.click("advancedButton");
     QTest::keyClick(screen.find<QCheckBox>("appendTenantIdCheck"), Qt::Key_Space);
     const DeploymentSyncPlan &sync = screen.session.plan().deploymentSync;
     QCOMPARE(sync.url, u"https://svn.example.com/x"_s);
@@ -97,6 +98,7 @@ void TestDeploymentSyncPage::arrow_keys_choose_the_committer()
 void TestDeploymentSyncPage::jars_are_added_and_removed()
 {
     Screen screen;
+    screen.click("advancedButton");
     screen.dialogs.path = u"/srv/svnkit.jar"_s;
     screen.click("addClientJarButton");
     screen.dialogs.path = u"/srv/trilead.jar"_s;
@@ -115,6 +117,7 @@ void TestDeploymentSyncPage::jars_are_added_and_removed()
 void TestDeploymentSyncPage::same_jar_is_added_only_once()
 {
     Screen screen;
+    screen.click("advancedButton");
     screen.dialogs.path = u"/srv/svnkit.jar"_s;
     screen.click("addClientJarButton");
     screen.click("addClientJarButton");
@@ -129,9 +132,8 @@ void TestDeploymentSyncPage::tab_visits_the_fields_from_top_to_bottom()
         if (stop->isVisible() && stop->isEnabled() && stop->focusProxy() == nullptr)
             names.append(stop->objectName());
     names.removeAll(QString());
-    QCOMPARE(names.join(u' '),
-             u"svnRadio noSyncRadio svnUrlEdit appendTenantIdCheck "
-             "svnUserEdit svnPasswordEdit committerBox clientJarsList addClientJarButton"_s);
+    QCOMPARE(names.join(u' '), u"svnRadio noSyncRadio svnUrlEdit "
+                               "svnUserEdit svnPasswordEdit committerBox advancedButton"_s);
 }
 
 void TestDeploymentSyncPage::focus_field_finds_each_field_data()

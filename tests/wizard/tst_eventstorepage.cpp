@@ -26,6 +26,7 @@ private slots:
     void quorum_text_is_split_into_host_names();
     void reload_keeps_the_quorum_text_being_typed();
     void typing_changes_the_plan();
+    void error_opens_the_advanced_section();
     void hosts_table_shows_the_services_of_each_host();
     void missing_host_name_or_address_is_reported();
     void hosts_are_edited_in_place();
@@ -67,6 +68,8 @@ void TestEventStorePage::visible_fields_depend_on_store_and_product()
     QCOMPARE(screen.find<QRadioButton>("databaseRadio")->isChecked(), !isHBase);
     QCOMPARE(screen.find<QLineEdit>("zookeeperQuorumEdit")->isVisible(), showsQuorum);
     QCOMPARE(screen.find<QLineEdit>("hdfsEdit")->isVisible(), showsHdfs);
+    QVERIFY(!screen.find<QLineEdit>("dfsDataDirEdit")->isVisible());
+    QCOMPARE(screen.page->focusField(u"eventStore/hbaseMaster"_s), isHBase);
     QCOMPARE(screen.find<QLineEdit>("dfsDataDirEdit")->isVisible(), showsHdfs);
     QCOMPARE(screen.find<QLineEdit>("eventStoreDatabaseEdit")->isVisible(), !isHBase);
 }
@@ -113,9 +116,18 @@ void TestEventStorePage::reload_keeps_the_quorum_text_being_typed()
     QCOMPARE(edit->text(), u"zk1, "_s);
 }
 
+void TestEventStorePage::error_opens_the_advanced_section()
+{
+    ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
+    plan.eventStore.dfsDataDir = u"relative"_s;
+    const Screen screen(plan);
+    QTRY_VERIFY(screen.find<QLineEdit>("dfsDataDirEdit")->isVisible());
+}
+
 void TestEventStorePage::typing_changes_the_plan()
 {
     const Screen screen;
+    screen.click("advancedButton");
     screen.fill("hbaseMasterEdit", u"master:16000"_s);
     screen.fill("hdfsEdit", u"hdfs://master:8020"_s);
     screen.fill("dfsDataDirEdit", u"/data"_s);
@@ -289,8 +301,8 @@ void TestEventStorePage::tab_visits_the_fields_from_top_to_bottom()
             names.append(stop->objectName());
     names.removeAll(QString());
     QCOMPARE(names.join(u' '),
-             u"hbaseRadio databaseRadio zookeeperQuorumEdit zookeeperPortEdit hbaseMasterEdit "
-             "hdfsEdit dfsDataDirEdit hostsTable addHostButton pasteHostsButton"_s);
+             u"hbaseRadio databaseRadio zookeeperQuorumEdit zookeeperPortEdit "
+             "hdfsEdit advancedButton hostsTable addHostButton pasteHostsButton"_s);
 }
 
 void TestEventStorePage::focus_field_selects_the_host_row()

@@ -189,6 +189,8 @@ void WholeWayTest::enterEventStore()
     const EventStorePlan &store = m_sample.eventStore;
     m_person->fill(u"zookeeperQuorumEdit"_s, store.zookeeperQuorum.join(u", "_s));
     m_person->fill(u"zookeeperPortEdit"_s, QString::number(store.zookeeperPort));
+    if (!m_person->driver().find(u"hbaseMasterEdit"_s)->isVisible())
+        m_person->click(u"advancedButton"_s);
     m_person->fill(u"hbaseMasterEdit"_s, store.hbaseMaster);
     m_person->fill(u"hdfsEdit"_s, store.hdfs);
     m_person->fill(u"dfsDataDirEdit"_s, store.dfsDataDir);

@@ -21,6 +21,7 @@ namespace {
 /// The list of SVN client libraries shows at most this many rows, and scrolls if it has more.
 constexpr int kMaxVisibleJarRows = 3;
 const QString kSyncKindKey = u"deploymentSync/kind"_s;
+const QString kClientJarsKey = u"deploymentSync/clientJars"_s;
 const QString kSvnCommitNodeKey = u"deploymentSync/autoCommitNode"_s;
 
 /// Returns all node IDs for the combo box that chooses which node commits to Subversion. Event
@@ -51,8 +52,14 @@ DeploymentSyncPage::DeploymentSyncPage(PlanSession &session)
     m_svnWidgets.append(m_connectionTestPanel);
     m_form->addGap();
     addSvnCommitNodeRow();
+    m_svnWidgets.append(m_form->addAdvancedSection());
+    m_form->addAdvancedRow()->addCheckBox(u"deploymentSync/appendTenantId"_s,
+                                          u"appendTenantIdCheck"_s);
     addJarRow();
-    m_form->addWidget(newIssueStrip({kSyncKindKey}, u"syncFindings"_s));
+    // Missing libraries are usually downloaded, so their issue does not open the Advanced section.
+    m_form->setIssueExclusionFilter(
+        [](const Issue &issue) { return issue.where == kClientJarsKey; });
+    m_form->addWidget(newIssueStrip({kSyncKindKey, kClientJarsKey}, u"syncFindings"_s));
     m_form->addWidget(new QWidget, 1); // This spacer keeps the choice cards from stretching.
 }
 
@@ -112,10 +119,6 @@ void DeploymentSyncPage::addRepositoryRows()
     m_svnWidgets.append(row);
 
     row = m_form->addRow();
-    row->addCheckBox(u"deploymentSync/appendTenantId"_s, u"appendTenantIdCheck"_s);
-    m_svnWidgets.append(row);
-
-    row = m_form->addRow();
     row->addLineEdit({u"deploymentSync/user"_s, u"svnUserEdit"_s, kUserNameFieldChars});
     row->addField(tr("Pass&word"),
                   new PasswordField(session(), kSvnPasswordName, u"svnPasswordEdit"_s),
@@ -126,18 +129,18 @@ void DeploymentSyncPage::addRepositoryRows()
 
 void DeploymentSyncPage::addJarRow()
 {
-    FormRow *row = m_form->addRow();
+    FormRow *row = m_form->addAdvancedRow();
     m_svnLibraryList = new PathList(
         u"clientJar"_s, kMaxVisibleJarRows,
         {.accessibleName = tr("SVN client libraries"),
          .addButtonText = tr("&Choose..."),
          .addButtonAccessibleName = tr("Choose an SVN client library to add"),
          .help = tr("SVNKit and Trilead (jar files). Product packs do not include them.")});
-    row->addField(tr("SVN client &libraries"), m_svnLibraryList, u"deploymentSync/clientJars"_s,
-                  kNoWidthLimit, [this](const ClusterPlan &plan) {
+    row->addField(tr("SVN client &libraries"), m_svnLibraryList, kClientJarsKey, kNoWidthLimit,
+                  [this](const ClusterPlan &plan) {
                       m_svnLibraryList->setPaths(plan.deploymentSync.clientJars);
                   });
-    row->setExplanation(tr("Without them, nothing is synchronized."));
+    row->setExplanation(tr("The Review page downloads them. Without a network, choose them here."));
     connect(m_svnLibraryList, &PathList::addPathRequested, this,
             &DeploymentSyncPage::addSvnClientLibrary);
     connect(m_svnLibraryList, &PathList::pathsRemoved, this,
@@ -147,7 +150,6 @@ void DeploymentSyncPage::addJarRow()
                                      plan.deploymentSync.clientJars = remainingJars;
                                  });
             });
-    m_svnWidgets.append(row);
 }
 
 void DeploymentSyncPage::addSvnCommitNodeRow()

@@ -39,8 +39,10 @@ EventStorePage::EventStorePage(PlanSession &session)
     addStoreKindCards();
     m_form->addGap();
     addQuorumRow();
-    addHBaseRows();
+    m_hdfsRow = m_form->addRow();
+    m_hdfsRow->addLineEdit({u"eventStore/hdfs"_s, u"hdfsEdit"_s, kHostFieldChars});
     addDatabaseRow();
+    addAdvancedRows();
     m_form->addGap();
     m_form->addWidget(m_hostsPanel);
     m_form->addWidget(m_issueStrip);
@@ -82,7 +84,8 @@ void EventStorePage::load(const ClusterPlan &plan)
     m_hbaseCard->button()->setText(hasHdfs ? tr("&HBase, with index files in HDFS") : tr("&HBase"));
     m_databaseCard->button()->setText(u'&' + plan.connection().type->title);
     m_quorumRow->setVisible(isHBase);
-    m_hbaseMasterRow->setVisible(isHBase);
+    m_advancedSection->setVisible(isHBase);
+    m_dataFolderRow->setVisible(hasHdfs);
     m_hdfsRow->setVisible(isHBase && hasHdfs);
     m_databaseRow->setVisible(!isHBase);
     m_connectionTestPanel->setVisible(isHBase); // Databases are tested on the Databases page.
@@ -151,18 +154,17 @@ void EventStorePage::addQuorumRow()
     m_quorumRow->addSpinBox(u"eventStore/zookeeperPort"_s, u"zookeeperPortEdit"_s);
 }
 
-void EventStorePage::addHBaseRows()
+void EventStorePage::addAdvancedRows()
 {
-    m_hbaseMasterRow = m_form->addRow();
-    m_hbaseMasterRow->addLineEdit({.fieldKey = u"eventStore/hbaseMaster"_s,
-                                   .objectName = u"hbaseMasterEdit"_s,
-                                   .width = kHostFieldChars,
-                                   .placeholder = u"hbase1.example.com:60000"_s});
-    m_hdfsRow = m_form->addRow();
-    m_hdfsRow->addLineEdit({u"eventStore/hdfs"_s, u"hdfsEdit"_s, kHostFieldChars});
-    m_hdfsRow->addLineEdit(
+    m_advancedSection = m_form->addAdvancedSection();
+    m_form->addAdvancedRow()->addLineEdit({.fieldKey = u"eventStore/hbaseMaster"_s,
+                                           .objectName = u"hbaseMasterEdit"_s,
+                                           .width = kHostFieldChars,
+                                           .placeholder = u"hbase1.example.com:60000"_s});
+    m_dataFolderRow = m_form->addAdvancedRow();
+    m_dataFolderRow->addLineEdit(
         {u"eventStore/dfsDataDir"_s, u"dfsDataDirEdit"_s, kDataFolderWidthChars});
-    m_hdfsRow->setExplanation(tr("The folder where the Hadoop hosts keep HDFS data."));
+    m_dataFolderRow->setExplanation(tr("The folder where the Hadoop hosts keep HDFS data."));
 }
 
 void EventStorePage::addDatabaseRow()

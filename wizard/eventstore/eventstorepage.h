@@ -32,7 +32,7 @@ protected:
 private:
     void addStoreKindCards();
     void addQuorumRow();
-    void addHBaseRows();
+    void addAdvancedRows();
     void addDatabaseRow();
     void setEventStoreKind(EventStoreKind kind);
 
@@ -40,9 +40,10 @@ private:
     ChoiceCard *m_hbaseCard = nullptr;
     ChoiceCard *m_databaseCard = nullptr;
     FormRow *m_quorumRow = nullptr;
-    FormRow *m_hbaseMasterRow = nullptr;
     FormRow *m_hdfsRow = nullptr;
     FormRow *m_databaseRow = nullptr;
+    QWidget *m_advancedSection = nullptr;
+    FormRow *m_dataFolderRow = nullptr;
     HostsPanel *m_hostsPanel;
     IssueStrip *m_issueStrip;
     ConnectionPanel *m_connectionTestPanel = nullptr;

@@ -1,6 +1,7 @@
 #include "page/planpage.h"
 
 #include "connections/connectionpanel.h"
+#include "session/derivedvalues.h"
 #include "steps/stepnames.h"
 #include "widgets/controls.h"
 #include "widgets/form.h"
@@ -94,7 +95,11 @@ bool PlanPage::focusField(const QString &planKey)
 
 void PlanPage::focusInitialField()
 {
-    const QList<Issue> issues = missingValueIssues();
+    // Missing jars are usually downloaded on the Review page, so their fields do not take the
+    // focus.
+    const QStringList jarKeys = emptyJarSettingKeys(plan());
+    QList<Issue> issues = missingValueIssues();
+    issues.removeIf([&jarKeys](const Issue &issue) { return jarKeys.contains(issue.where); });
     if (!issues.isEmpty() && focusField(issues.first().where))
         return;
     const QList<QWidget *> tabOrderWidgets = tabStops();

@@ -64,7 +64,7 @@ void ChevronButton::paintEvent(QPaintEvent * /*event*/)
         palette().color(isEnabled() ? QPalette::Active : QPalette::Disabled, QPalette::Text));
     painter.drawText(QStyle::visualRect(layoutDirection(), rect(), textRect), Qt::AlignVCenter,
                      elidedText);
-    das::icon(m_arrowType == Qt::DownArrow ? u"chevrondown"_s : u"chevronright"_s)
+    das::icon(m_arrowType == Qt::DownArrow || isChecked() ? u"chevrondown"_s : u"chevronright"_s)
         .paint(&painter, QStyle::visualRect(layoutDirection(), rect(), chevronRect),
                Qt::AlignCenter, isEnabled() ? QIcon::Normal : QIcon::Disabled);
 }

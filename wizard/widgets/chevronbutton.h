@@ -5,7 +5,8 @@
 namespace das {
 
 /// A flat tool button with a chevron after its text. The chevron points down for a button that
-/// opens a menu, and right for a button that leads to another view.
+/// opens a menu, and right for a button that leads to another view. It also points down while the
+/// button is checked.
 class ChevronButton : public QToolButton {
     Q_OBJECT
 

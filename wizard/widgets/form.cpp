@@ -1,6 +1,7 @@
 #include "widgets/form.h"
 
 #include "plan/databases.h"
+#include "widgets/chevronbutton.h"
 #include "widgets/controls.h"
 
 #include <QLabel>
@@ -42,6 +43,53 @@ FormRow *Form::addRow()
     m_rows.append(row);
     addWidget(row);
     return row;
+}
+
+QWidget *Form::addAdvancedSection()
+{
+    m_advancedButton = new ChevronButton(Qt::RightArrow);
+    m_advancedButton->setObjectName(u"advancedButton"_s);
+    m_advancedButton->setText(tr("Advanced"));
+    m_advancedButton->setCheckable(true);
+    m_advancedRows = new QWidget;
+    newLayout<QVBoxLayout>(m_advancedRows, 2.0 / 5);
+    auto *section = new QWidget;
+    auto *layout = newLayout<QVBoxLayout>(section, 2.0 / 5);
+    layout->addWidget(m_advancedButton, 0, Qt::AlignLeading);
+    layout->addWidget(m_advancedRows);
+    m_advancedRows->hide();
+    connect(m_advancedButton, &QAbstractButton::toggled, m_advancedRows, &QWidget::setVisible);
+    addWidget(section);
+    return section;
+}
+
+FormRow *Form::addAdvancedRow()
+{
+    auto *row = new FormRow(*this);
+    m_rows.append(row);
+    m_advancedRows->layout()->addWidget(row);
+    return row;
+}
+
+/// Returns whether `field` is visible while the Advanced section is open, and only then.
+bool Form::isInAdvancedSection(const QWidget *field) const
+{
+    return m_advancedRows != nullptr && m_advancedRows->isAncestorOf(field) &&
+           field->isVisibleTo(m_advancedRows) && m_advancedButton->isVisibleTo(this);
+}
+
+/// Opens the Advanced section if it would hide an error or a warning.
+void Form::openAdvancedSectionForIssues()
+{
+    if (m_advancedButton == nullptr)
+        return;
+    for (const Issue &issue : issues()) {
+        for (const FormRow *row : std::as_const(m_rows)) {
+            if (issue.severity != Severity::Hint &&
+                isInAdvancedSection(row->fieldForKey(toWildcardKey(issue.where))))
+                m_advancedButton->setChecked(true);
+        }
+    }
 }
 
 /// Returns the width of the label column in pixels. All rows use it, so that their fields align.
@@ -100,6 +148,10 @@ bool Form::focusField(const QString &planKey)
     for (QString key = toWildcardKey(planKey); !key.isEmpty(); key = key.section(u'/', 0, -2)) {
         for (const FormRow *row : std::as_const(m_rows)) {
             QWidget *field = row->fieldForKey(key);
+            if (isInAdvancedSection(field)) {
+                m_advancedButton->setChecked(true);
+                scrollTo(field);
+            }
             if (field == nullptr || !field->isVisibleTo(this))
                 continue;
             ensureWidgetVisible(field);
@@ -170,6 +222,7 @@ QList<Issue> Form::issues() const
 
 void Form::showIssues()
 {
+    openAdvancedSectionForIssues();
     m_showIssuesTimer.stop();
     for (FormRow *row : std::as_const(m_rows))
         row->showIssues(issues(), false);

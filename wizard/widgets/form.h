@@ -12,6 +12,7 @@
 
 #include <functional>
 
+class QAbstractButton;
 class QVBoxLayout;
 
 namespace das {
@@ -27,6 +28,11 @@ public:
     explicit Form(PlanSession &session, QWidget *parent = nullptr);
 
     FormRow *addRow();
+    /// Adds the "Advanced" button and the section that it opens. Returns the widget that holds
+    /// both.
+    QWidget *addAdvancedSection();
+    /// Adds a row to the section that addAdvancedSection() has created.
+    FormRow *addAdvancedRow();
     /// Adds a semi-bold section heading with a gap above it.
     QLabel *addHeading(const QString &text);
     /// Adds a widget that spans the full width of the form. With a positive `stretch`, the widget
@@ -40,6 +46,7 @@ public:
     void load(const ClusterPlan &plan);
     /// Focuses the visible field for the plan setting `planKey`, such as "cluster/domain". If there
     /// is none, tries the parent paths, such as "cluster". Returns false if no field is found.
+    /// Opens the Advanced section if the field is in it.
     bool focusField(const QString &planKey);
     /// Selects which of the plan's database connections the form edits; the default is the first.
     /// For example, after setConnection("server2"), the field "connections/*/host" edits the
@@ -67,12 +74,16 @@ private:
     QList<Issue> issues() const;
     int labelColumnWidth() const;
     void widenLabelColumnFor(const QLabel &label);
+    bool isInAdvancedSection(const QWidget *field) const;
+    void openAdvancedSectionForIssues();
     void showIssues();
     void scheduleIssueUpdate();
 
     PlanSession &m_session;
     QVBoxLayout *m_rowsLayout;
     QList<FormRow *> m_rows;
+    QAbstractButton *m_advancedButton = nullptr;
+    QWidget *m_advancedRows = nullptr;
     QTimer m_showIssuesTimer;
     int m_widestLabelWidth = 0;
     std::function<bool(const Issue &)> m_isIssueExcluded;
