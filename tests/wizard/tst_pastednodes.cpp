@@ -83,7 +83,7 @@ void TestPastedNodes::column_meanings_are_detected_data()
     QTest::newRow("short host names") << u"das-a\ndas-b"_s << QStringList{u"Address"_s};
     QTest::newRow("ticks, port and offset")
         << u"i3,no,yes,no,no,10.0.0.1,4000,0"_s
-        << QStringList{u"Node"_s,      u"Receiver"_s, u"Indexer"_s,      u"Analyzer"_s,
+        << QStringList{u"Node"_s,      u"Receiver"_s, u"Analyzer"_s,     u"Indexer"_s,
                        u"Dashboard"_s, u"Address"_s,  u"Cluster port"_s, u"Port offset"_s};
     QTest::newRow("titles of other tables")
         << u"Name\tIP address\tOffset\tHome\nn1\t10.0.0.1\t1\t/opt/das"_s

@@ -29,12 +29,12 @@ constexpr std::array<ColumnInfo, kNodeColumnCount> kColumnInfos{
      {"roles"_L1, "", QT_TRANSLATE_NOOP("das", "Receiver"),
       QT_TRANSLATE_NOOP("das", "Receives and stores events. Starts with -receiverNode."),
       Role::Receiver},
-     {"roles"_L1, "", QT_TRANSLATE_NOOP("das", "Indexer"),
-      QT_TRANSLATE_NOOP("das", "Indexes stored events for search. Starts with -indexerNode."),
-      Role::Indexer},
      {"roles"_L1, "", QT_TRANSLATE_NOOP("das", "Analyzer"),
       QT_TRANSLATE_NOOP("das", "Runs the Spark scripts. Starts with -analyzerNode."),
       Role::Analyzer},
+     {"roles"_L1, "", QT_TRANSLATE_NOOP("das", "Indexer"),
+      QT_TRANSLATE_NOOP("das", "Indexes stored events for search. Starts with -indexerNode."),
+      Role::Indexer},
      {"roles"_L1, "", QT_TRANSLATE_NOOP("das", "Dashboard"),
       QT_TRANSLATE_NOOP("das", "Shows the results in dashboards."), Role::Dashboard},
      {"ip"_L1, "192.168.100.200"},
@@ -103,7 +103,7 @@ QList<NodeColumn> columnsInSet(NodeColumnSet columnSet)
     using enum NodeColumn;
     if (columnSet == NodeColumnSet::NamesAndFolders)
         return {Id, HostName, ManagementHostName, Database, Home, HeapSize, TemplateNodeId};
-    return {Id, Receiver, Indexer, Analyzer, Dashboard, Address, Port, PortOffset, HttpsPort};
+    return {Id, Receiver, Analyzer, Indexer, Dashboard, Address, Port, PortOffset, HttpsPort};
 }
 
 QString columnTitle(NodeColumn column)

@@ -16,8 +16,8 @@ namespace das {
 enum class NodeColumn : quint8 {
     Id,
     Receiver,
-    Indexer,
     Analyzer,
+    Indexer,
     Dashboard,
     Address,
     Port,

@@ -105,8 +105,8 @@ QList<PasteTarget> guessPasteTargets(const ClusterPlan &plan, const PastedTable 
         if (targets[column] == PasteTarget() && !targets.contains(target))
             targets[column] = target;
     };
-    QList<NodeColumn> unusedRoleColumns{NodeColumn::Receiver, NodeColumn::Indexer,
-                                        NodeColumn::Analyzer, NodeColumn::Dashboard};
+    QList<NodeColumn> unusedRoleColumns{NodeColumn::Receiver, NodeColumn::Analyzer,
+                                        NodeColumn::Indexer, NodeColumn::Dashboard};
     for (qsizetype column = 0; column < targets.size(); ++column)
         assignTargetIfUnused(column, guessPasteTarget(plan, paste, column, unusedRoleColumns));
     for (qsizetype column = 0; column < targets.size(); ++column) {
