@@ -133,7 +133,7 @@ private slots:
     {
         const test::FakeNodes nodes;
         Page page(remotePair());
-        QCOMPARE(page.headline(), u"The nodes are not checked"_s);
+        QCOMPARE(page.headline(), u"Nodes not checked yet"_s);
         QCOMPARE(page.label(u"node1"_s), u"node1, Unknown"_s);
         QVERIFY(!page.hasGreenIcon());
         QVERIFY(!page.driver.find(u"sendTestEventButton"_s)->isEnabled());
@@ -149,7 +149,7 @@ private slots:
         ClusterPlan plan = m_plan;
         plan.nodes[0].ip = u"203.0.113.9"_s;
         Page page(plan);
-        QCOMPARE(page.headline(), u"The nodes are not checked"_s);
+        QCOMPARE(page.headline(), u"Nodes not checked yet"_s);
     }
 
     void declined_host_key_leaves_the_node_unreachable()

@@ -278,7 +278,7 @@ private slots:
         QCOMPARE(sample.icon(2, RolloutModel::StartedColumn), u"error"_s);
         QCOMPARE(sample.icon(4, RolloutModel::StartedColumn), u"todo"_s);
         QCOMPARE(sample.cell(6, RolloutModel::TextColumn).data().toString(),
-                 u"waits for group 3"_s);
+                 u"waits for other nodes"_s);
         QCOMPARE(sample.page()->buttonText(QWizard::NextButton), u"&Resume from analyzer1"_s);
         QVERIFY(test::duplicateMnemonics(sample.driver.wizard()).isEmpty());
         sample.driver.saveScreenshot(u"rollout-failed"_s);

@@ -186,7 +186,7 @@ void ClusterPage::showSummary()
     const ClusterDiagnosis &diagnosis = m_cluster->diagnosis();
     const bool canConnect = m_cluster->canConnect();
     Mark mark = markOfCluster(diagnosis);
-    QString headline = tr("The nodes are not checked");
+    QString headline = tr("Nodes not checked yet");
     QString detail = canConnect ? tr("Checking connects over SSH and changes nothing.")
                                 : tr("Enter the address and folder of each node first.");
     if (!diagnosis.nodes.isEmpty()) {

@@ -3,8 +3,6 @@
 #include "plan/databases.h"
 #include "support/text.h"
 
-#include <QLocale>
-
 namespace das {
 
 QString serviceTitlesForPasswords(const ClusterPlan &plan, const QStringList &passwordNames)
@@ -42,7 +40,7 @@ QString progressText(const ConnectionTestCounts &counts, qsizetype finishedCount
             .arg(totalCount);
     if (!counts.lastTestEndedAt.isValid())
         return {};
-    const QString endTimeText = QLocale().toString(counts.lastTestEndedAt.time(), u"HH:mm"_s);
+    const QString endTimeText = counts.lastTestEndedAt.time().toString(u"HH:mm"_s);
     if (counts.isStale)
         return Text::tr("Changed since the test at %1").arg(endTimeText);
     if (counts.stoppedCount > 0)

@@ -3,7 +3,6 @@
 #include "support/oneline.h"
 
 #include <QFileInfo>
-#include <QLocale>
 
 namespace das {
 
@@ -11,7 +10,7 @@ namespace {
 
 QString countOf(const BackupHome &home)
 {
-    return home.files.isEmpty() ? QString() : QLocale().toString(home.files.size());
+    return home.files.isEmpty() ? QString() : QString::number(home.files.size());
 }
 
 QString whatOf(const BackupHome &home)

@@ -53,8 +53,7 @@ QString placeText(const QFileInfo &info)
     const QDateTime time = info.lastModified();
     const bool isToday = time.date() == QDate::currentDate();
     return BundlesTarget::tr("replaces the one from %1")
-        .arg(isToday ? QLocale().toString(time.time(), u"HH:mm"_s)
-                     : QLocale().toString(time.date(), QLocale::ShortFormat));
+        .arg(isToday ? time.time().toString(u"HH:mm"_s) : time.date().toString(Qt::ISODate));
 }
 
 /// The settings key of a map from plan files to the folders of their last bundles.

@@ -377,7 +377,7 @@ void DeployPage::finish(DeployPhase end, const DeployMessage &message)
     if (end == DeployPhase::Written)
         m_delivery = {tr("%1, today %2")
                           .arg(m_target->countText(m_target->count()),
-                               locale().toString(QTime::currentTime(), u"HH:mm"_s)),
+                               QTime::currentTime().toString(u"HH:mm"_s)),
                       message};
     if (end == DeployPhase::Written && m_target != m_bundles)
         session().setImportIssues({}); // They describe the files that were just replaced.

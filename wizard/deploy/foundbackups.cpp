@@ -5,7 +5,6 @@
 #include "support/text.h"
 
 #include <QFileInfo>
-#include <QLocale>
 
 #include <algorithm>
 
@@ -18,9 +17,9 @@ QString momentText(const QDateTime &when)
 {
     const qint64 days = when.date().daysTo(QDate::currentDate());
     if (days != 0 && days != 1)
-        return QLocale().toString(when, QLocale::ShortFormat);
+        return when.toString(u"yyyy-MM-dd HH:mm"_s);
     return (days == 0 ? Text::tr("today, %1") : Text::tr("yesterday, %1"))
-        .arg(QLocale().toString(when.time(), QLocale::ShortFormat));
+        .arg(when.time().toString(u"HH:mm"_s));
 }
 
 BackupHome homeOf(const NodePlan &node, const QList<RestoredFile> &files)

@@ -39,11 +39,6 @@ QString wordOf(const QString &icon)
     return icon == "running"_L1 ? RolloutModel::tr("in progress") : RolloutModel::tr("no");
 }
 
-QString groupOf(const NodeProgress &node)
-{
-    return node.group > 0 ? QString::number(node.group) : u"\u2013"_s;
-}
-
 QString textOf(const NodeProgress &node)
 {
     if (node.hasNewHostKey())
@@ -59,18 +54,13 @@ QString textOf(const NodeProgress &node)
     if (!node.plannedAction.isEmpty())
         return node.step < DeploymentStep::Joined ? node.plannedAction : QString();
     const bool isWaiting = node.step == DeploymentStep::Configured && !node.isBusy();
-    return isWaiting && node.group > 1 ? RolloutModel::tr("waits for group %1").arg(node.group - 1)
-                                       : QString();
+    return isWaiting && node.group > 1 ? RolloutModel::tr("waits for other nodes") : QString();
 }
 
 } // namespace
 
 RolloutModel::RolloutModel(QObject *parent)
-    : RowsModel({{.title = tr("Order"),
-                  .text = groupOf,
-                  .help = tr("Nodes with the same number start together, when those before have "
-                             "joined. Nodes without a number keep running.")},
-                 {.title = tr("Node"), .text = &NodeProgress::node},
+    : RowsModel({{.title = tr("Node"), .text = &NodeProgress::node},
                  stepColumn(tr("Reached"), DeploymentStep::Reached),
                  stepColumn(tr("Configured"), DeploymentStep::Configured),
                  stepColumn(tr("Started"), DeploymentStep::Started),

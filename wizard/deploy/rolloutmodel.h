@@ -11,7 +11,6 @@ class RolloutModel : public RowsModel<NodeProgress> {
 
 public:
     enum Column : int {
-        GroupColumn,
         NodeColumn,
         ReachedColumn,
         ConfiguredColumn,

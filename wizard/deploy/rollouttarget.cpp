@@ -56,7 +56,7 @@ RolloutTarget::RolloutTarget(PlanPage &page, PlanSession &session)
       m_model(new RolloutModel(this)),
       m_hostCheck(new NodeCheckRun(this)),
       m_fields(new RolloutFields(session)),
-      m_table(newReadOnlyTable(m_model, u"rolloutTable"_s, tr("Nodes"), {6, 14, 9, 9, 9, 9, 20},
+      m_table(newReadOnlyTable(m_model, u"rolloutTable"_s, tr("Nodes"), {14, 9, 9, 9, 9, 20},
                                RolloutModel::TextColumn)),
       m_drawing(new DiagramView)
 {

@@ -13,7 +13,6 @@
 
 #include <QDir>
 #include <QFileInfo>
-#include <QLocale>
 #include <QRegularExpression>
 #include <QStringTokenizer>
 #include <QUndoCommand>
@@ -314,7 +313,7 @@ QString PlanSession::saveStatusText() const
     if (isModified())
         return tr("Unsaved changes");
     if (m_savedAt.isValid())
-        return tr("Saved %1").arg(QLocale().toString(m_savedAt.time(), u"HH:mm"_s));
+        return tr("Saved %1").arg(m_savedAt.time().toString(u"HH:mm"_s));
     return m_filePath.isEmpty() ? tr("Not saved") : tr("Saved");
 }
 

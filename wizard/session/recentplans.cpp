@@ -7,7 +7,6 @@
 #include "support/text.h"
 
 #include <QFileInfo>
-#include <QLocale>
 #include <QSettings>
 
 namespace das {
@@ -58,8 +57,7 @@ RecentPlan describeRecentPlan(const QString &path, const QDateTime &now)
         return {path, Text::tr("cannot be read"), {}, saved};
     const ProductProfile *profile = profileById(plan->product);
     const QString product = profile != nullptr ? profile->title : plan->product;
-    return {path, QString(product).remove(u"WSO2 "_s), QLocale().toString(plan->nodes.size()),
-            saved};
+    return {path, QString(product).remove(u"WSO2 "_s), QString::number(plan->nodes.size()), saved};
 }
 
 bool wasCreatedInWizard(const QString &path, const QByteArray &fileContent)
