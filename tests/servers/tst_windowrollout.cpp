@@ -1,16 +1,19 @@
 #include "page/dialogs.h"
 #include "page/planpage.h"
 #include "plan/sampleplan.h"
+#include "remote/remoteimport.h"
 #include "review/plannedchanges.h"
 #include "support/fileio.h"
 #include "support/keyboarduser.h"
 #include "support/mariadbserver.h"
 #include "support/networksandbox.h"
 #include "support/packzip.h"
+#include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/sshserver.h"
 #include "support/standinjava.h"
 #include "support/treesnapshot.h"
+#include "work/keptsnapshots.h"
 
 #include <QApplication>
 #include <QDir>
@@ -54,6 +57,7 @@ class TestWindowRollout : public QObject {
     std::array<QTcpServer, kServicePorts.size()> m_services;
     QTemporaryDir m_folder;
     std::list<test::SshServer> m_computers;
+    QHash<QString, QString> m_computerNames; ///< The keys are the addresses.
     test::FolderSnapshot m_before;
     std::unique_ptr<test::KeyboardUser> m_typist;
     std::unique_ptr<Dialogs> m_dialogs;
@@ -78,19 +82,21 @@ class TestWindowRollout : public QObject {
         return tree;
     }
 
-    /// Returns the files that the Review page has shown, as "NODE/PATH".
+    /// Returns the files that the Review page has shown, as "COMPUTER/PATH".
     QStringList reviewedFiles()
     {
         QStringList files;
         for (const NodePreview &node : PlannedChanges::of(driver().session()).preview().nodes) {
+            // An import gives the nodes other IDs.
+            const QString address = driver().session().plan().node(node.nodeId)->ip;
             for (const FilePreview &file : node.files)
-                files.append(node.nodeId + u'/' + file.change.path);
+                files.append(m_computerNames.value(address) + u'/' + file.change.path);
         }
         files.sort();
         return files;
     }
 
-    /// Returns the product's files that differ from `before`, as "NODE/PATH".
+    /// Returns the product's files that differ from `before`, as "COMPUTER/PATH".
     QStringList filesWrittenSince(const test::FolderSnapshot &before) const
     {
         QStringList files;
@@ -101,6 +107,33 @@ class TestWindowRollout : public QObject {
         }
         files.sort();
         return files;
+    }
+
+    void deployAll()
+    {
+        QTRY_VERIFY2_WITH_TIMEOUT(driver().isNextEnabled(), qPrintable(driver().reason()),
+                                  kRollingOut);
+        driver().next();
+        QTRY_VERIFY_WITH_TIMEOUT(!driver().wizard().isNavigationBlocked(), kRollingOut);
+    }
+
+    /// Replaces the plan with one that is imported over SSH from its nodes.
+    void importCluster()
+    {
+        const ClusterPlan plan = driver().session().plan();
+        QStringList addresses;
+        for (const NodePlan &node : plan.nodes)
+            addresses.append(u"root@%1:%2"_s.arg(node.ip, node.home));
+        RemoteImport remote(addresses);
+        QVERIFY_OK(remote.run([] { return false; }));
+        QCOMPARE(remote.question(), RemoteImport::Question::None);
+        auto cluster = remote.import(newSnapshotFolder(), {}, {});
+        QVERIFY2(cluster, qPrintable(cluster ? QString() : cluster.error().text()));
+        for (NodePlan &node : cluster->plan.nodes) // The import has to guess some of the roles.
+            node.roles = plan.nodes[m_notes.addresses.indexOf(node.ip)].roles;
+        cluster->plan.spark.masterCount = plan.spark.masterCount; // It depends on those roles.
+        driver().session().start(cluster->plan, true);
+        driver().session().setSecrets({});
     }
 
     /// Each has the pack where the plan wants it.
@@ -127,6 +160,7 @@ class TestWindowRollout : public QObject {
                      computer.output().constData());
             names += node.ip.toLatin1() + ' ' + node.id.toLatin1() + '\n';
             m_notes.addresses.append(node.ip);
+            m_computerNames.insert(node.ip, node.id);
         }
         m_network.writeHostsFile(names);
         m_before = homes();
@@ -223,12 +257,6 @@ private slots:
 
     void second_deployment_writes_only_the_reviewed_files()
     {
-        const auto deployAll = [this] {
-            QTRY_VERIFY2_WITH_TIMEOUT(driver().isNextEnabled(), qPrintable(driver().reason()),
-                                      kRollingOut);
-            driver().next();
-            QTRY_VERIFY_WITH_TIMEOUT(!driver().wizard().isNavigationBlocked(), kRollingOut);
-        };
         driver().click(u"rolloutTargetRadio"_s);
         driver().session().update({},
                                   [](ClusterPlan &plan) { plan.nodes[2].heapSize = u"512m"_s; });
@@ -247,6 +275,30 @@ private slots:
         QCOMPARE(headline(), u"1 node will change, one after another"_s);
         deployAll();
         QCOMPARE(filesWrittenSince(first), reviewed);
+    }
+
+    void deployment_after_an_import_writes_only_the_reviewed_files()
+    {
+        const test::FolderSnapshot imported = homes();
+        importCluster();
+        QVERIFY(!QTest::currentTestFailed());
+        driver().session().update({},
+                                  [](ClusterPlan &plan) { plan.nodes[5].heapSize = u"700m"_s; });
+
+        QVERIFY(driver().wizard().goToStep(u"review"_s));
+        const PlannedChanges &changes = PlannedChanges::of(driver().session());
+        QTRY_VERIFY2_WITH_TIMEOUT(changes.state() == PlannedChanges::State::Ready,
+                                  qPrintable(changes.error().text()), kRollingOut);
+        const QStringList reviewed = reviewedFiles();
+        QVERIFY2(reviewed.contains(u"indexer2/bin/wso2server.sh"_s),
+                 qPrintable(reviewed.join(u' ')));
+        QVERIFY(driver().wizard().goToStep(u"write"_s));
+        driver().click(u"rolloutTargetRadio"_s);
+        driver().click(u"writeRemedyButton"_s);
+        deployAll(); // This run only announces the restart.
+        QCOMPARE(filesWrittenSince(imported), QStringList());
+        deployAll();
+        QCOMPARE(filesWrittenSince(imported), reviewed);
     }
 };
 
