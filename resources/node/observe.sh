@@ -19,6 +19,7 @@ list_logs() {
 find_unread_logs() { # LIST
     unread_logs='' unread_bytes=0 is_continued=no
     while read -r inode size _ file; do
+        [ -f "$file" ] || continue
         from=0
         if [ "$inode" = "${log_cursor%:*}" ] && [ "$size" -ge "${log_cursor#*:}" ]; then
             from=${log_cursor#*:} is_continued=yes
@@ -49,7 +50,7 @@ print_log_part() { # FROM RECENT SIZE PATH
 
 print_unread_log() {
     logs=$(list_logs)
-    [ -n "$logs" ] && [ -r "$log_file" ] || return 0
+    [ -n "$logs" ] && [ -f "$log_file" ] && [ -r "$log_file" ] || return 0
     find_unread_logs "$logs"
     report log_continues "$is_continued"
     while read -r from recent size file; do
@@ -81,7 +82,7 @@ print_ended_executors() {
     shift "$(($# - 1))"
     [ -d "$1" ] || return 0
     running_folders=$(grep -l -s CoarseGrainedExecutorBackend /proc/[0-9]*/cmdline | while read -r path; do readlink "${path%/*}/cwd"; done)
-    find "$1" -name stderr -mmin -10 -newer "$server_home/wso2carbon.pid" | while IFS= read -r path; do
+    find "$1" -type f -name stderr -mmin -10 -newer "$server_home/wso2carbon.pid" | while IFS= read -r path; do
         case $running_folders$newline in
         *"/${1##*/}/$(basename -- "${path%/*}")$newline"*) ;;
         *) report ended_executor "$path	$(tail -n 200 -- "$path" | grep -a -E '^(Caused by: |Exception in thread )' | tail -n 1)" ;;
@@ -91,6 +92,7 @@ print_ended_executors() {
 
 # Prints the alias and the location of the server's key, each on a line, as carbon.xml names them outside of comments.
 print_keystore_settings() {
+    [ -f "$home/$configuration/carbon.xml" ] || return 0 # Reading a named pipe would block forever.
     awk 'BEGIN { RS = "<"; FS = ">" }
         /^!--/ { is_comment = 1 }
         is_comment { is_comment = !/-->/; next }
@@ -106,6 +108,7 @@ SETTINGS
     # shellcheck disable=SC2016 # The product expands this variable.
     keystore=${keystore#'${carbon.home}/'}
     [ "${keystore#/}" != "$keystore" ] || keystore=$server_home/$keystore
+    [ -f "$keystore" ] || return 0
     report key_alias "$key_alias"
     report certificates "$(print_certificates "$keystore")"
 }
