@@ -177,11 +177,16 @@ void checkTwoNodesPerRole(const RuleInput &input, Issues &issues)
 {
     if (input.plan.pattern != Pattern::FullyDistributed)
         return;
-    for (const Role role : {Role::Indexer, Role::Analyzer, Role::Dashboard})
+    const auto check = [&](Role role, const QString &message, const QString &fix) {
         if (input.plan.nodesWith(role).size() == 1)
-            issues.add(u"nodes"_s, Text::tr("Only one %1 node").arg(roleName(role)),
-                       Text::tr("If it fails, no other node takes over."),
-                       manualFix(Text::tr("Add a second %1 node").arg(roleName(role))));
+            issues.add(u"nodes"_s, message, Text::tr("If it fails, no other node takes over."),
+                       manualFix(fix));
+    };
+    check(Role::Indexer, Text::tr("Only one indexer node"), Text::tr("Add a second indexer node"));
+    check(Role::Analyzer, Text::tr("Only one analyzer node"),
+          Text::tr("Add a second analyzer node"));
+    check(Role::Dashboard, Text::tr("Only one dashboard node"),
+          Text::tr("Add a second dashboard node"));
 }
 
 /// Reports a cluster with only one receiver. High-availability event processing needs one active
