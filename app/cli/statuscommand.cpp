@@ -288,6 +288,10 @@ Command verifyCommand()
     command.options = {planOption(), logsOption(),
                        jsonOption(u"node, state, members, missing, errors, warnings"_s)};
     command.options += signInOptions();
+    command.longDescription =
+        Text::tr("This is the former name of the command status. Exit code 1: a node has an error "
+                 "or no log. Exit code 3: a log cannot be read, or all logs are missing.");
+    command.examples = {u"das-setup verify orders.dasplan --logs receiver1=receiver1.log"_s};
     command.run = runVerify;
     command.isHidden = true;
     return command;
