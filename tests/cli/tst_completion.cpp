@@ -89,7 +89,7 @@ void TestCompletion::bash_completes_option_values_data()
     QTest::newRow("home") << QStringList{u"undo"_s, u"fol"_s} << QStringList{u"folder"_s};
     QTest::newRow("node") << QStringList{u"diff"_s, plan, u"--node"_s, u"re"_s}
                           << QStringList{u"receiver1"_s, u"receiver2"_s};
-    QTest::newRow("log") << QStringList{u"verify"_s, plan, u"--logs"_s, u"dash"_s}
+    QTest::newRow("log") << QStringList{u"status"_s, plan, u"--logs"_s, u"dash"_s}
                          << QStringList{u"dashboard="_s};
     QTest::newRow("pattern") << QStringList{u"sample"_s, u"--pattern"_s, u"="_s}
                              << QStringList{u"fully-distributed"_s, u"minimum-ha"_s, u"custom"_s};
@@ -127,7 +127,7 @@ void TestCompletion::fish_completes_option_values()
     QCOMPARE(offered(u"bundle orders.dasplan --out "_s), QStringList{u"folder/"_s});
     QCOMPARE(offered(u"diff orders.dasplan --node re"_s),
              (QStringList{u"receiver1"_s, u"receiver2"_s}));
-    QCOMPARE(offered(u"verify orders.dasplan --logs dashboard=ot"_s),
+    QCOMPARE(offered(u"status orders.dasplan --logs dashboard=ot"_s),
              QStringList{u"dashboard=other.txt"_s});
     QCOMPARE(offered(u"test orders.dasplan --only mysql,s"_s), QStringList{u"mysql,svn"_s});
     QCOMPARE(offered(u"sample --product wso2das-3.1"_s), QStringList{u"wso2das-3.1.0"_s});
@@ -145,7 +145,7 @@ void TestCompletion::zsh_offers_values()
     QCOMPARE(offered(u"bundle orders.dasplan --out "_s), QStringList{u"folder"_s});
     QCOMPARE(offered(u"diff orders.dasplan --node re"_s),
              (QStringList{u"receiver1"_s, u"receiver2"_s}));
-    QCOMPARE(offered(u"verify orders.dasplan --logs dash"_s), QStringList{u"dashboard"_s});
+    QCOMPARE(offered(u"status orders.dasplan --logs dash"_s), QStringList{u"dashboard"_s});
     QCOMPARE(offered(u"test orders.dasplan --only hbase,s"_s), QStringList{u"svn"_s});
     QCOMPARE(offered(u"sample --product=wso2das-3.1"_s), QStringList{u"wso2das-3.1.0"_s});
     QVERIFY(!QFile::exists(folder.filePath(u"folder/owned"_s)));

@@ -402,7 +402,7 @@ private slots:
         const QByteArray runbook =
             fileOf(clusterFolder(profile(), m_plan, m_changes), u"RUNBOOK.md"_s);
         QVERIFY(
-            runbook.contains("das-setup verify PLAN \\\n  --logs receiver1=receiver1.log \\\n"));
+            runbook.contains("das-setup status PLAN \\\n  --logs receiver1=receiver1.log \\\n"));
         QCOMPARE(runbook.count("  --logs "), m_plan.nodes.size());
     }
 

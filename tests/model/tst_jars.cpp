@@ -129,7 +129,7 @@ private slots:
             fixes.append(issue.fix.label);
         const QString text = fixes.join(u'\n');
         QVERIFY2(text.contains(u"mysql:mysql-connector-java:5.1.49"_s), qPrintable(text));
-        QVERIFY2(text.contains(u"bundle --fetch-jars"_s), qPrintable(text));
+        QVERIFY2(text.contains(u"--fetch-jars"_s), qPrintable(text));
     }
 
     void public_svnkit_needs_all_its_dependencies()

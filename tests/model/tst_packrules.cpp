@@ -381,7 +381,7 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
             home(p, packs, 2); // no receiver
         });
     row("administrator as it came", {u"hint pack.administrator nodes/0/home"_s},
-        u"admin: intake1, evaluation1"_s, [home](ClusterPlan &p, PackSurveys &packs) {
+        u"still used on intake1, evaluation1"_s, [home](ClusterPlan &p, PackSurveys &packs) {
             home(p, packs, 0).hasDefaultAdminPassword = true;
             home(p, packs, 1);
             home(p, packs, 2).hasDefaultAdminPassword = true;

@@ -12,7 +12,8 @@ const QString kSecond = u"20260202T100000000Z"_s;
 /// Returns the waves as a text such as "lock r1 r2, restart r2".
 QString wavesOf(const Schedule &schedule)
 {
-    const QStringList names = u"lock install start stop restart restore remove"_s.split(u' ');
+    const QStringList names =
+        u"lock install start stop restart rejoin restore remove"_s.split(u' ');
     QStringList waves;
     for (const Wave &wave : schedule.waves) {
         QString text = names[qsizetype(wave.first().action.index())];

@@ -73,7 +73,7 @@ void TestRememberedPasswords::remember_checkbox_is_hidden_without_a_keyring()
     QVERIFY(!alone.find<QCheckBox>("mysqlRememberCheck")->isVisible());
     const DatabasesScene absent({}, KeyringReply::NoKeyring);
     QVERIFY(!absent.screen.find<QCheckBox>("mysqlRememberCheck")->isVisible());
-    QVERIFY(absent.says(u"is not saved"_s));
+    QVERIFY(absent.says(u"are not stored in the plan"_s));
 }
 
 void TestRememberedPasswords::keyring_fills_the_passwords_of_both_pages()

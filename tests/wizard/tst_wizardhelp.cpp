@@ -76,7 +76,7 @@ void TestWizardHelp::usage_error_is_explained()
 {
     const Output page = run({u"--page"_s, u"nonsense"_s});
     QCOMPARE(page.exitCode, 2);
-    QVERIFY(page.err.contains(u"Unknown page nonsense. Pages: start, databases, "_s));
+    QVERIFY(page.err.contains(u"Unknown page nonsense. Pages: start, nodes, "_s));
     const Output option = run({u"--frob"_s});
     QCOMPARE(option.exitCode, 2);
     QVERIFY(option.err.contains(u"frob"_s));

@@ -93,8 +93,8 @@ bool StartPage::focusField(const QString &where)
 
 QString StartPage::helpText() const
 {
-    return tr("Enter a name for the cluster. The plan then saves itself in the folder das-setup of "
-              "your home folder.") +
+    return tr("Enter a name for the cluster. The plan then saves itself in the folder "
+              "~/das-setup.") +
            u"\n\n"_s +
            tr("Choose the product pack: the zip that you downloaded from WSO2, or the folder it "
               "was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines "
