@@ -2471,16 +2471,8 @@
         <translation>النمط الموزّع بالكامل يعني دورًا واحدًا لكل عقدة.</translation>
     </message>
     <message>
-        <source>Only one %1 node</source>
-        <translation>عقدة واحدة فقط بدور %1</translation>
-    </message>
-    <message>
         <source>If it fails, no other node takes over.</source>
         <translation>ما دامت متوقفة، لا يؤدي أحد عملها.</translation>
-    </message>
-    <message>
-        <source>Add a second %1 node</source>
-        <translation>أضف عقدة ثانية بدور %1</translation>
     </message>
     <message>
         <source>Only one receiver node</source>
@@ -8874,6 +8866,34 @@
         <source>This node cannot sign in at the receiver in this line, so its events do not arrive there</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>This is the former name of the command status. Exit code 1: a node has an error or no log. Exit code 3: a log cannot be read, or all logs are missing.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only one indexer node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a second indexer node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only one analyzer node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a second analyzer node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only one dashboard node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a second dashboard node</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -9471,10 +9491,6 @@ before: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The nodes are not checked</source>
-        <translation type="unfinished">لم تُفحص العقد</translation>
-    </message>
-    <message>
         <source>Checking connects over SSH and changes nothing.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -9528,6 +9544,10 @@ before: %2</source>
     </message>
     <message>
         <source>The server has not written a log.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nodes not checked yet</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -10147,10 +10167,6 @@ before: %2</source>
         <translation>&amp;مكتبات عميل SVN</translation>
     </message>
     <message>
-        <source>Without them, nothing is synchronized.</source>
-        <translation>مطلوبة: من دونها لا تزامن الخوادم شيئًا.</translation>
-    </message>
-    <message>
         <source>Deploy artifacts on this node. It is usually a receiver.</source>
         <translation>انشر المكوّنات على هذه العقدة. وهي عادةً مستقبِل.</translation>
     </message>
@@ -10196,6 +10212,10 @@ before: %2</source>
     </message>
     <message>
         <source>Simplest option. You deploy each artifact on every node.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Review page downloads them. Without a network, choose them here.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -10350,6 +10370,13 @@ before: %2</source>
     <message>
         <source>Solved: %1</source>
         <translation>حُلّ: %1</translation>
+    </message>
+</context>
+<context>
+    <name>das::Form</name>
+    <message>
+        <source>Advanced</source>
+        <translation type="unfinished">متقدم</translation>
     </message>
 </context>
 <context>
@@ -12046,10 +12073,6 @@ before: %2</source>
         <translation>استُعيدت</translation>
     </message>
     <message>
-        <source>waits for group %1</source>
-        <translation>تنتظر المجموعة %1</translation>
-    </message>
-    <message>
         <source>Node</source>
         <translation>العقدة</translation>
     </message>
@@ -12082,11 +12105,7 @@ before: %2</source>
         <translation>لم تعد جزءًا من العنقود</translation>
     </message>
     <message>
-        <source>Nodes with the same number start together, when those before have joined. Nodes without a number keep running.</source>
-        <translation>تبدأ العقد ذات الرقم الواحد معًا، بعد انضمام ما قبلها. وتستمر العقد التي بلا رقم في العمل.</translation>
-    </message>
-    <message>
-        <source>Order</source>
+        <source>waits for other nodes</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -12831,10 +12850,6 @@ before: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Enter a name for the cluster. The plan then saves itself in the folder das-setup of your home folder.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Open plan opens a saved plan. Import existing cluster creates a plan from installation folders that were configured by hand, and lists their differences. Another pattern does not overwrite the values that you have entered.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -12868,6 +12883,10 @@ before: %2</source>
     </message>
     <message>
         <source>Example</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a name for the cluster. The plan then saves itself in the folder ~/das-setup.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -2467,16 +2467,8 @@
         <translation>Vollständig verteilt bedeutet eine Rolle je Knoten.</translation>
     </message>
     <message>
-        <source>Only one %1 node</source>
-        <translation>Nur ein %1-Knoten</translation>
-    </message>
-    <message>
         <source>If it fails, no other node takes over.</source>
         <translation>Solange er ausgefallen ist, übernimmt niemand seine Arbeit.</translation>
-    </message>
-    <message>
-        <source>Add a second %1 node</source>
-        <translation>Fügen Sie einen zweiten %1-Knoten hinzu</translation>
     </message>
     <message>
         <source>Only one receiver node</source>
@@ -8798,6 +8790,34 @@
         <source>This node cannot sign in at the receiver in this line, so its events do not arrive there</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>This is the former name of the command status. Exit code 1: a node has an error or no log. Exit code 3: a log cannot be read, or all logs are missing.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only one indexer node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a second indexer node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only one analyzer node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a second analyzer node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only one dashboard node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a second dashboard node</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -9343,10 +9363,6 @@ vorher: %2</translation>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The nodes are not checked</source>
-        <translation type="unfinished">Die Knoten sind nicht geprüft</translation>
-    </message>
-    <message>
         <source>Checking connects over SSH and changes nothing.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -9400,6 +9416,10 @@ vorher: %2</translation>
     </message>
     <message>
         <source>The server has not written a log.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nodes not checked yet</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -9983,10 +10003,6 @@ vorher: %2</translation>
         <translation>SVN-C&amp;lient-Bibliotheken</translation>
     </message>
     <message>
-        <source>Without them, nothing is synchronized.</source>
-        <translation>Erforderlich: Ohne sie synchronisieren die Server nichts.</translation>
-    </message>
-    <message>
         <source>Deploy artifacts on this node. It is usually a receiver.</source>
         <translation>Stellen Sie Artefakte auf diesem Knoten bereit, üblicherweise einem Receiver.</translation>
     </message>
@@ -10032,6 +10048,10 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Simplest option. You deploy each artifact on every node.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Review page downloads them. Without a network, choose them here.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -10182,6 +10202,13 @@ vorher: %2</translation>
     <message>
         <source>Solved: %1</source>
         <translation>Behoben: %1</translation>
+    </message>
+</context>
+<context>
+    <name>das::Form</name>
+    <message>
+        <source>Advanced</source>
+        <translation type="unfinished">Erweitert</translation>
     </message>
 </context>
 <context>
@@ -11714,10 +11741,6 @@ vorher: %2</translation>
         <translation>wiederhergestellt</translation>
     </message>
     <message>
-        <source>waits for group %1</source>
-        <translation>wartet auf Gruppe %1</translation>
-    </message>
-    <message>
         <source>Node</source>
         <translation>Knoten</translation>
     </message>
@@ -11750,11 +11773,7 @@ vorher: %2</translation>
         <translation>gehört nicht mehr zum Cluster</translation>
     </message>
     <message>
-        <source>Nodes with the same number start together, when those before have joined. Nodes without a number keep running.</source>
-        <translation>Knoten mit derselben Nummer starten zusammen, sobald die davor beigetreten sind. Die ohne Nummer laufen weiter.</translation>
-    </message>
-    <message>
-        <source>Order</source>
+        <source>waits for other nodes</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -12443,10 +12462,6 @@ vorher: %2</translation>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Enter a name for the cluster. The plan then saves itself in the folder das-setup of your home folder.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Open plan opens a saved plan. Import existing cluster creates a plan from installation folders that were configured by hand, and lists their differences. Another pattern does not overwrite the values that you have entered.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -12480,6 +12495,10 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Example</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a name for the cluster. The plan then saves itself in the folder ~/das-setup.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -2467,16 +2467,8 @@
         <translation>Totalmente distribuído significa um papel por nó.</translation>
     </message>
     <message>
-        <source>Only one %1 node</source>
-        <translation>Só um nó %1</translation>
-    </message>
-    <message>
         <source>If it fails, no other node takes over.</source>
         <translation>Enquanto ele estiver parado, ninguém faz seu trabalho.</translation>
-    </message>
-    <message>
-        <source>Add a second %1 node</source>
-        <translation>Adicione um segundo %1</translation>
     </message>
     <message>
         <source>Only one receiver node</source>
@@ -8798,6 +8790,34 @@
         <source>This node cannot sign in at the receiver in this line, so its events do not arrive there</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>This is the former name of the command status. Exit code 1: a node has an error or no log. Exit code 3: a log cannot be read, or all logs are missing.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only one indexer node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a second indexer node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only one analyzer node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a second analyzer node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only one dashboard node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a second dashboard node</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -9343,10 +9363,6 @@ antes: %2</translation>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The nodes are not checked</source>
-        <translation type="unfinished">Os nós não foram verificados</translation>
-    </message>
-    <message>
         <source>Checking connects over SSH and changes nothing.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -9400,6 +9416,10 @@ antes: %2</translation>
     </message>
     <message>
         <source>The server has not written a log.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nodes not checked yet</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -9983,10 +10003,6 @@ antes: %2</translation>
         <translation>Bib&amp;liotecas do cliente SVN</translation>
     </message>
     <message>
-        <source>Without them, nothing is synchronized.</source>
-        <translation>Obrigatórias: sem elas, os servidores não sincronizam nada.</translation>
-    </message>
-    <message>
         <source>Deploy artifacts on this node. It is usually a receiver.</source>
         <translation>Implante os artefatos neste nó. Normalmente é um receptor.</translation>
     </message>
@@ -10032,6 +10048,10 @@ antes: %2</translation>
     </message>
     <message>
         <source>Simplest option. You deploy each artifact on every node.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Review page downloads them. Without a network, choose them here.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -10182,6 +10202,13 @@ antes: %2</translation>
     <message>
         <source>Solved: %1</source>
         <translation>Resolvido: %1</translation>
+    </message>
+</context>
+<context>
+    <name>das::Form</name>
+    <message>
+        <source>Advanced</source>
+        <translation type="unfinished">Avançado</translation>
     </message>
 </context>
 <context>
@@ -11714,10 +11741,6 @@ antes: %2</translation>
         <translation>restaurado</translation>
     </message>
     <message>
-        <source>waits for group %1</source>
-        <translation>espera o grupo %1</translation>
-    </message>
-    <message>
         <source>Node</source>
         <translation>Nó</translation>
     </message>
@@ -11750,11 +11773,7 @@ antes: %2</translation>
         <translation>não faz mais parte do cluster</translation>
     </message>
     <message>
-        <source>Nodes with the same number start together, when those before have joined. Nodes without a number keep running.</source>
-        <translation>Os nós com o mesmo número iniciam juntos, quando os anteriores tiverem entrado. Os que não têm número continuam em execução.</translation>
-    </message>
-    <message>
-        <source>Order</source>
+        <source>waits for other nodes</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -12443,10 +12462,6 @@ antes: %2</translation>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Enter a name for the cluster. The plan then saves itself in the folder das-setup of your home folder.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Open plan opens a saved plan. Import existing cluster creates a plan from installation folders that were configured by hand, and lists their differences. Another pattern does not overwrite the values that you have entered.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -12480,6 +12495,10 @@ antes: %2</translation>
     </message>
     <message>
         <source>Example</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a name for the cluster. The plan then saves itself in the folder ~/das-setup.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -2466,16 +2466,8 @@
         <translation>完全分布式指每个节点只有一个角色。</translation>
     </message>
     <message>
-        <source>Only one %1 node</source>
-        <translation>只有一个 %1 节点</translation>
-    </message>
-    <message>
         <source>If it fails, no other node takes over.</source>
         <translation>它停机时，其工作无人承担。</translation>
-    </message>
-    <message>
-        <source>Add a second %1 node</source>
-        <translation>再添加一个 %1 节点</translation>
     </message>
     <message>
         <source>Only one receiver node</source>
@@ -8779,6 +8771,34 @@
         <source>This node cannot sign in at the receiver in this line, so its events do not arrive there</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>This is the former name of the command status. Exit code 1: a node has an error or no log. Exit code 3: a log cannot be read, or all logs are missing.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only one indexer node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a second indexer node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only one analyzer node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a second analyzer node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only one dashboard node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a second dashboard node</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -9311,10 +9331,6 @@ before: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The nodes are not checked</source>
-        <translation type="unfinished">节点未检查</translation>
-    </message>
-    <message>
         <source>Checking connects over SSH and changes nothing.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -9368,6 +9384,10 @@ before: %2</source>
     </message>
     <message>
         <source>The server has not written a log.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nodes not checked yet</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -9942,10 +9962,6 @@ before: %2</source>
         <translation>SVN 客户端库(&amp;L)</translation>
     </message>
     <message>
-        <source>Without them, nothing is synchronized.</source>
-        <translation>必需：没有它们，服务器不会同步任何内容。</translation>
-    </message>
-    <message>
         <source>Deploy artifacts on this node. It is usually a receiver.</source>
         <translation>在此节点上部署构件。它通常是接收器。</translation>
     </message>
@@ -9991,6 +10007,10 @@ before: %2</source>
     </message>
     <message>
         <source>Simplest option. You deploy each artifact on every node.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Review page downloads them. Without a network, choose them here.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -10140,6 +10160,13 @@ before: %2</source>
     <message>
         <source>Solved: %1</source>
         <translation>已解决：%1</translation>
+    </message>
+</context>
+<context>
+    <name>das::Form</name>
+    <message>
+        <source>Advanced</source>
+        <translation type="unfinished">高级</translation>
     </message>
 </context>
 <context>
@@ -11631,10 +11658,6 @@ before: %2</source>
         <translation>已恢复</translation>
     </message>
     <message>
-        <source>waits for group %1</source>
-        <translation>正在等待第 %1 组</translation>
-    </message>
-    <message>
         <source>Node</source>
         <translation>节点</translation>
     </message>
@@ -11667,11 +11690,7 @@ before: %2</source>
         <translation>已不属于集群</translation>
     </message>
     <message>
-        <source>Nodes with the same number start together, when those before have joined. Nodes without a number keep running.</source>
-        <translation>编号相同的节点会在前面的节点加入后一起启动。没有编号的节点会继续运行。</translation>
-    </message>
-    <message>
-        <source>Order</source>
+        <source>waits for other nodes</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -12346,10 +12365,6 @@ before: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Enter a name for the cluster. The plan then saves itself in the folder das-setup of your home folder.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Open plan opens a saved plan. Import existing cluster creates a plan from installation folders that were configured by hand, and lists their differences. Another pattern does not overwrite the values that you have entered.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -12383,6 +12398,10 @@ before: %2</source>
     </message>
     <message>
         <source>Example</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a name for the cluster. The plan then saves itself in the folder ~/das-setup.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
