@@ -127,6 +127,8 @@ void haNoneStores(const VerdictInput &c)
               Text::tr("Compare domain and members, then restart this receiver"));
 }
 
+/// Reports a receiver that no longer passes events to its peer although the peer is not known to be
+/// down (facts: event processing, lost peer address).
 void haDisconnected(const VerdictInput &c)
 {
     const auto isAway = [](const VerdictInput &node) {
@@ -136,8 +138,12 @@ void haDisconnected(const VerdictInput &c)
         return;
     for (const auto &[peer, fact] : c.facts().haPeers.asKeyValueRange()) {
         if (fact.value == "disconnected"_L1)
-            c.add(fact.place, Text::tr("Lost the event sync connection to %1").arg(peer),
-                  Text::tr("Start that node, and open its event sync port"));
+            c.add(fact.place,
+                  Text::tr("This receiver no longer passes its events to %1. While it is the "
+                           "standby, those events are lost")
+                      .arg(peer),
+                  Text::tr("Start or restart any node. The receivers connect again when a node "
+                           "joins the cluster"));
     }
 }
 

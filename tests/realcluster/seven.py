@@ -153,7 +153,10 @@ class SevenNodes(Cluster):
             os.kill(self.hosts[node].server_process(), signal.SIGKILL)
             self.wait_until_member_has_left(node)
         status = self.status('--event', '--yes')
-        expect('without indexers, the test event stops at the index', status.exit_code == 1 and status.failed_steps == {'index'}, status)
+        # The indexers may have held the only copies of a receiver's address (facts: event processing, lost peer address).
+        are_receivers_connected = all(issue['rule'] != 'ha.disconnected' for _, issue in status.issues)
+        expect('without indexers, the test event stops at the index',
+               status.exit_code == 1 and status.failed_steps - (set() if are_receivers_connected else {'store'}) == {'index'}, status)
         expect('the status reports the shards without an owner', any(issue['rule'] == 'index.shards' for _, issue in status.issues), status)
 
     # Helpers
