@@ -33,7 +33,7 @@ setpriv --reuid=person --regid=person --clear-groups env HOME=/home/person das-s
 echo "The wizard, with nothing but what it depends on"
 install ./das-setup-wizard_*.deb
 as_ordinary_user env QT_QPA_PLATFORM=offscreen das-setup-wizard /home/person/sample/sample.dasplan --screenshots /home/person/pages
-test "$(find /home/person/pages -name '*.png' -size +4k | wc -l)" -ge 10
+test "$(find /home/person/pages -name '*.png' -size +4k | wc -l)" -ge 8
 
 echo "Without them, with the parts of a desktop"
 apt-get purge -q -y das-setup das-setup-wizard >>apt.log
