@@ -127,7 +127,7 @@ void TestPasswordLeaks::verbs_without_passwords_leak_nothing()
     QCOMPARE(run({u"diagram"_s, plan(), u"--out"_s, path(u"cluster.svg"_s)}).exitCode, 0);
     QCOMPARE(run({u"report"_s, plan(), u"--out"_s, path(u"cluster.html"_s)}).exitCode, 0);
     QCOMPARE(run({u"ansible"_s, plan(), u"--out"_s, path(u"rollout"_s)}).exitCode, 0);
-    QCOMPARE(run({u"verify"_s, plan()}).exitCode, 3); // nothing has run
+    QCOMPARE(run({u"status"_s, plan()}).exitCode, 1); // No node is running.
 }
 
 void TestPasswordLeaks::deploy_leaks_no_password()

@@ -17,6 +17,8 @@ constexpr int kTimeoutMs = 120'000;
 /// Returns whether the traced system call creates a file that other users can access.
 bool createsInsecureFile(const QByteArray &line)
 {
+    if (line.contains(", \"/dev/null\", ")) // A shell's redirection passes O_CREAT for it too.
+        return false;
     static const QRegularExpression fileCreationPattern(
         u"\\b(?:openat|open)\\(.*O_(?:CREAT|TMPFILE)[^,]*, 0([0-7]+)|\\bcreat\\(.*, 0([0-7]+)"_s);
     const QRegularExpressionMatch match = fileCreationPattern.match(QString::fromLatin1(line));
