@@ -10,7 +10,7 @@ namespace das {
 struct VerdictInput;
 
 /// A function that looks for one kind of issue in the logs.
-struct Check {
+struct Check { // NOLINT(clang-analyzer-optin.performance.Padding): the order suits the tables.
     const char *id;
     Severity severity;
     void (*judge)(const VerdictInput &c);
