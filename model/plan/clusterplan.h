@@ -179,6 +179,9 @@ struct EventStorePlan {
     QString znodeParent = kDefaultZnodeParent;
     QString hdfs;       ///< The NameNode URL as "hdfs://host:port". Only DAS 3.0.0 uses HDFS.
     QString dfsDataDir; ///< The value of Hadoop's dfs.data.dir. Only DAS 3.0.0 uses HDFS.
+    /// The number of days after which the servers delete raw events. With 0, the purging settings
+    /// of the installation folders stay unchanged.
+    int keepDays = 0;
     QJsonObject unknownKeys;
 
     bool operator==(const EventStorePlan &) const = default;
@@ -213,6 +216,12 @@ struct ClusterSettings {
     Membership membership = Membership::WellKnownAddresses;
     /// True if passwords are stored encrypted in WSO2's Secure Vault (facts: vault, secure vault).
     bool secureVault = false;
+    /// The host name of a load balancer through which dashboard users reach the cluster, such as
+    /// "das.example.com". Empty if there is no load balancer.
+    QString publicName;
+    /// The time after which the cluster members give up on a member that no longer responds. With
+    /// 0, the time that the installation folders contain stays unchanged.
+    int failoverSeconds = 0;
     QJsonObject unknownKeys;
 
     bool operator==(const ClusterSettings &) const = default;
@@ -236,6 +245,19 @@ struct EventProcessorPlan {
     QJsonObject unknownKeys;
 
     bool operator==(const EventProcessorPlan &) const = default;
+};
+
+/// Describes the credentials that replace those of the product pack, which are public.
+struct SecurityPlan {
+    /// The path of the keystore with the cluster's key pair. It may be relative to the plan file.
+    /// If it is empty, each node keeps the keystore that it has.
+    QString keystore;
+    /// True if the administrator's password must be given as the secret kAdminPasswordName, so that
+    /// no new node is left with the product's default password.
+    bool ownAdminPassword = false;
+    QJsonObject unknownKeys;
+
+    bool operator==(const SecurityPlan &) const = default;
 };
 
 /// Describes how this computer signs in to the nodes' hosts. An empty member, or port 0, leaves the
@@ -325,6 +347,7 @@ struct ClusterPlan {
     ClusterSettings cluster;
     SparkPlan spark;
     EventProcessorPlan eventProcessor;
+    SecurityPlan security;
     SshPlan ssh;
     QList<NodePlan> nodes;
     QJsonObject unknownKeys;

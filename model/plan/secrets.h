@@ -12,9 +12,10 @@ inline constexpr QLatin1StringView kSvnPasswordName{"svn.password"};
 /// The name of the SSH user's password in the secrets file. It is only used to sign in to the
 /// hosts, so it must never be among the passwords from which configuration files are created.
 inline constexpr QLatin1StringView kSshPasswordName{"ssh.password"};
-/// The name of the password of the product's administrator. Like the SSH password, it is only used
-/// to sign in, and is never written to a configuration file.
+/// The name of the password of the product's administrator in the secrets file.
 inline constexpr QLatin1StringView kAdminPasswordName{"admin.password"};
+/// The name of the password of the cluster's keystore and of its key in the secrets file.
+inline constexpr QLatin1StringView kKeystorePasswordName{"keystore.password"};
 
 /// Maps password names to passwords. Passwords never appear in a ClusterPlan, an issue, a log or a
 /// diff.
