@@ -1,28 +1,22 @@
 """The seven nodes of the fully distributed sample, with events, HBase, Spark and Subversion."""
-import base64
-import contextlib
-import http.client
 import json
 import os
 import re
 import shutil
 import signal
-import ssl
-import subprocess
 import uuid
 from pathlib import Path
 
-from checks import TIME_LIMIT, Failure, expect, expect_eventually, wait_for
-from cluster import SVN_PASSWORD, Cluster
-from hosts import DEFAULT_HOME, JAVA_OPTIONS, SERVER_USER, Host, read_log
-from pack import PackBuilder
+from checks import Failure, expect, expect_eventually, wait_for
+from cluster import SVN_PASSWORD
+from events import ARTIFACT_FOLDER, EventCluster
+from hosts import DEFAULT_HOME, SERVER_USER, Host, read_log
 from readme import follow_readme
 from services import HBase, start_subversion
 
 RECEIVERS = ('receiver1', 'receiver2')
 ANALYZERS = ('analyzer1', 'analyzer2')
 INDEXERS = ('indexer1', 'indexer2')
-ARTIFACT_FOLDER = 'repository/deployment/server'
 EXECUTOR_CLASS = 'org.apache.spark.executor.CoarseGrainedExecutorBackend'
 # Only the leading analyzer runs the Spark application.
 LEADER_MESSAGE = 'Started Spark CLIENT'
@@ -35,18 +29,15 @@ DECLARE_TOTALS = ('CREATE TEMPORARY TABLE totals USING CarbonAnalytics '
 SELECT_TOTALS = "SELECT batch, count(*) FROM orders WHERE batch NOT LIKE 'probe%' GROUP BY batch"
 
 
-class SevenNodes(Cluster):
+class SevenNodes(EventCluster):
     """Each node has a different installation folder, as in WSO2's guide."""
 
     STEPS = ('deploy_to_empty_hosts', 'synchronize_artifacts', 'store_and_find_events', 'send_test_event', 'summarize_with_spark',
              'kill_leading_analyzer', 'kill_indexers')
-    NEEDS_EVENTS = True
+    REST_NODE = 'dashboard'
 
     def __init__(self, program, store, pack, folder):
         super().__init__(program, store, pack, folder, 'fully-distributed')
-        self.publisher_folder = folder / 'publisher'
-        PackBuilder(store).build_publisher(self.publisher_folder)
-
         # Only addresses, users and paths of the sample may be replaced here: the test is to prove that the sample works.
         hbase = HBase(folder, store).host
         self.plan['eventStore'].update(hbaseMaster=f'{hbase.name}:{HBase.MASTER_PORT}', zookeeperQuorum=[hbase.name])
@@ -166,43 +157,6 @@ class SevenNodes(Cluster):
         pattern = rf'Member left .*/{re.escape(self.hosts[node].address)}:'
         wait_for(f'all servers notice that {node} has left',
                  lambda: [other for other in self.servers() if not re.search(pattern, read_log(self.hosts[other].log))], lambda others: not others)
-
-    @contextlib.contextmanager
-    def publisher(self, protocol, url):
-        """Starts WSO2's publisher, and yields a function that sends a batch of events with the numbers 1 to `size`."""
-        command = [self.store.java / 'bin/java', *JAVA_OPTIONS.split(), '-Xmx128m', '-cp', '.:*', '-Djavax.net.ssl.trustStore=client-truststore.jks',
-                   '-Djavax.net.ssl.trustStorePassword=wso2carbon', 'Publisher', 'data-agent-config.xml', protocol.capitalize(), url]
-        with ((self.folder / 'publisher.log').open('a') as log,
-              subprocess.Popen(command, cwd=self.publisher_folder, text=True, stdin=subprocess.PIPE, stdout=log, stderr=log) as process):
-            yield lambda batch, size: print(batch, size, file=process.stdin, flush=True)
-
-    def wait_until_events_are_stored(self, receiver):
-        """A receiver acknowledges and drops events until all artifacts are active. Only a stored event proves that it is ready."""
-        batch = f'probe-{receiver}'
-        with self.publisher('thrift', f'tcp://{self.hosts[receiver].address}:7611') as send:
-            def send_and_read_back():
-                send(batch, 1)
-                return self.stored_numbers(batch)
-
-            expect_eventually(f'{receiver} stores events', send_and_read_back)
-
-    def stored_numbers(self, batch):
-        return sorted(record['number'] for record in self.records('ORDERS') if record['batch'] == batch)
-
-    def records(self, table):
-        return [record['values'] for record in self.call_rest_api(f'tables/{table}')]
-
-    def call_rest_api(self, path, body=None):
-        """Sends a request to java/events/RestApi.java on the dashboard node, and returns the result."""
-        context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-        context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
-        with contextlib.closing(http.client.HTTPSConnection(self.hosts['dashboard'].address, 9443, timeout=TIME_LIMIT, context=context)) as server:
-            server.request('POST' if body else 'GET', f'/analytics/{path}', body and json.dumps(body),
-                           {'Authorization': f'Basic {base64.b64encode(b"admin:admin").decode()}'})
-            response = server.getresponse()
-            if response.status != 200:
-                raise Failure(f'The REST API failed to execute {path} {body or ""}:\n{response.read().decode()}')
-            return json.load(response)
 
     def query(self, node, *queries):
         """Runs Spark queries with java/events/SparkConsole.java on the node, and returns the rows of the last one."""

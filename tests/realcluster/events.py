@@ -1,0 +1,99 @@
+"""What the scenarios with events share: publishing, reading and searching, and a pair that stores its events in MySQL."""
+import base64
+import contextlib
+import http.client
+import json
+import shutil
+import ssl
+import subprocess
+from pathlib import Path
+
+from checks import TIME_LIMIT, Failure, expect_eventually
+from cluster import Cluster
+from hosts import JAVA_OPTIONS, SERVER_USER, Host
+from pack import PackBuilder
+
+ARTIFACT_FOLDER = 'repository/deployment/server'
+
+
+class EventCluster(Cluster):
+    """A cluster whose pack can receive events. REST_NODE is the ID of the node that is asked for records and searches."""
+
+    NEEDS_EVENTS = True
+    REST_NODE = ''
+
+    def __init__(self, program, store, pack, folder, pattern):
+        super().__init__(program, store, pack, folder, pattern)
+        self.publisher_folder = folder / 'publisher'
+        PackBuilder(store).build_publisher(self.publisher_folder)
+
+    @contextlib.contextmanager
+    def publisher(self, protocol, url):
+        """Starts WSO2's publisher, and yields a function that sends a batch of events with the numbers 1 to `size`."""
+        command = [self.store.java / 'bin/java', *JAVA_OPTIONS.split(), '-Xmx128m', '-cp', '.:*', '-Djavax.net.ssl.trustStore=client-truststore.jks',
+                   '-Djavax.net.ssl.trustStorePassword=wso2carbon', 'Publisher', 'data-agent-config.xml', protocol.capitalize(), url]
+        with ((self.folder / 'publisher.log').open('a') as log,
+              subprocess.Popen(command, cwd=self.publisher_folder, text=True, stdin=subprocess.PIPE, stdout=log, stderr=log) as process):
+            yield lambda batch, size: print(batch, size, file=process.stdin, flush=True)
+
+    def wait_until_events_are_stored(self, receiver):
+        """A receiver acknowledges and drops events until all artifacts are active. Only a stored event proves that it is ready."""
+        batch = f'probe-{receiver}'
+        with self.publisher('thrift', f'tcp://{self.hosts[receiver].address}:7611') as send:
+            def send_and_read_back():
+                send(batch, 1)
+                return self.stored_numbers(batch)
+
+            expect_eventually(f'{receiver} stores events', send_and_read_back)
+
+    def stored_numbers(self, batch):
+        return sorted(record['number'] for record in self.records('ORDERS') if record['batch'] == batch)
+
+    def records(self, table):
+        return [record['values'] for record in self.call_rest_api(f'tables/{table}')]
+
+    def call_rest_api(self, path, body=None):
+        """Sends a request to java/events/RestApi.java on the node REST_NODE, and returns the result."""
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+        with contextlib.closing(http.client.HTTPSConnection(self.hosts[self.REST_NODE].address, 9443, timeout=TIME_LIMIT, context=context)) as server:
+            server.request('POST' if body else 'GET', f'/analytics/{path}', body and json.dumps(body),
+                           {'Authorization': f'Basic {base64.b64encode(b"admin:admin").decode()}'})
+            response = server.getresponse()
+            if response.status != 200:
+                raise Failure(f'The REST API failed to execute {path} {body or ""}:\n{response.read().decode()}')
+            return json.load(response)
+
+
+class EventPair(EventCluster):
+    """The minimum HA sample on two empty hosts, with its events in MySQL and without a synchronizer. A subclass lists the steps."""
+
+    REST_NODE = 'node1'
+
+    def __init__(self, program, store, pack, folder):
+        super().__init__(program, store, pack, folder, 'minimum-ha')
+        self.plan['databases']['metrics'] = {'type': 'h2'}
+        self.plan['deploymentSync'] = {'kind': 'none'}
+        for number, node in enumerate(self.plan['nodes'], 1):
+            host = self.hosts[f'node{number}'] = Host(folder, number, store.java)
+            node.update(id=host.name, ip=host.address, home=host.installation_folder)
+            host.run(f'install -d -o {SERVER_USER} /tmp/requests')
+
+    def install_orders(self):
+        """Deploys the stream, its event receiver and its table on each node, and waits until each node has the table."""
+        for host in self.hosts.values():
+            # The server must never see a file that is half written or belongs to root.
+            shutil.copytree(Path(__file__).parent / 'orders', host.root / 'opt/orders')
+            host.run(f'cd /opt/orders && chown -R {SERVER_USER}: . && cp -al * {host.installation_folder}/{ARTIFACT_FOLDER} && rm -r /opt/orders')
+        for node, host in self.hosts.items():
+            expect_eventually(f'{node} deploys the table', lambda: host.has_logged('Deployed successfully analytics event store'))
+
+    def publish(self, node, batch, size):
+        """Sends a batch of events to the node over Thrift, and waits until all of them are stored."""
+        with self.publisher('thrift', f'tcp://{self.hosts[node].address}:7611') as send:
+            send(batch, size)
+            expect_eventually(f'the {size} events of the batch {batch} are stored', lambda: len(self.stored_numbers(batch)), lambda count: count >= size)
+
+    def search_count(self, batch):
+        """Returns the number of events of the batch that the index finds."""
+        return self.call_rest_api('search_count', {'tableName': 'ORDERS', 'query': f'batch:{batch}'})
