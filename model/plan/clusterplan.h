@@ -182,6 +182,9 @@ struct EventStorePlan {
     /// The number of days after which the servers delete raw events. With 0, the purging settings
     /// of the installation folders stay unchanged.
     int keepDays = 0;
+    /// True if the record stores create InnoDB tables on MySQL where the product pack would create
+    /// MyISAM tables (facts: databases, kinds of table).
+    bool innoDb = false;
     QJsonObject unknownKeys;
 
     bool operator==(const EventStorePlan &) const = default;
