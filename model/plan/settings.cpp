@@ -272,6 +272,13 @@ constexpr Setting kClusterSettings[]{
      .help =
          QT_TRANSLATE_NOOP("das", "Configuration files then contain aliases instead of passwords. "
                                   "Run ciphertool.sh on each node before its first start.")},
+    {.key = "publicName"_L1,
+     .accessor = kPlainFieldAccessor<&ClusterSettings::publicName>,
+     .presence = OmittedIfDefault,
+     .label = QT_TRANSLATE_NOOP("das", "Pu&blic name"),
+     .help = QT_TRANSLATE_NOOP(
+         "das", "The host name of a load balancer in front of the dashboards. Leave it empty if "
+                "dashboard users connect to the nodes directly.")},
 };
 
 constexpr Setting kSparkSettings[]{

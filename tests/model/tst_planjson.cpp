@@ -229,6 +229,7 @@ void TestPlanJson::unknown_keys_are_kept_at_every_level()
         *unknown = extra;
     plan.cluster.wellKnownMembers = Role::Receiver;
     plan.cluster.secureVault = true;
+    plan.cluster.publicName = u"das.example.com"_s;
     const QByteArray json = planToJson(plan);
     const Result<ClusterPlan> read = planFromJson(json, u"x.dasplan"_s);
     QVERIFY_OK(read);
