@@ -8,10 +8,10 @@
 #include <array>
 #include <cerrno>
 #include <csignal>
+#include <cstdlib>
 #include <fcntl.h>
 #include <list>
 #include <poll.h>
-#include <spawn.h>
 #include <sys/socket.h>
 #include <sys/un.h>
 #include <sys/wait.h>
@@ -184,32 +184,52 @@ private:
     qsizetype m_writtenBytes = 0;
 };
 
+/// Runs in the child process after fork(), where only async-signal-safe functions are allowed.
+/// Returns only if it fails, with errno set.
+void execInNewSession(const ExecStrings &command, const ExecStrings &environment,
+                      const ChildStreams &streams)
+{
+    int target = STDIN_FILENO;
+    for (const int stream : {streams.input, streams.output, streams.errors}) {
+        const int source = stream >= 0 ? stream : ::open("/dev/null", O_RDWR | O_CLOEXEC);
+        // If the source is the target, dup2() does not clear the close-on-exec flag.
+        if (::dup2(source, target) < 0 || ::fcntl(target, F_SETFD, 0) < 0)
+            return;
+        ++target;
+    }
+    if (::setsid() >= 0)
+        ::execvpe(*command.data(), command.data(), environment.data());
+}
+
 } // namespace
 
+// posix_spawn() can start a session only since glibc 2.26, but the portable download supports 2.17.
 pid_t spawnInNewSession(const QStringList &command, const QStringList &environment,
                         const ChildStreams &streams)
 {
-    posix_spawn_file_actions_t actions{};
-    ::posix_spawn_file_actions_init(&actions);
-    int target = STDIN_FILENO;
-    for (const int source : {streams.input, streams.output, streams.errors}) {
-        if (source >= 0)
-            ::posix_spawn_file_actions_adddup2(&actions, source, target);
-        else
-            ::posix_spawn_file_actions_addopen(&actions, target, "/dev/null", O_RDWR, 0);
-        ++target;
-    }
-    posix_spawnattr_t attributes{};
-    ::posix_spawnattr_init(&attributes);
-    ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSID);
     const ExecStrings arguments(command);
-    pid_t pid = -1;
-    const int error = ::posix_spawnp(&pid, *arguments.data(), &actions, &attributes,
-                                     arguments.data(), ExecStrings(environment).data());
-    ::posix_spawnattr_destroy(&attributes);
-    ::posix_spawn_file_actions_destroy(&actions);
+    const ExecStrings variables(environment);
+    // The child reports its errno on this stream. A successful exec() closes the stream instead.
+    int parentEnd = -1;
+    int childEnd = -1;
+    if (!openStream(parentEnd, childEnd))
+        return -1;
+    pid_t pid = ::fork();
+    if (pid == 0) {
+        execInNewSession(arguments, variables, streams);
+        const int childError = errno;
+        ::send(childEnd, &childError, sizeof childError, MSG_NOSIGNAL);
+        ::_exit(EXIT_FAILURE);
+    }
+    int error = pid < 0 ? errno : 0;
+    closeStream(childEnd);
+    while (::recv(parentEnd, &error, sizeof error, MSG_WAITALL) < 0 && errno == EINTR) {
+    }
+    closeStream(parentEnd);
+    if (pid > 0 && error != 0)
+        ::waitpid(std::exchange(pid, -1), nullptr, 0);
     errno = error;
-    return error == 0 ? pid : -1;
+    return pid;
 }
 
 QList<SshExit> runSshCalls(const QList<SshCall> &calls, const CancelCheck &isCancelled)
