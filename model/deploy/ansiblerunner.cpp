@@ -134,8 +134,9 @@ Result<QString> findAnsible()
 {
     const QString program = QStandardPaths::findExecutable(u"ansible-playbook"_s);
     if (program.isEmpty())
-        return fail(Text::tr("Ansible is not installed on this computer; run `sudo apt install "
-                             "ansible-core`, or `pipx install ansible-core`"));
+        return fail(
+            Text::tr("The program ansible-playbook is not installed on this computer. Install the "
+                     "package ansible-core, or run `pipx install ansible-core`"));
     return program;
 }
 

@@ -56,7 +56,7 @@ Result<bool> runMaven(const QList<JarSource> &jars, const QTemporaryDir &folder,
 {
     const QString mavenExecutable = QStandardPaths::findExecutable(u"mvn"_s);
     if (mavenExecutable.isEmpty())
-        return fail(Text::tr("Maven is not installed on this computer"));
+        return fail(Text::tr("The program mvn (Maven) is not installed on this computer"));
     if (!folder.isValid())
         return fail(folder.errorString(), QDir::tempPath());
     if (const Result<> writeResult =

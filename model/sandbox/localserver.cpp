@@ -54,9 +54,10 @@ bool isServerReady(const LocalServerCommand &command)
 QString findProgram(const QString &name)
 {
     const QString found = QStandardPaths::findExecutable(name);
-    return found.isEmpty() ? QStandardPaths::findExecutable(
-                                 name, {u"/usr/sbin"_s, u"/sbin"_s, u"/usr/local/sbin"_s})
-                           : found;
+    return found.isEmpty()
+               ? QStandardPaths::findExecutable(
+                     name, {u"/usr/sbin"_s, u"/sbin"_s, u"/usr/local/sbin"_s, u"/usr/libexec"_s})
+               : found;
 }
 
 Result<> runToCompletion(const QString &program, const QStringList &arguments,

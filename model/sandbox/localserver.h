@@ -7,7 +7,8 @@
 
 namespace das {
 
-/// Returns the path of a program in PATH or an sbin folder, or an empty string if it is missing.
+/// Returns the path of a program, or an empty string if it is missing. Besides PATH, it searches
+/// the sbin folders and /usr/libexec, where Red Hat installs the MariaDB server.
 QString findProgram(const QString &name);
 
 /// Runs a program to its end. Fails with its last output if it does not succeed or is cancelled.

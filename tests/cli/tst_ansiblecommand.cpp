@@ -81,7 +81,7 @@ private slots:
         const CliRun missing = runCliCommand({u"rollout"_s, path(u"sample/sample.dasplan"_s)});
         qputenv("PATH", before);
         QCOMPARE(missing.exitCode, int(ExitUsage));
-        QVERIFY2(missing.err.contains("apt install ansible-core"), missing.err.constData());
+        QVERIFY2(missing.err.contains("program ansible-playbook"), missing.err.constData());
     }
 
     void invalid_calls_write_nothing()

@@ -178,7 +178,7 @@ private slots:
                 downloadJars({jar}, [=](int) { return !isCancelled; }).constFirst();
             return path ? *path : path.error().message;
         };
-        QCOMPARE(said(), u"Maven is not installed on this computer"_s);
+        QCOMPARE(said(), u"The program mvn (Maven) is not installed on this computer"_s);
         QVERIFY_OK(mavenDoes("printf abd >a-1.jar"));
         QCOMPARE(said(), u"The download has a wrong checksum"_s);
         QVERIFY_OK(mavenDoes("read -r never"));

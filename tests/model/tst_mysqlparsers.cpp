@@ -255,6 +255,15 @@ private slots:
         if (code == 1820)
             QCOMPARE(fault.summary, u"The password of %3%1 has expired"_s);
     }
+
+    void missing_client_plugin_is_not_reported_as_a_wrong_password()
+    {
+        const QString message = u"Plugin client_ed25519 could not be loaded: no such file"_s;
+        const ProbeFault fault = mySqlFault(1045, message, {u"das"_s, u"db:3306"_s});
+        QVERIFY2(fault.summary.contains("plugin is missing on this computer"_L1),
+                 qPrintable(fault.summary));
+        QVERIFY2(fault.hint.contains(message), qPrintable(fault.hint));
+    }
 };
 
 } // namespace das

@@ -433,7 +433,7 @@ private slots:
         qputenv("PATH", sample.path(u"nothing"_s).toUtf8());
         sample.driver.click(u"rolloutTargetRadio"_s);
         QCOMPARE(sample.headline(), u"Ansible is not installed on this computer"_s);
-        QVERIFY(sample.detail().contains(u"apt install ansible-core"_s));
+        QVERIFY(sample.detail().contains(u"program ansible-playbook"_s));
         QVERIFY(!sample.driver.isNextEnabled());
     }
 };

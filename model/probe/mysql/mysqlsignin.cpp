@@ -73,7 +73,8 @@ const QList<KnownDatabaseError<unsigned>> &knownMySqlErrors()
          QT_TRANSLATE_NOOP("das", "%1 uses a sign-in method that is not available here: %3"),
          QT_TRANSLATE_NOOP(
              "das", "Set the user's method to mysql_native_password or caching_sha2_password. The "
-                    "latter requires the package libmariadb3 here")},
+                    "latter requires the plugins of MariaDB Connector/C on this computer (on "
+                    "Debian: libmariadb3)")},
         // The client library's message for error 5010 is garbled, so it is not shown.
         {{5010},
          QT_TRANSLATE_NOOP(
@@ -161,6 +162,13 @@ ProbeFault lastMySqlSessionFault(const MySqlSession &session, const ProbeInput &
 ProbeFault mySqlFault(unsigned code, const QString &serverMessage,
                       const SignInContext &signInContext)
 {
+    // The client library also reports its own missing plugin with the code for a wrong password.
+    if (serverMessage.startsWith("Plugin "_L1) && serverMessage.contains("could not be loaded"_L1))
+        return {
+            Text::tr("The sign-in was not tested, because a plugin is missing on this computer"),
+            Text::tr(
+                "Reinstall MariaDB Connector/C, or the portable download of DAS Setup. Details: %1")
+                .arg(serverMessage)};
     if (code == 1045 && !signInContext.wasPasswordGiven)
         return {formatFaultText(QT_TRANSLATE_NOOP("das", "%1 needs a password on %2"),
                                 serverMessage, signInContext),

@@ -36,7 +36,7 @@ Result<SqlSessionResult> runPostgresSession(const ProbeRun &run, const DatabaseC
     if (!reply)
         return tl::unexpected(reply.error());
     if (!reply->hasDriver)
-        return fail(Text::tr("This requires the package %1").arg(kPostgresDriverPackage));
+        return fail(missingPostgresDriverHint());
     SqlSessionResult sessionResult = reply->sessionResults.first();
     if (const auto fault = postgresSessionFault(run, server, session, sessionResult))
         sessionResult.error = failWithFault(*fault).value().message;

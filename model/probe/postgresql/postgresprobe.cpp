@@ -100,10 +100,9 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const PostgresHandshake &han
     const DatabaseConnection &connection = input.plan.connection();
     const auto reply = runPostgresSessions(run, connection, handshake, signInAttempts.sessions);
     if (!reply || !reply->hasDriver) {
-        run.report(
-            kSignInCheckId, ProbeStatus::Warned, Text::tr("User and databases were not tested"),
-            reply ? Text::tr("Install the package %1, and test again").arg(kPostgresDriverPackage)
-                  : reply.error().text());
+        run.report(kSignInCheckId, ProbeStatus::Warned,
+                   Text::tr("User and databases were not tested"),
+                   reply ? missingPostgresDriverHint() : reply.error().text());
         return false;
     }
     for (qsizetype i = 0; i < signInAttempts.sessions.size(); ++i) {

@@ -40,6 +40,11 @@ bool isSqlTrue(const QString &cell)
 
 } // namespace
 
+QString missingPostgresDriverHint()
+{
+    return Text::tr("Install the Qt SQL driver QPSQL (on Debian: libqt6sql6-psql), and try again");
+}
+
 Result<SqlReply> runPostgresSessions(const ProbeRun &run, const DatabaseConnection &server,
                                      const PostgresHandshake &handshake,
                                      const QList<SqlSession> &sessions)

@@ -8,8 +8,8 @@
 
 namespace das {
 
-/// The Debian package that contains the Qt SQL driver for PostgreSQL.
-inline constexpr QLatin1StringView kPostgresDriverPackage{"libqt6sql6-psql"};
+/// Returns the advice for a computer without the Qt SQL driver for PostgreSQL.
+QString missingPostgresDriverHint();
 
 /// Runs SQL sessions on a PostgreSQL server through a local TCP relay (see startPostgresRelay()).
 /// Fails if the helper program das-sql fails. SQL errors are returned in the reply.

@@ -141,11 +141,12 @@ std::optional<QStringList> testWithOdbc(ProbeRun &run, const ProbeInput &input,
                          {{{}, u"master"_s, {}, {}, server.user, mainDatabasePassword(input)}},
                          u"SELECT name FROM sys.databases"_s);
     if (!reply || !reply->hasDriver || findOdbcDriverName().isEmpty()) {
-        run.report(kSignInCheckId, ProbeStatus::Warned,
-                   Text::tr("User and databases were not tested"),
-                   reply ? Text::tr("Install the packages %1, and test again")
-                               .arg("libqt6sql6-odbc, tdsodbc"_L1)
-                         : reply.error().text());
+        run.report(
+            kSignInCheckId, ProbeStatus::Warned, Text::tr("User and databases were not tested"),
+            reply ? Text::tr("Install FreeTDS and the Qt SQL driver QODBC (on Debian: tdsodbc and "
+                             "libqt6sql6-odbc). The portable download cannot use them, and signs "
+                             "in only with Java and the JDBC driver of the plan")
+                  : reply.error().text());
         return QStringList();
     }
     const SqlSessionResult &sessionResult = reply->sessionResults.first();
