@@ -30,8 +30,7 @@ add_link_options($<${DAS_HARDENED}:LINKER:-z,relro,-z,now>)
 # Keep the path of the source folder out of the released programs, so that builds are reproducible.
 add_compile_options($<${DAS_HARDENED}:-ffile-prefix-map=${PROJECT_SOURCE_DIR}=.>)
 
-find_package(Qt6 6.4 REQUIRED COMPONENTS Concurrent Core Network Sql Xml)
-find_package(PkgConfig REQUIRED)
+include(dependencies.cmake)
 include(GNUInstallDirs)
 qt_standard_project_setup()
 set(CMAKE_AUTOMOC OFF) # Only the folders that contain QObject classes turn it on.

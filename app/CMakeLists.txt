@@ -1,5 +1,3 @@
-find_package(CLI11 REQUIRED)
-
 # The commands are built as a library, so that tests can call runCli() without starting a process.
 add_library(das_cli STATIC
     cli/ansiblecommand.cpp

@@ -1,8 +1,3 @@
-find_package(pugixml REQUIRED)
-find_package(RapidJSON REQUIRED)
-find_package(yaml-cpp REQUIRED)
-pkg_check_modules(LIBZIP REQUIRED IMPORTED_TARGET libzip)
-
 set(sources
     support/fileio.cpp
     support/languages.cpp

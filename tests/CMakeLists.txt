@@ -1,5 +1,4 @@
-find_package(Qt6 6.4 REQUIRED COMPONENTS DBus Network Test)
-find_package(yaml-cpp REQUIRED)
+find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
 
 # The tests are compiled without optimization and hardening to save build time. The code under test keeps its release flags.
 # The prefix SHELL: stops CMake from dropping -U_FORTIFY_SOURCE as a duplicate of the earlier option.

@@ -1,5 +1,3 @@
-find_package(Qt6 6.4 REQUIRED COMPONENTS LinguistTools)
-
 # The translations are compiled into the programs. To add a language, add its .ts file here and list it in
 # model/support/languages.cpp.
 add_library(das_translations STATIC)

@@ -1,5 +1,3 @@
-find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Svg)
-
 set(CMAKE_AUTOMOC ON)
 
 # The wizard is the only library that depends on Qt Widgets.

@@ -1,7 +1,4 @@
 # The keyring is a separate library, so that the rest of the model does not depend on D-Bus.
-find_package(Qt6 6.4 REQUIRED COMPONENTS DBus)
-find_package(Qt6Keychain REQUIRED)
-
 add_library(das_keyring STATIC
     desktopkeyring.cpp
     keyringkeys.cpp

@@ -1,5 +1,3 @@
-pkg_check_modules(LIBMARIADB REQUIRED IMPORTED_TARGET libmariadb)
-pkg_check_modules(LIBSVN_RA REQUIRED IMPORTED_TARGET libsvn_ra)
 add_subdirectory(hadoop/wire)
 
 add_library(das_probe STATIC

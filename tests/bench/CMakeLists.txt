@@ -5,8 +5,6 @@ add_custom_target(bench
             --typing $<TARGET_FILE:das_typing>
     DEPENDS das-setup das-setup-wizard das_typing USES_TERMINAL VERBATIM)
 
-find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets)
-
 add_executable(das_typing EXCLUDE_FROM_ALL typing.cpp)
 target_link_libraries(das_typing PRIVATE das_wizard das_resources das_options)
 set_target_properties(das_typing PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests) # The helper programs are found relative to this folder.
