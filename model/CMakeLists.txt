@@ -223,6 +223,11 @@ target_link_libraries(das_remote PRIVATE yaml-cpp)
 target_link_libraries(das_cluster PRIVATE Qt6::Network yaml-cpp)
 target_link_libraries(das_deploy PRIVATE yaml-cpp)
 
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 15)
+    # The diff library dtl 1.20 has an error in a template function that is never called. GCC reports it since version 15.
+    target_compile_options(das_change PRIVATE -Wno-template-body)
+endif()
+
 if(DAS_SANITIZE MATCHES "undefined")
     # RapidJSON 1.1.0 triggers the undefined-behaviour sanitizer in its own code, for example by adding an offset to
     # the null pointer of an empty stack.

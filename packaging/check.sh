@@ -9,7 +9,7 @@ export DAS_REQUIRE_SERVERS=1 # The servers are installed now, so a missing serve
 
 style() {
     git ls-files '*.cpp' '*.h' | xargs clang-format --dry-run -Werror
-    shellcheck -x packaging/*.sh packaging/clean/* tests/realcluster/*.sh tests/hosts/*.sh
+    shellcheck -x packaging/*.sh packaging/clean/* packaging/portable/*.sh tests/realcluster/*.sh tests/hosts/*.sh
 }
 
 # Checks on real servers that the connection tests and validation rules agree with the products' own clients.
@@ -43,6 +43,12 @@ packages() {
     sh packaging/package.sh
     sh packaging/checkpackage.sh
     sh packaging/trypackage.sh
+}
+
+# Builds the portable download, and tries it in a clean Debian 11.
+portable() {
+    sh packaging/portable.sh
+    sh packaging/tryportable.sh
 }
 
 # Deploys to simulated hosts without Python. The other tests use Debian's Ansible, so this step uses a current one:

@@ -1,12 +1,12 @@
 #!/bin/sh
-# Builds the packages of a release and runs the checks that take too long for CI. Fails if a translation is unfinished.
-# The translations are checked last, so that unfinished texts do not block the other checks.
+# Builds the Debian packages and the portable download of a release, and runs the checks that take too long for CI.
+# Fails if a translation is unfinished. The translations are checked last, so that unfinished texts do not block the other checks.
 # Usage: sh packaging/release.sh
 set -eu
 cd "$(dirname "$0")/.."
 sh packaging/check.sh more_sanitizers threads fuzz readme
 sh packaging/package.sh
-sh packaging/check.sh pictures servers more_clusters reproducible
+sh packaging/check.sh portable pictures servers more_clusters reproducible
 
 sh packaging/translations.sh
 if grep -c 'type="unfinished"' translations/*.ts | grep -v ':0$'; then

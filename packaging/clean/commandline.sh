@@ -8,7 +8,6 @@ das-setup check sample/sample.dasplan >findings
 das-setup databases sample/sample.dasplan | grep -q "CREATE DATABASE"
 DAS_SETUP_MYSQL_PASSWORD=sample DAS_SETUP_SVN_PASSWORD=sample das-setup bundle sample/sample.dasplan --out bundles
 test -s bundles/receiver1.zip
-test -x /usr/libexec/das-setup/das-sql
 
 # Check that the connection test can be run. It is expected to fail, because no server listens on 127.0.0.1.
 sed 's/"host": "[^"]*"/"host": "127.0.0.1"/' sample/sample.dasplan >local.dasplan

@@ -25,6 +25,7 @@ if dpkg -s libqt6gui6 >/dev/null 2>&1; then
     exit 1
 fi
 as_ordinary_user sh /mnt/commandline.sh
+test -x /usr/libexec/das-setup/das-sql
 
 echo "The sandbox, with the packages that it recommends"
 install mariadb-client-core mariadb-server-core subversion
