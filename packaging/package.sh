@@ -6,7 +6,7 @@ cd "$(dirname "$0")/.."
 . packaging/prepare.sh
 install_missing packaging/packages-build
 
-cmake --preset release
+configure_release
 cmake --build --preset release
 rm -rf build/release/packages
 # Use the time of the last commit for all files, so that the packages of a commit are reproducible.

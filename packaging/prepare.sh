@@ -1,27 +1,49 @@
 #!/bin/sh
-# Configures ccache and defines install_missing. The other scripts in this folder source this file.
+# Configures ccache, and defines the functions that prepare a build. The other scripts in this folder source this file.
 
 # These settings let ccache reuse its results in every checkout of the same sources.
 export CCACHE_BASEDIR="$PWD" CCACHE_DEPEND=1
 export CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime,locale
 
+# has_program NAME: also finds a server program, whose folder is not in the PATH of an ordinary user.
+has_program() { command -v "$1" >/dev/null || [ -x "/usr/sbin/$1" ] || [ -x "/usr/libexec/$1" ]; }
+
 # install_missing FILE...: installs the Debian packages that the files list, one per line, unless they are installed.
-# Exits with an error if that fails, or if the user is not root and sudo is missing.
+# If this system or user cannot install them, the function says so and sets has_all_packages to false. The caller continues,
+# because the software may have been installed in another way. Exits if the installation itself fails.
+# shellcheck disable=SC2034,SC2086 # The callers read has_all_packages. The lists must be split into words.
 install_missing() {
+    has_all_packages=false
+    if ! has_program apt-get || ! has_program dpkg-query; then
+        echo "This system does not use Debian's packages, so this script installs nothing."
+        return 0
+    fi
     missing=
     # shellcheck disable=SC2013 # Each line is a single word.
     for package in $(cat "$@"); do
         state=$(dpkg-query -W -f '${db:Status-Status}' "$package" 2>/dev/null || true)
         [ "$state" = installed ] || missing="$missing $package"
     done
-    [ -n "$missing" ] || return 0
-    as_root=
-    if [ "$(id -u)" -ne 0 ]; then
-        command -v sudo >/dev/null || { echo "Missing packages:$missing. Install them, or run this as root." >&2; exit 1; }
-        as_root=sudo
+    if [ -n "$missing" ]; then
+        as_root=
+        [ "$(id -u)" -eq 0 ] || as_root=sudo
+        if ! $as_root true 2>/dev/null; then
+            echo "Run this script as root or as a user with sudo to install these packages:$missing"
+            return 0
+        fi
+        $as_root apt-get update -q
+        if ! apt-get install --simulate --no-install-recommends $missing >/dev/null; then
+            echo "This system does not offer all packages of Debian 12 or 13, so this script installs nothing."
+            return 0
+        fi
+        install_packages
     fi
+    has_all_packages=true
+}
+
+# Installs the packages in $missing without starting or enabling their services.
+install_packages() {
     echo "Installing:$missing"
-    $as_root apt-get update -q
     policy=/usr/sbin/policy-rc.d
     [ ! -e "$policy" ] || policy=
     forbid_services
@@ -46,4 +68,34 @@ forbid_services() {
 
 allow_services() {
     [ -z "$policy" ] || $as_root rm -f "$policy"
+}
+
+# configure_release [PROGRAM...]: configures the release build. Exits with a list of what is missing if a build tool, a library
+# or one of the given programs is not installed. dependencies.cmake lists the missing libraries.
+configure_release() {
+    missing=
+    case $(cmake --version 2>/dev/null) in
+    '' | *'version 2.'* | *'version 3.'[0-9].* | *'version 3.1'[0-9].* | *'version 3.2'[0-4].*) missing=" cmake (3.25 or later)" ;;
+    esac
+    for program in ninja "${CXX:-c++}"; do
+        has_program "${program%% *}" || missing="$missing $program"
+    done
+    is_configured=false
+    if [ -z "$missing" ] && cmake --preset release; then
+        is_configured=true
+    fi
+    for program; do
+        has_program "$program" || missing="$missing $program"
+    done
+    if [ -z "$missing" ] && $is_configured; then
+        return 0
+    fi
+
+    echo >&2
+    [ -z "$missing" ] || echo "Install these programs, and run this script again:$missing" >&2
+    cat >&2 <<END
+To use DAS Setup without building it, unpack the portable download das-setup-VERSION-linux-x86_64.tar.gz of a release.
+It runs on any x86-64 Linux without root. "sh packaging/portable.sh" creates it on a computer with Debian 12.
+END
+    exit 1
 }

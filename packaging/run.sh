@@ -1,13 +1,14 @@
 #!/bin/sh
 # Installs missing packages, builds DAS Setup and starts its sandbox in out/sandbox. If there is a display, it opens the
 # wizard on the sandbox. Otherwise it deploys the sandbox with the command line, and creates its bundles and its drawing.
+# On a system other than Debian, it continues if everything is installed, and otherwise lists what is missing.
 # Usage: sh packaging/run.sh
 set -eu
 cd "$(dirname "$0")/.."
 . packaging/prepare.sh
 install_missing packaging/packages-build packaging/packages-sandbox
 
-cmake --preset release
+configure_release mariadbd mariadb-install-db my_print_defaults svnserve svnadmin
 cmake --build --preset release
 das_setup=build/release/app/das-setup
 sandbox=out/sandbox

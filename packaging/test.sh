@@ -1,14 +1,18 @@
 #!/bin/sh
 # Installs missing packages, then builds and runs the quick tests or the named ones. It ends by listing the tests that were
 # skipped, with the reason. The slow tests and all other checks are in packaging/check.sh.
+# On a system other than Debian, it continues if everything is installed, and otherwise lists what is missing.
 # Usage: sh packaging/test.sh [TEST...]
 set -eu
 cd "$(dirname "$0")/.."
 . packaging/prepare.sh
 install_missing packaging/packages-build packaging/packages-test
-export DAS_REQUIRE_SERVERS=1 # The servers are installed now, so a missing server is a failure.
+if $has_all_packages; then
+    export DAS_REQUIRE_SERVERS=1 # The servers are installed now, so a missing server is a failure.
+fi
 
-cmake --preset release
+# The tests need these programs. A test that needs any other missing program is skipped.
+configure_release bash busybox dash openssl patch python3 shellcheck unzip xmllint zip
 status=0
 if [ $# -gt 0 ]; then
     cmake --build --preset release --target "$@"
