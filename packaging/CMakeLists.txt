@@ -10,12 +10,12 @@ set_target_properties(das-setup das-setup-wizard PROPERTIES INSTALL_RPATH "")
 function(das_install_gz folder component)
     foreach(file IN LISTS ARGN)
         get_filename_component(name ${file} NAME)
-        set(packed ${CMAKE_CURRENT_BINARY_DIR}/${component}/${name}.gz)
+        set(compressed ${CMAKE_CURRENT_BINARY_DIR}/${component}/${name}.gz)
         install(CODE "
             file(MAKE_DIRECTORY [[${CMAKE_CURRENT_BINARY_DIR}/${component}]])
-            execute_process(COMMAND gzip -9nc INPUT_FILE [[${file}]] OUTPUT_FILE [[${packed}]] COMMAND_ERROR_IS_FATAL ANY)"
+            execute_process(COMMAND gzip -9nc INPUT_FILE [[${file}]] OUTPUT_FILE [[${compressed}]] COMMAND_ERROR_IS_FATAL ANY)"
             COMPONENT ${component})
-        install(FILES ${packed} DESTINATION ${folder} COMPONENT ${component})
+        install(FILES ${compressed} DESTINATION ${folder} COMPONENT ${component})
     endforeach()
 endfunction()
 
@@ -57,7 +57,7 @@ set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 set(CPACK_DEBIAN_COMPRESSION_TYPE xz)
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "set up clusters of WSO2 DAS and EI Analytics")
-set(about
+set(common_description
 "DAS Setup configures a cluster of WSO2 Data Analytics Server, or of the
 analytics of other WSO2 products. It checks the plan of the cluster, tests its
 connections, shows every line that will change, and deploys over SSH or
@@ -69,7 +69,7 @@ set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_NAME das-setup)
 set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_RECOMMENDS
     "libqt6sql6-odbc, libqt6sql6-psql, tdsodbc, mariadb-client-core, mariadb-server-core, subversion")
 set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_SUGGESTS "das-setup-wizard, ansible-core, default-jre-headless, libsecret-1-0, maven")
-set(CPACK_DEBIAN_DAS-SETUP_DESCRIPTION "${about}
+set(CPACK_DEBIAN_DAS-SETUP_DESCRIPTION "${common_description}
 
 This package contains the command line, which needs no display.")
 
@@ -78,7 +78,7 @@ set(CPACK_DEBIAN_DAS-SETUP-WIZARD_PACKAGE_DEPENDS "das-setup (= ${PROJECT_VERSIO
 # These packages are only recommended, because the wizard runs without them. It loads libsecret only to use the keyring,
 # and without qt6-wayland it shows its window through Xwayland.
 set(CPACK_DEBIAN_DAS-SETUP-WIZARD_PACKAGE_RECOMMENDS "libsecret-1-0, qt6-translations-l10n, qt6-wayland")
-set(CPACK_DEBIAN_DAS-SETUP-WIZARD_DESCRIPTION "${about}
+set(CPACK_DEBIAN_DAS-SETUP-WIZARD_DESCRIPTION "${common_description}
 
 This package contains the wizard for the desktop.")
 include(CPack)

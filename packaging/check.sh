@@ -7,6 +7,7 @@ cd "$(dirname "$0")/.."
 install_missing packaging/packages-build packaging/packages-test packaging/packages-check packaging/packages-cluster
 export DAS_REQUIRE_SERVERS=1 # The servers are installed now, so a missing server is a failure.
 
+# Checks the format of the C++ sources, and lints the shell scripts.
 style() {
     git ls-files '*.cpp' '*.h' | xargs clang-format --dry-run -Werror
     shellcheck -x packaging/*.sh packaging/clean/* packaging/portable/*.sh tests/realcluster/*.sh tests/hosts/*.sh
@@ -69,17 +70,20 @@ hosts() {
 # Checks that a second build gives identical packages.
 reproducible() { sh packaging/samepackage.sh; }
 
+# Runs both commands of the README in a clean Debian 12 and a clean Debian 13.
 readme() {
     sh packaging/tryreadme.sh bookworm
     sh packaging/tryreadme.sh trixie
 }
 
+# Runs the tests that packaging/test.sh leaves out.
 slow() {
     build_with release all
     ctest --preset release -L slow -j 4
 }
 
-build_with() { # PRESET TARGET
+# build_with PRESET TARGET: configures the preset and builds the target.
+build_with() {
     cmake --preset "$1" && nice cmake --build --preset "$1" --target "$2"
 }
 
@@ -97,6 +101,7 @@ more_sanitizers() {
 
 fuzz() { sh packaging/fuzz.sh; }
 
+# Runs the tests that use several threads with the thread sanitizer.
 threads() {
     build_with tsan das_thread_tests
     ctest --preset tsan -j "$(nproc)" -L threads

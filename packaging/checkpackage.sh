@@ -5,7 +5,7 @@ set -eu
 cd "$(dirname "$0")/.."
 
 # Two lintian warnings are suppressed. The changelog closes no Debian bug, because the packages are not uploaded to
-# Debian's archive. The Java class of the das-sql helper is not in a jar, because it is private to that helper.
+# Debian's archive. The Java class for the JDBC test is not in a jar, because only das-setup uses it.
 lintian --allow-root --fail-on error,warning \
     --suppress-tags initial-upload-closes-no-bugs,package-installs-java-bytecode build/release/packages/*.deb
 

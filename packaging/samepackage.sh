@@ -5,7 +5,7 @@
 set -eu
 cd "$(dirname "$0")/.."
 if grep -lF "$PWD" build/release/app/das-setup build/release/app/das-setup-wizard build/release/libexec/das-setup/das-sql; then
-    echo "These programs name the folder in which they were built." >&2
+    echo "These programs contain the path of the folder in which they were built." >&2
     exit 1
 fi
 second=$(mktemp -d)

@@ -4,7 +4,7 @@ set -eu
 cd "$HOME"
 das-setup --version
 das-setup sample --out sample
-das-setup check sample/sample.dasplan >findings
+das-setup check sample/sample.dasplan >issues
 das-setup databases sample/sample.dasplan | grep -q "CREATE DATABASE"
 DAS_SETUP_MYSQL_PASSWORD=sample DAS_SETUP_SVN_PASSWORD=sample das-setup bundle sample/sample.dasplan --out bundles
 test -s bundles/receiver1.zip

@@ -10,7 +10,7 @@ export DISPLAY=:1 XDG_CURRENT_DESKTOP=GNOME
 expect_equal() { [ "$2" = "$3" ] || { echo "$1 is '$2' instead of '$3'." >&2; exit 1; }; }
 
 expect_equal "The type of a plan" "$(xdg-mime query filetype "$plan")" "$type"
-expect_equal "The program for it" "$(xdg-mime query default "$type")" das-setup-wizard.desktop
+expect_equal "The program for plans" "$(xdg-mime query default "$type")" das-setup-wizard.desktop
 for program in das-setup das-setup-wizard; do
     expect_equal "The manual page" "$(man -w "$program")" "/usr/share/man/man1/$program.1.gz"
 done
@@ -26,7 +26,7 @@ expect_window() {
     "$@"
     id=$(timeout 60 xdotool search --sync --onlyvisible --name "^$title\$" | head -n 1)
     [ -n "$id" ] || { echo "No window '$title' after: $*" >&2; exit 1; }
-    xprop -id "$id" WM_CLASS | grep '"das-setup-wizard"$' || { echo "Its menu entry does not know the window." >&2; exit 1; }
+    xprop -id "$id" WM_CLASS | grep '"das-setup-wizard"$' || { echo "The window's class does not match its menu entry." >&2; exit 1; }
     # The wizard sets its window icon only after it has shown its first page, so wait for the icon.
     # shellcheck disable=SC2016 # The inner shell expands the variables.
     timeout 20 sh -c 'until xprop -id "$1" -notype 32c _NET_WM_ICON | grep -q " = [1-9]"; do sleep 0.1; done' sh "$id" ||

@@ -18,38 +18,38 @@ list_files() {
 apt-get update -q >apt.log
 useradd --create-home person
 
-echo "The command line, with nothing but what it depends on"
+echo "Trying the command line with only its required packages"
 install ./das-setup_*.deb
 if dpkg -s libqt6gui6 >/dev/null 2>&1; then
-    echo "The command line brought a library for windows." >&2
+    echo "The package of the command line depends on Qt GUI." >&2
     exit 1
 fi
 as_ordinary_user sh /mnt/commandline.sh
 test -x /usr/libexec/das-setup/das-sql
 
-echo "The sandbox, with the packages that it recommends"
+echo "Trying the sandbox with the recommended packages"
 install mariadb-client-core mariadb-server-core subversion
 setpriv --reuid=person --regid=person --clear-groups env HOME=/home/person das-setup sandbox /home/person/sandbox --once
 
-echo "The wizard, with nothing but what it depends on"
+echo "Trying the wizard with only its required packages"
 install ./das-setup-wizard_*.deb
 as_ordinary_user env QT_QPA_PLATFORM=offscreen das-setup-wizard /home/person/sample/sample.dasplan --screenshots /home/person/pages
 test "$(find /home/person/pages -name '*.png' -size +4k | wc -l)" -ge 8
 
-echo "Without them, with the parts of a desktop"
+echo "Removing both packages, and installing the tools of a desktop"
 apt-get purge -q -y das-setup das-setup-wizard >>apt.log
 install bash-completion desktop-file-utils libglib2.0-bin man-db shared-mime-info x11-utils xdg-utils xdotool xvfb
 list_files >before
 
-echo "With them"
+echo "Trying the desktop integration of both packages"
 install ./*.deb
 as_ordinary_user sh /mnt/desktop.sh
 
-echo "Removed"
+echo "Checking that the removal leaves no file behind"
 apt-get purge -q -y das-setup das-setup-wizard >>apt.log
 list_files >after
 diff before after
 if man -w das-setup das-setup-wizard 2>/dev/null || grep -rl 'das-setup' /etc /usr /var/lib/dpkg; then
-    echo "There is something left." >&2
+    echo "Files of the packages remain after their removal." >&2
     exit 1
 fi
