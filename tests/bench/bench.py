@@ -1,10 +1,12 @@
-"""What das-setup costs, in CPU seconds and memory, beside cp and another build of it.
+"""Measures the CPU time and the peak memory of das-setup, and compares them with standard tools and with another build.
 
-bench.py DAS_SETUP [--typing DAS_TYPING] [--baseline DAS_SETUP] [--runs N] [--folder DIR] [--only PART...]
-    Each figure is the median of N runs (5), taken in turn with what it is compared with. The wizard is looked for beside
-    each das-setup. Plans have the form that the baseline writes.
-    All data is generated, in a folder below DIR (the system's for temporary files), and removed.
-    The part "compilers" builds HEAD and the commit of --reference from nothing, N times. It runs only if --only names it.
+Usage: bench.py DAS_SETUP [--typing DAS_TYPING] [--baseline DAS_SETUP] [--runs N] [--folder DIR] [--only PART...]
+
+Each figure is the median of N runs, by default 5. The runs alternate with those of the compared command. The wizard must be in the
+same folder as its das-setup. The baseline writes the sample plan, so that both builds can read it.
+
+All data is generated in a temporary folder, below DIR if that is given. The part "compilers" builds HEAD and the commit
+--reference from scratch, N times each. It runs only if --only names it.
 """
 
 import argparse
@@ -40,53 +42,55 @@ class Bench:
                                 XDG_CACHE_HOME=self.path("cache"), XDG_CONFIG_HOME=self.path("config"),
                                 XDG_DATA_HOME=self.path("data"),
                                 QT_QPA_PLATFORM="offscreen", DBUS_SESSION_BUS_ADDRESS="disabled:")
-        self.cost(programs[-1], "sample", "--out", folder)
+        self.measure(programs[-1], "sample", "--out", folder)
         with open(self.path("sample.dasplan")) as file:
             self.sample = json.load(file)
 
     def path(self, name):
         return os.path.join(self.folder, name)
 
-    def plan(self, name, nodes, **values):
+    def write_plan(self, name, nodes, **values):
         with open(self.path(name), "w") as file:
             json.dump(dict(self.sample, nodes=nodes, **values), file)
         return self.path(name)
 
-    def cost(self, *call, passes=(0, 1)):
-        """CPU seconds, and the peak memory in MiB. Exit code 1 means that there is a difference."""
+    def measure(self, *command, accepted_exit_codes=(0, 1)):
+        """Runs a command, and returns its CPU seconds and its peak memory in MiB.
+
+        The exit code 1 is accepted by default, because "diff" returns it if it finds differences."""
         shutil.rmtree(self.path("out"), ignore_errors=True)
-        os.sync()  # what was written before is not paid for here
+        os.sync()  # Flush earlier writes, so that they do not count for this command.
         with open(self.path("errors"), "w+") as errors:
-            process = subprocess.Popen(call, env=self.environment, stdout=subprocess.DEVNULL, stderr=errors)
+            process = subprocess.Popen(command, env=self.environment, stdout=subprocess.DEVNULL, stderr=errors)
             _, status, usage = os.wait4(process.pid, 0)
             process.returncode = os.waitstatus_to_exitcode(status)
-            if process.returncode not in passes:
+            if process.returncode not in accepted_exit_codes:
                 errors.seek(0)
-                sys.exit(f"{' '.join(call)}: exit {process.returncode}\n{errors.read()}")
+                sys.exit(f"{' '.join(command)}: exit {process.returncode}\n{errors.read()}")
         return usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024
 
-    def row(self, title, ours, runs=None, **others):
-        """Prints what a work costs, and how many times as much that is as each of the others."""
-        works = {"": ours, **{name: work for name, work in others.items() if work}}
+    def print_row(self, title, ours, runs=None, **others):
+        """Prints the median cost of the task `ours`, and its ratio to each task in `others`. A task returns a result of measure()."""
+        tasks = {"": ours, **{name: task for name, task in others.items() if task}}
         costs = []
         for number in range(runs or self.runs):
-            # What runs second finds less free memory at hand: they take turns in that, too.
-            order = list(works)[::-1 if number % 2 else 1]
-            found = {name: works[name]() for name in order}
-            costs.append([found[name] for name in works])
+            # Alternate the order, because the second task finds less free memory than the first.
+            order = list(tasks)[::-1 if number % 2 else 1]
+            found = {name: tasks[name]() for name in order}
+            costs.append([found[name] for name in tasks])
         text = f"{title:40}"
-        for column, name in enumerate(works):
+        for column, name in enumerate(tasks):
             seconds, memory = (statistics.median(run[column][unit] for run in costs) for unit in (0, 1))
             ratio = statistics.median(run[0][0] / run[column][0] for run in costs)
             text += f"{name:>10}{seconds:8.2f} s{memory:5.0f} MiB" + (f" x{ratio:.3f}" if name else "")
         print(text, flush=True)
 
-    def each(self, work):
-        """`work` of this build, and of the baseline if there is one."""
-        return dict(zip(("ours", "baseline"), (lambda program=program: work(program) for program in self.programs)))
+    def tasks_for_builds(self, task):
+        """Returns the arguments for print_row() that call `task` with this build and, if there is one, with the baseline."""
+        return dict(zip(("ours", "baseline"), (lambda program=program: task(program) for program in self.programs)))
 
-    def verb(self, *arguments):
-        return self.each(lambda program: self.cost(program, *arguments))
+    def tasks_for_command(self, *arguments):
+        return self.tasks_for_builds(lambda program: self.measure(program, *arguments))
 
     def whole_pack(self):
         packs = self.path("packs")
@@ -95,122 +99,129 @@ class Bench:
         subprocess.run([sys.executable, PACKZIP, "make", self.path(self.sample["source"]), pack,
                         "--megabytes", str(PACK_MEGABYTES), "--files", str(PACK_FILES)], check=True)
         node = dict(self.sample["nodes"][0], roles=["receiver", "analyzer", "indexer", "dashboard"])
-        plan = self.plan("full.dasplan", [node], source="packs/pack.zip", pattern="custom",
-                         spark=dict(self.sample["spark"], masterCount=1),
-                         deploymentSync=dict(self.sample["deploymentSync"], autoCommitNode=node["id"]))
-        bundle = self.verb("bundle", plan, "--out", self.path("out"), "--full")
+        plan = self.write_plan("full.dasplan", [node], source="packs/pack.zip", pattern="custom",
+                               spark=dict(self.sample["spark"], masterCount=1),
+                               deploymentSync=dict(self.sample["deploymentSync"], autoCommitNode=node["id"]))
+        bundle = self.tasks_for_command("bundle", plan, "--out", self.path("out"), "--full")
 
-        def first():
+        def bundle_without_cache():
             shutil.rmtree(self.path("cache"), ignore_errors=True)
             return bundle["ours"]()
 
-        self.row("bundle --full, a pack's first time", first, unzip=lambda: self.cost("unzip", "-tq", pack))
-        self.row(f"bundle --full, {PACK_MEGABYTES} MB", **bundle, cp=lambda: self.cost("cp", "-r", packs, self.path("out")))
+        self.print_row("bundle --full, a pack's first time", bundle_without_cache, unzip=lambda: self.measure("unzip", "-tq", pack))
+        self.print_row(f"bundle --full, {PACK_MEGABYTES} MB", **bundle,
+                       cp=lambda: self.measure("cp", "-r", packs, self.path("out")))
         shutil.rmtree(packs)
 
-    def numbered(self, number, kinds, has_own_home):
+    def numbered_node(self, number, templates, has_own_home):
         name = f"n{number}"
-        return dict(kinds[number % len(kinds)], id=name, ip=f"10.{number // 200}.1.{number % 200 + 1}",
+        return dict(templates[number % len(templates)], id=name, ip=f"10.{number // 200}.1.{number % 200 + 1}",
                     hostName=f"{name}.example.com", managementHostName=f"mgt.{name}.example.com", database=f"das{name}",
                     home=self.path(f"homes/{name}" if has_own_home else "common-home"))
 
-    def cluster(self, count, has_own_homes=False, **values):
+    def write_cluster_plan(self, count, has_own_homes=False, **values):
         """Writes a plan with two receivers. By default all nodes have one installation folder, as in a new plan."""
         others = [node for node in self.sample["nodes"] if "receiver" not in node["roles"]]
-        nodes = [self.numbered(number, self.sample["nodes"] if number < 7 else others, has_own_homes) for number in range(count)]
-        return self.plan(f"{count}.dasplan", nodes, **values,
-                         deploymentSync=dict(self.sample["deploymentSync"], autoCommitNode="n0"))
+        nodes = [self.numbered_node(number, self.sample["nodes"] if number < 7 else others, has_own_homes) for number in range(count)]
+        return self.write_plan(f"{count}.dasplan", nodes, **values,
+                               deploymentSync=dict(self.sample["deploymentSync"], autoCommitNode="n0"))
 
     def sample_cluster(self):
         plan = self.path("sample.dasplan")
-        self.row("--version", **self.verb("--version"))
-        self.row("diff, 7 nodes", **self.verb("diff", plan))
-        self.row("bundle, 7 nodes", **self.verb("bundle", plan, "--out", self.path("out")))
+        self.print_row("--version", **self.tasks_for_command("--version"))
+        self.print_row("diff, 7 nodes", **self.tasks_for_command("diff", plan))
+        self.print_row("bundle, 7 nodes", **self.tasks_for_command("bundle", plan, "--out", self.path("out")))
 
     def many_nodes(self):
-        plan = self.cluster(700)
-        self.row("diff, 700 nodes", **self.verb("diff", plan))
-        self.row("bundle, 700 nodes", **self.verb("bundle", plan, "--out", self.path("out")))
+        plan = self.write_cluster_plan(700)
+        self.print_row("diff, 700 nodes", **self.tasks_for_command("diff", plan))
+        self.print_row("bundle, 700 nodes", **self.tasks_for_command("bundle", plan, "--out", self.path("out")))
 
     def many_homes(self):
-        """Each run of `apply` gets new copies of the sample pack."""
+        """Measures "apply" and "import" on many installation folders. Each run of "apply" gets new copies of the sample pack."""
         shutil.unpack_archive(self.path(self.sample["source"]), self.path("pack"))
         pack = self.path("pack/" + os.listdir(self.path("pack"))[0])
 
-        def homes(count):
+        def create_homes(count):
             shutil.rmtree(self.path("homes"), ignore_errors=True)
-            plan = self.cluster(count, has_own_homes=True, spark=dict(self.sample["spark"], masterCount=1, symbolicLink=self.path("link")))
+            plan = self.write_cluster_plan(count, has_own_homes=True,
+                                           spark=dict(self.sample["spark"], masterCount=1, symbolicLink=self.path("link")))
             for number in range(count):
                 shutil.copytree(pack, self.path(f"homes/n{number}"))
             return plan
 
         for count in 700, 70:
-            self.row(f"apply, {count} installation folders", lambda: self.cost(self.programs[0], "apply", homes(count), "--yes"),
-                     bundle=lambda: self.cost(self.programs[0], "bundle", self.cluster(count), "--out", self.path("out")))
+            self.print_row(f"apply, {count} installation folders",
+                           lambda: self.measure(self.programs[0], "apply", create_homes(count), "--yes"),
+                           bundle=lambda: self.measure(self.programs[0], "bundle", self.write_cluster_plan(count),
+                                                       "--out", self.path("out")))
         homes = [self.path(f"homes/n{number}") for number in range(70)]
-        self.row("import, 70 installation folders", **self.verb("import", *homes, "--out", self.path("found.dasplan")))
+        self.print_row("import, 70 installation folders", **self.tasks_for_command("import", *homes, "--out", self.path("found.dasplan")))
 
     def compilers(self, reference):
-        """What the two commands of the README build. Each figure is that of a new clone: the second includes the first."""
+        """Measures the builds of run.sh and test.sh in a new clone. The figure for test.sh includes the build of run.sh."""
         self.environment["CCACHE_DISABLE"] = "1"
-        second = {}
+        test_costs = {}
 
-        def first(commit):
+        def build_clone(commit):
             tree = self.path(f"tree-{commit}")
             shutil.rmtree(tree, ignore_errors=True)
             subprocess.run(["git", "clone", "-q", "--no-checkout", PROJECT, tree], check=True)
             subprocess.run(["git", "-C", tree, "checkout", "-q", commit], check=True)
             subprocess.run(["cmake", "--preset", "release"], cwd=tree, check=True, stdout=subprocess.DEVNULL)
             build = ["cmake", "--build", os.path.join(tree, "build", "release"), "-j", str(os.cpu_count()), "--target"]
-            cost = self.cost(*build, "das-setup", "das-setup-wizard", passes=(0,))
+            cost = self.measure(*build, "das-setup", "das-setup-wizard", accepted_exit_codes=(0,))
             with open(os.path.join(tree, "packaging", "test.sh")) as script:
-                tests = self.cost(*build, "das_quick_tests" if "das_quick_tests" in script.read() else "all", passes=(0,))
-            second.setdefault(commit, []).append((cost[0] + tests[0], max(cost[1], tests[1])))
+                target = "das_quick_tests" if "das_quick_tests" in script.read() else "all"
+            tests = self.measure(*build, target, accepted_exit_codes=(0,))
+            test_costs.setdefault(commit, []).append((cost[0] + tests[0], max(cost[1], tests[1])))
             return cost
 
-        for title, work in ("compiling for run.sh", first), ("compiling for test.sh", lambda commit: second[commit].pop(0)):
-            self.row(title, lambda: work("HEAD"), **{reference: lambda: work(reference)})
+        for title, task in ("compiling for run.sh", build_clone), ("compiling for test.sh", lambda commit: test_costs[commit].pop(0)):
+            self.print_row(title, lambda: task("HEAD"), **{reference: lambda: task(reference)})
 
     def changes_page(self):
-        """What the pictures of all pages cost more where there is a pack to compare with.
+        """Measures the review of the changes: the cost of all screenshots with a product pack, minus their cost without one.
 
-        Builds before December 2026 do not sleep meanwhile, which doubles their figure."""
+        Builds before December 2026 poll while they wait, which doubles their figure."""
         def changes(program):
             wizard = os.path.join(os.path.dirname(program), "das-setup-wizard")
             if not os.path.exists(wizard):
                 return math.nan, math.nan
             (shown, memory), (others, _) = (
-                self.cost(wizard, self.cluster(200, source=source), "--screenshots", self.path("out"))
+                self.measure(wizard, self.write_cluster_plan(200, source=source), "--screenshots", self.path("out"))
                 for source in (self.sample["source"], ""))
             return shown - others, memory
 
-        self.row("Changes in the window, 200 nodes", **self.each(changes))
+        self.print_row("Changes in the window, 200 nodes", **self.tasks_for_builds(changes))
 
     def logs(self):
-        """`grep` looks for what matters to anybody."""
-        plan, log = self.plan("logs.dasplan", self.sample["nodes"]), self.path("a.log")
-        wanted = "WARN|ERROR|FATAL|Starting WSO2 Carbon|HazelcastClusteringAgent|MembershipScheme|CarbonServerManager"
+        """Compares the log analysis with a grep for warnings, errors and the messages about the start and the cluster."""
+        plan, log = self.write_plan("logs.dasplan", self.sample["nodes"]), self.path("a.log")
+        pattern = "WARN|ERROR|FATAL|Starting WSO2 Carbon|HazelcastClusteringAgent|MembershipScheme|CarbonServerManager"
         for name, frames in ("of log", 0), ("of stack traces", 40):
             write_log(log, frames)
-            self.row(f"verify, {LOG_MEGABYTES} MB {name}",
-                     **self.verb("verify", plan, "--logs", f"{self.sample['nodes'][0]['id']}={log}"),
-                     # Into /dev/null it would stop at the first line.
-                     grep=lambda: self.cost("sh", "-c", 'grep -cE "$0" "$1" | cat', wanted, log))
+            self.print_row(f"verify, {LOG_MEGABYTES} MB {name}",
+                           **self.tasks_for_command("verify", plan, "--logs", f"{self.sample['nodes'][0]['id']}={log}"),
+                           # grep stops at the first match if its output is /dev/null, so it writes into a pipe.
+                           grep=lambda: self.measure("sh", "-c", 'grep -cE "$0" "$1" | cat', pattern, log))
 
     def window(self, typing):
         def changes():
-            return self.cost(typing, self.cluster(700), "changes")
+            return self.measure(typing, self.write_cluster_plan(700), "changes")
 
-        self.row("the page Changes, 700 nodes", changes, diff=lambda: self.cost(self.programs[0], "diff", self.cluster(700)))
-        pages = ["review", "write", "start", "databases", "event-store", "nodes", "deployment-synchronizer"]  # later keys spoil the plan
-        runs = [subprocess.run([typing, self.cluster(200), *pages], env=self.environment, check=True, text=True,
+        self.print_row("the page Changes, 700 nodes", changes,
+                       diff=lambda: self.measure(self.programs[0], "diff", self.write_cluster_plan(700)))
+        # Typing makes the plan invalid, so the pages that need a valid plan come first.
+        pages = ["review", "write", "start", "databases", "event-store", "nodes", "deployment-synchronizer"]
+        runs = [subprocess.run([typing, self.write_cluster_plan(200), *pages], env=self.environment, check=True, text=True,
                                stdout=subprocess.PIPE).stdout.split()[1::2] for _ in range(self.runs)]
         for page, times in zip(pages, zip(*runs)):
             print(f"{'a key, 200 nodes, ' + page:50}{statistics.median(map(float, times)):8.1f} ms", flush=True)
 
 
 def write_log(path, frames):
-    """Every tenth event is an error with so many frames; without frames, every 25th is a warning."""
+    """Writes a log in which every tenth event is an error with `frames` stack frames. If `frames` is 0, every 25th is a warning."""
     names = ("event.processor.manager.core.internal.CarbonEventProcessorManagementService",
              "analytics.spark.core.internal.SparkAnalyticsExecutor", "core.internal.StartupFinalizerServiceComponent")
     trace = "".join(f"\tat org.wso2.carbon.analytics.Service.method{number}(Service.java:{number})\n" for number in range(frames))

@@ -21,7 +21,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'hosts'))
 import lab
 
-PATIENCE_SECONDS = 120  # How long SSH and sudo may take to respond on a loaded computer.
+SSH_TIMEOUT_SECONDS = 120  # How long SSH and sudo may take to respond on a loaded computer.
 REFRESH_COUNT = 5
 MAX_WATCHED_HOSTS = 10  # The first refresh searches the whole large log on every host, which takes seconds for each.
 LOG_PATH = 'repository/logs/wso2carbon.log'
@@ -58,20 +58,22 @@ def create_lab(program, host_count):
     for _ in range(host_count):
         lab.Host(computer, has_python=True)
     computer.trust_host_keys()
-    computer.environment['ANSIBLE_TIMEOUT'] = str(PATIENCE_SECONDS)
+    computer.environment['ANSIBLE_TIMEOUT'] = str(SSH_TIMEOUT_SECONDS)
     computer.settings.update(das_check_hosts=False,
-                             ansible_ssh_common_args=f'-oConnectTimeout={PATIENCE_SECONDS} -oServerAliveInterval={PATIENCE_SECONDS}')
+                             ansible_ssh_common_args=f'-oConnectTimeout={SSH_TIMEOUT_SECONDS} -oServerAliveInterval={SSH_TIMEOUT_SECONDS}')
     return computer
 
 
-def roll_out(computer, plan, *options):
+def deploy(computer, plan, *options):
     result = computer.run_setup('rollout', plan, *options)
     if result.returncode != 0 or not all(host.server_pid() for host in computer.hosts):
         sys.exit(f'{result.stdout}\nThe deployment with {computer.program} has failed.')
 
 
 def require_running_nodes(computer, status_json):
-    """The exit code of "status" is no use here, because the simulated servers do not pass its diagnosis."""
+    """Exits unless the output of "status --json" reports all nodes as running.
+
+    The exit code of "status" cannot be used, because the simulated servers do not pass its diagnosis."""
     if status_json.count('"state": "running"') != len(computer.hosts):
         sys.exit(f'{status_json}\n"status" has not reported all nodes as running.')
 
@@ -110,9 +112,9 @@ def measure(program, host_count, is_baseline):
     """Returns the CPU seconds on this computer and on the hosts, by task."""
     computer = create_lab(program, host_count)
     plan = computer.write_plan('alice')
-    results = {task: cpu_seconds_of(lambda: roll_out(computer, plan)) for task in ('first deployment', 'nothing to do')}
+    results = {task: cpu_seconds_of(lambda: deploy(computer, plan)) for task in ('first deployment', 'nothing to do')}
     if is_baseline:
-        results['`status`'] = cpu_seconds_of(lambda: roll_out(computer, plan, '--dry-run'))
+        results['`status`'] = cpu_seconds_of(lambda: deploy(computer, plan, '--dry-run'))
         return results
     results['`status`'] = cpu_seconds_of(lambda: require_running_nodes(computer, computer.run_setup('status', plan, '--json').stdout))
     if host_count <= MAX_WATCHED_HOSTS:
@@ -122,7 +124,7 @@ def measure(program, host_count, is_baseline):
 
 
 def measure_in_new_process(program, host_count, role):
-    """Each lab needs its own namespaces, and therefore its own process."""
+    """Calls measure() in a child process, because each lab needs its own namespaces."""
     child = subprocess.run([sys.executable, __file__, program, '--hosts', str(host_count), '--role', role], stdout=subprocess.PIPE)
     if child.returncode != 0:
         sys.exit(1)

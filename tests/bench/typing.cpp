@@ -16,8 +16,9 @@ using namespace das;
 
 namespace {
 
-/// How long the window does not answer after that key, in CPU ms.
-double pressed(QWidget *widget, Qt::Key key, const QString &text)
+/// Sends a key press to `widget`. Returns the longest stall of the event loop, in milliseconds of
+/// CPU time.
+double pressKey(QWidget *widget, Qt::Key key, const QString &text)
 {
     return test::longestStall([&] {
         QKeyEvent event(QEvent::KeyPress, key, Qt::NoModifier, text);
@@ -25,8 +26,9 @@ double pressed(QWidget *widget, Qt::Key key, const QString &text)
     });
 }
 
-/// Types a character into each column of the first row, and leaves it.
-double typedInto(QAbstractItemView &table)
+/// Types a character into each editable cell of the first row and presses Return. Returns the
+/// longest stall.
+double typeIntoTable(QAbstractItemView &table)
 {
     double longest = 0;
     for (int column = 0; column < table.model()->columnCount(); ++column) {
@@ -35,29 +37,29 @@ double typedInto(QAbstractItemView &table)
             continue;
         table.setFocus();
         table.setCurrentIndex(cell);
-        longest = std::max(longest, pressed(&table, Qt::Key_1, u"1"_s));
+        longest = std::max(longest, pressKey(&table, Qt::Key_1, u"1"_s));
         if (QWidget *editor = table.indexWidget(cell))
-            longest = std::max(longest, pressed(editor, Qt::Key_Return, u"\r"_s));
+            longest = std::max(longest, pressKey(editor, Qt::Key_Return, u"\r"_s));
     }
     return longest;
 }
 
-/// The same for each field and each table that is on the screen.
-double typedInto(SetupWizard &wizard)
+/// Types a character into each visible field and table. Returns the longest stall.
+double typeIntoPage(SetupWizard &wizard)
 {
     double longest = 0;
-    QList<QPointer<QWidget>> all;
+    QList<QPointer<QWidget>> widgets;
     for (QWidget *widget : wizard.findChildren<QWidget *>())
-        all.append(widget);
-    for (const QPointer<QWidget> &widget : all) {
+        widgets.append(widget);
+    for (const QPointer<QWidget> &widget : widgets) {
         if (widget == nullptr || !widget->isVisible() || !widget->isEnabled())
             continue;
         if (auto *table = qobject_cast<QAbstractItemView *>(widget.data())) {
-            longest = std::max(longest, typedInto(*table));
+            longest = std::max(longest, typeIntoTable(*table));
         } else if (qobject_cast<QLineEdit *>(widget.data()) != nullptr) {
             widget->setFocus();
             test::longestStall([] {});
-            longest = std::max(longest, pressed(widget, Qt::Key_1, u"1"_s));
+            longest = std::max(longest, pressKey(widget, Qt::Key_1, u"1"_s));
         }
     }
     return longest;
@@ -65,8 +67,10 @@ double typedInto(SetupWizard &wizard)
 
 } // namespace
 
-/// typing PLAN PAGE...: types a character into each field of these pages, and prints for each page
-/// how many ms of CPU time the window did not answer at the longest.
+/// Usage: das_typing PLAN PAGE...
+///
+/// Types a character into each field of these pages. For each page, it prints the longest time for
+/// which the window did not respond, in milliseconds of CPU time.
 int main(int argc, char *argv[])
 {
     const QApplication application(argc, argv);
@@ -77,13 +81,13 @@ int main(int argc, char *argv[])
         return 1;
     }
     SetupWizard wizard(session);
-    QEventLoop opening;
-    QObject::connect(&wizard, &SetupWizard::opened, &opening, &QEventLoop::quit);
+    QEventLoop openingLoop;
+    QObject::connect(&wizard, &SetupWizard::opened, &openingLoop, &QEventLoop::quit);
     wizard.show();
-    opening.exec();
+    openingLoop.exec();
     for (const QString &page : arguments.sliced(2)) {
         wizard.goToStep(page);
         test::longestStall([] {});
-        std::cout << qPrintable(page) << ' ' << typedInto(wizard) << std::endl;
+        std::cout << qPrintable(page) << ' ' << typeIntoPage(wizard) << std::endl;
     }
 }
