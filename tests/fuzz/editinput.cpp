@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const std::array kHardTexts{
+const std::array kDifficultSuffixes{
     QString(),        u"]]>"_s,
     u"-->"_s,         u"\r\n"_s,
     u"\r"_s,          u" "_s,
@@ -23,9 +23,9 @@ const std::array kHardTexts{
     u"&amp;"_s,       QString(QChar(0xFFFE)),
 };
 
-QString takeText(FuzzedDataProvider &input, std::size_t longest)
+QString takeText(FuzzedDataProvider &input, std::size_t maxLength)
 {
-    return QString::fromStdString(input.ConsumeRandomLengthString(longest));
+    return QString::fromStdString(input.ConsumeRandomLengthString(maxLength));
 }
 
 } // namespace
@@ -33,7 +33,8 @@ QString takeText(FuzzedDataProvider &input, std::size_t longest)
 QString takeValue(FuzzedDataProvider &input)
 {
     const QString text = takeText(input, 2000);
-    return text + kHardTexts.at(std::size_t(takeChoice(input, qsizetype(kHardTexts.size()))));
+    return text + kDifficultSuffixes.at(
+                      std::size_t(takeChoice(input, qsizetype(kDifficultSuffixes.size()))));
 }
 
 QString takeName(FuzzedDataProvider &input)
@@ -58,13 +59,14 @@ std::optional<SourceText> takeFile(FuzzedDataProvider &input, DocumentKind kind)
 
 Result<SourceText> applyAndVerifyEdit(DocumentKind kind, const SourceText &source, const EditOp &op)
 {
-    const test::EditVerification checked = test::applyAndVerifyEdit(kind, source, op);
-    if (checked.violatedInvariant.isEmpty())
-        return checked.edited;
-    const QString after = checked.edited ? checked.edited->text().toString() : QString();
-    require(false, u"%1\n-- at %2\n-- value %3\n-- before\n%4\n-- after\n%5"_s.arg(
-                       checked.violatedInvariant, op.location, op.value, source.text(), after));
-    return checked.edited;
+    const test::EditVerification verification = test::applyAndVerifyEdit(kind, source, op);
+    if (verification.violatedInvariant.isEmpty())
+        return verification.edited;
+    const QString after = verification.edited ? verification.edited->text().toString() : QString();
+    require(false,
+            u"%1\n-- at %2\n-- value %3\n-- before\n%4\n-- after\n%5"_s.arg(
+                verification.violatedInvariant, op.location, op.value, source.text(), after));
+    return verification.edited;
 }
 
 } // namespace das::fuzz

@@ -1,5 +1,10 @@
 #pragma once
 
+/// \file
+/// Splits the input of a fuzz target for an editor into an edit and a file. The input begins with
+/// the texts of the edit, each terminated by a backslash and any other character. The file follows.
+/// The last bytes are the choices, in reverse order.
+
 #include "document/planedit.h"
 
 #include <fuzzer/FuzzedDataProvider.h>
@@ -10,24 +15,21 @@
 
 namespace das::fuzz {
 
-/// The inputs of the editors' targets: texts come first, each ended by a backslash and another
-/// character than a backslash; then the file; the last bytes are the choices, the first one last.
-
-/// A value to set: a text of the input, and perhaps something that is hard to write.
+/// Consumes a text, and appends characters that are difficult to escape, or nothing.
 QString takeValue(FuzzedDataProvider &input);
 
-/// A text of the input, no longer than a name.
+/// Consumes a text of at most 40 bytes.
 QString takeName(FuzzedDataProvider &input);
 
-/// One of `count` things.
+/// Consumes one byte, and returns an index below `count`, or 0 if `count` is 0.
 qsizetype takeChoice(FuzzedDataProvider &input, qsizetype count);
 
-/// The rest of the input as a file; nothing where it is none of that kind. A file that decodes
-/// must encode to the same bytes.
+/// Consumes the remaining input as a file. Returns std::nullopt if it is not a valid file of that
+/// kind. Aborts if encoding the decoded file gives other bytes.
 std::optional<SourceText> takeFile(FuzzedDataProvider &input, DocumentKind kind);
 
-/// Makes the edit and holds it against the laws of every edit. The error is that of an edit which
-/// is refused.
+/// Applies the edit, and aborts if the result violates an invariant of support/editlaws.h. Returns
+/// an error if the editor refuses the edit.
 Result<SourceText> applyAndVerifyEdit(DocumentKind kind, const SourceText &source,
                                       const EditOp &op);
 

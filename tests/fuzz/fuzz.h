@@ -10,12 +10,12 @@
 
 namespace das::fuzz {
 
-/// Ends the program, which makes libFuzzer keep the input, unless `holds`. `law`: what should.
-inline void require(bool holds, const QString &law)
+/// Prints `invariant` and aborts unless `condition` is true. libFuzzer then saves the input.
+inline void require(bool condition, const QString &invariant)
 {
-    if (holds)
+    if (condition)
         return;
-    std::fprintf(stderr, "Broken: %s\n", qUtf8Printable(law));
+    std::fprintf(stderr, "Violated invariant: %s\n", qUtf8Printable(invariant));
     std::abort();
 }
 
@@ -26,5 +26,5 @@ inline QByteArray bytesOf(const uint8_t *data, std::size_t size)
 
 } // namespace das::fuzz
 
-/// What libFuzzer calls with each input; a target is its definition.
+/// libFuzzer calls this function with each input. Every fuzz target defines it.
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size);

@@ -1,4 +1,4 @@
-// Reads what HBase writes into ZooKeeper.
+// Fuzzes the parsers for the znodes that HBase writes into ZooKeeper.
 #include "fuzz.h"
 #include "probe/hadoop/hbaseznodes.h"
 
@@ -24,6 +24,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
         requireServer(*master);
     fuzz::require(parseHBaseVersion(bytes).size() <= bytes.size() &&
                       stripZnodeHeader(bytes).size() <= bytes.size(),
-                  u"a znode says no more than is in it"_s);
+                  u"the content of a znode is not longer than the input"_s);
     return 0;
 }

@@ -1,4 +1,5 @@
-// Imports the sample pack, or nothing, with one file of a home that says something else.
+// Fuzzes the import of an installation folder. The input replaces one file; the other files are
+// those of the sample pack, or are missing.
 #include "fuzz.h"
 #include "import/importhomes.h"
 #include "plan/planjson.h"
@@ -28,25 +29,27 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
 {
     static const QStringList files = samplePackFiles();
     static const std::unique_ptr<const PackSource> sample = samplePack();
-    static const EmptyPack nothing{};
+    static const EmptyPack emptyPack{};
     static const ProductProfile *profile = profileById(kSamplePackProductId);
 
     FuzzedDataProvider input(data, size);
-    const qsizetype file = input.ConsumeIntegral<uint8_t>() % files.size();
-    const PackSource *rest = input.ConsumeBool() ? sample.get() : &nothing;
+    const qsizetype fileIndex = input.ConsumeIntegral<uint8_t>() % files.size();
+    const PackSource *otherFiles = input.ConsumeBool() ? sample.get() : &emptyPack;
     FileChange change;
-    change.path = files[file];
+    change.path = files[fileIndex];
     change.after = QByteArray::fromStdString(input.ConsumeRemainingBytesAsString());
 
     NodeChanges changes;
     changes.files.append(change);
 
     OpenedHomes opened{profile, {}};
-    opened.homes.push_back({u"/home/a"_s, std::make_unique<test::OverlayPack>(*rest, changes)});
+    opened.homes.push_back(
+        {u"/home/a"_s, std::make_unique<test::OverlayPack>(*otherFiles, changes)});
     const Result<ImportedCluster> cluster = importHomes(opened);
     if (!cluster)
         return 0;
-    const Result<ClusterPlan> again = planFromJson(planToJson(cluster->plan), u"file"_s);
-    fuzz::require(again && *again == cluster->plan, u"the plan of homes can be written and read"_s);
+    const Result<ClusterPlan> reread = planFromJson(planToJson(cluster->plan), u"file"_s);
+    fuzz::require(reread && *reread == cluster->plan,
+                  u"an imported plan can be written and read"_s);
     return 0;
 }

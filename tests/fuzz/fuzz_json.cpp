@@ -1,4 +1,4 @@
-// Reads a JSON tree, as of a plan or of a file with passwords.
+// Fuzzes the JSON parser that reads plans and password files.
 #include "fuzz.h"
 #include "plan/jsontree.h"
 
@@ -9,11 +9,13 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-bool hasLineOf(const JsonNode &node, int lines)
+bool hasValidLineNumbers(const JsonNode &node, int lineCount)
 {
-    const auto isIn = [lines](const JsonNode &each) { return hasLineOf(each, lines); };
-    return node.line >= 1 && node.line <= lines && std::ranges::all_of(node.items, isIn) &&
-           std::ranges::all_of(node.members, isIn, &JsonMember::value);
+    const auto isValid = [lineCount](const JsonNode &child) {
+        return hasValidLineNumbers(child, lineCount);
+    };
+    return node.line >= 1 && node.line <= lineCount && std::ranges::all_of(node.items, isValid) &&
+           std::ranges::all_of(node.members, isValid, &JsonMember::value);
 }
 
 } // namespace
@@ -22,12 +24,13 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
 {
     const QByteArray bytes = fuzz::bytesOf(data, size);
     const Result<JsonNode> tree = parseJson(bytes, u"file"_s);
-    const int lines = int(bytes.count('\n')) + 1;
+    const int lineCount = int(bytes.count('\n')) + 1;
     if (!tree) {
-        fuzz::require(tree.error().line <= lines, u"an error has a line of the file"_s);
+        fuzz::require(tree.error().line <= lineCount, u"the line of an error is within the file"_s);
         return 0;
     }
-    fuzz::require(hasLineOf(*tree, lines), u"a value has a line of the file"_s);
+    fuzz::require(hasValidLineNumbers(*tree, lineCount),
+                  u"the line of a value is within the file"_s);
     fuzz::require(tree->toJsonValue() == tree->toJsonValue(), u"a value is equal to itself"_s);
     return 0;
 }

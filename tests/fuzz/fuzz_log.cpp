@@ -1,4 +1,4 @@
-// Reads a log in one piece and in several, and what it tells of a node.
+// Fuzzes the log reader. The result must not depend on how the log is split into chunks.
 #include "fuzz.h"
 #include "verify/knownerrors.h"
 #include "verify/nodelog.h"
@@ -12,18 +12,20 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// All events of the log, read in pieces of these sizes, over and over.
-QList<LogEvent> eventsOf(const QByteArray &log, const QList<qsizetype> &pieces)
+/// Returns all events of the log. The reader receives chunks whose sizes cycle through
+/// `chunkSizes`.
+QList<LogEvent> readEvents(const QByteArray &log, const QList<qsizetype> &chunkSizes)
 {
     QList<LogEvent> events;
-    const auto take = [&events](const LogEvent &event) { events.append(event); };
+    const auto appendEvent = [&events](const LogEvent &event) { events.append(event); };
     LogReader reader;
-    reader.beginFile(u"file"_s, take);
-    qsizetype next = 0;
-    for (qsizetype at = 0; at < log.size(); ++next) {
-        const qsizetype piece = std::min(pieces[next % pieces.size()], log.size() - at);
-        reader.feed(QByteArrayView(log).sliced(at, piece), take);
-        at += piece;
+    reader.beginFile(u"file"_s, appendEvent);
+    qsizetype chunkIndex = 0;
+    for (qsizetype offset = 0; offset < log.size(); ++chunkIndex) {
+        const qsizetype chunkSize =
+            std::min(chunkSizes[chunkIndex % chunkSizes.size()], log.size() - offset);
+        reader.feed(QByteArrayView(log).sliced(offset, chunkSize), appendEvent);
+        offset += chunkSize;
     }
     return events + reader.pending();
 }
@@ -33,13 +35,14 @@ QList<LogEvent> eventsOf(const QByteArray &log, const QList<qsizetype> &pieces)
 int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
 {
     FuzzedDataProvider input(data, size);
-    QList<qsizetype> pieces;
+    QList<qsizetype> chunkSizes;
     for (int i = 0; i < 4; ++i)
-        pieces.append(input.ConsumeIntegral<uint8_t>() + 1);
+        chunkSizes.append(input.ConsumeIntegral<uint8_t>() + 1);
     const QByteArray log = QByteArray::fromStdString(input.ConsumeRemainingBytesAsString());
 
-    const QList<LogEvent> events = eventsOf(log, {log.size() + 1});
-    fuzz::require(events == eventsOf(log, pieces), u"pieces of any size give the same events"_s);
+    const QList<LogEvent> events = readEvents(log, {log.size() + 1});
+    fuzz::require(events == readEvents(log, chunkSizes),
+                  u"chunks of any size give the same events"_s);
     LogFacts facts;
     for (const LogEvent &event : events) {
         collectFact(facts, event);
@@ -48,6 +51,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     NodeLog node;
     node.beginFile(u"file"_s);
     node.feed(log);
-    fuzz::require(node.facts() == facts, u"a node's log tells what its events tell"_s);
+    fuzz::require(node.facts() == facts, u"NodeLog finds the same facts as collectFact()"_s);
     return 0;
 }

@@ -1,4 +1,5 @@
-// Reads what a MySQL server says: its greeting, its version, the lines of SHOW GRANTS.
+// Fuzzes the parsers for the responses of a MySQL server: its greeting, its version and the output
+// of SHOW GRANTS.
 #include "fuzz.h"
 #include "probe/mysql/mysqlgrants.h"
 #include "probe/mysql/mysqlgreeting.h"
@@ -14,19 +15,19 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     if (const Result<MySqlGreeting> greeting = parseGreeting(bytes)) {
         fuzz::require(greeting->versionText.size() <= bytes.size() &&
                           greeting->authPlugin.size() <= bytes.size(),
-                      u"a greeting says no more than was sent"_s);
+                      u"a greeting is not longer than the input"_s);
     }
     const QString text = QString::fromUtf8(bytes);
     mySqlVersion(text);
     mySqlTlsMode(text);
     const QStringList lines = text.split(u'\n');
     const QList<MySqlGrant> grants = parseGrants(lines);
-    for (const GrantMatchRules names :
+    for (const GrantMatchRules rules :
          {GrantMatchRules{}, GrantMatchRules{true, false}, GrantMatchRules{false, true}}) {
         const QStringList missing =
-            missingPrivileges(grants, lines.last(), requiredTablePrivileges(), names);
+            missingPrivileges(grants, lines.last(), requiredTablePrivileges(), rules);
         fuzz::require(missing.size() <= requiredTablePrivileges().size(),
-                      u"no right is missing that is not needed"_s);
+                      u"only required privileges are reported as missing"_s);
     }
     return 0;
 }

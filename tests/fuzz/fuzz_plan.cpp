@@ -1,4 +1,4 @@
-// Reads a plan, judges it, writes it and reads it again.
+// Fuzzes the plan reader. Each accepted plan is also written, read again and validated.
 #include "fuzz.h"
 #include "plan/planjson.h"
 #include "profile/profilecatalog.h"
@@ -13,16 +13,16 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     if (!plan)
         return 0;
     const QByteArray written = planToJson(*plan);
-    const Result<ClusterPlan> again = planFromJson(written, u"file"_s);
-    fuzz::require(again.has_value(), u"a plan that was written can be read"_s);
-    fuzz::require(*again == *plan, u"a plan that was written is read as the same plan"_s);
-    fuzz::require(planToJson(*again) == written, u"a plan is written as the same bytes"_s);
+    const Result<ClusterPlan> reread = planFromJson(written, u"file"_s);
+    fuzz::require(reread.has_value(), u"a plan that was written can be read"_s);
+    fuzz::require(*reread == *plan, u"a plan that was written is read as the same plan"_s);
+    fuzz::require(planToJson(*reread) == written, u"a plan is written as the same bytes"_s);
     for (const Issue &issue : validate(*plan, profileById(plan->product))) {
-        fuzz::require(!issue.fix.label.isEmpty(), u"a finding says what to do"_s);
+        fuzz::require(!issue.fix.label.isEmpty(), u"an issue has a fix"_s);
         if (issue.fix.apply) {
             ClusterPlan fixed = *plan;
             issue.fix.apply(fixed);
-            fuzz::require(fixed != *plan, u"a correction changes the plan: "_s + issue.id);
+            fuzz::require(fixed != *plan, u"a fix changes the plan: "_s + issue.id);
         }
     }
     return 0;

@@ -1,4 +1,4 @@
-// Reads the first answer of a PostgreSQL server.
+// Fuzzes the parser for the first response of a PostgreSQL server.
 #include "fuzz.h"
 #include "probe/postgresql/postgressignin.h"
 
@@ -11,8 +11,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     const qsizetype length = postgresBodyLength(bytes.left(kPostgresHeaderSize));
     const Result<PostgresGreeting> greeting = parsePostgresGreeting(bytes);
     fuzz::require(!greeting || length == bytes.size() - kPostgresHeaderSize,
-                  u"only a whole answer is read"_s);
+                  u"only a complete response is accepted"_s);
     fuzz::require(!greeting || greeting->refusalReason.size() <= bytes.size(),
-                  u"a refusal says no more than was sent"_s);
+                  u"a refusal is not longer than the input"_s);
     return 0;
 }

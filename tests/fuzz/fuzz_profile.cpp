@@ -1,4 +1,4 @@
-// Reads a profile and, behind a line "---", its part "other".
+// Fuzzes the profile reader. The text after a line "---" is the profile part named "other".
 #include "fuzz.h"
 #include "profile/profilereader.h"
 
@@ -8,14 +8,16 @@ using namespace Qt::StringLiterals;
 int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
 {
     const QByteArray bytes = fuzz::bytesOf(data, size);
-    const qsizetype mark = bytes.indexOf("\n---\n");
-    const QByteArray other = mark < 0 ? QByteArray() : bytes.mid(mark + 5);
-    const auto readPart = [&other](const QString &name) -> Result<QByteArray> {
+    const qsizetype separatorOffset = bytes.indexOf("\n---\n");
+    const QByteArray otherPart =
+        separatorOffset < 0 ? QByteArray() : bytes.mid(separatorOffset + 5);
+    const auto readPart = [&otherPart](const QString &name) -> Result<QByteArray> {
         if (name != "other"_L1)
             return fail(u"there is no part "_s + name);
-        return other;
+        return otherPart;
     };
-    const Result<ProductProfile> profile = readProfile(bytes.left(mark), u"file"_s, readPart);
+    const Result<ProductProfile> profile =
+        readProfile(bytes.left(separatorOffset), u"file"_s, readPart);
     fuzz::require(profile || !profile.error().message.isEmpty(), u"an error says what is wrong"_s);
     return 0;
 }

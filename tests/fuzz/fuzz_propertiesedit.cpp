@@ -1,4 +1,4 @@
-// Sets and uncomments keys of a properties file.
+// Fuzzes the editor that sets and uncomments the keys of a properties file.
 #include "document/propertiesedit.h"
 
 #include "editinput.h"
@@ -11,15 +11,15 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     FuzzedDataProvider input(data, size);
     EditOp op;
     op.verb = fuzz::takeChoice(input, 2) == 0 ? EditVerb::Set : EditVerb::Uncomment;
-    const qsizetype place = fuzz::takeChoice(input, 32);
+    const qsizetype entryIndex = fuzz::takeChoice(input, 32);
     op.value = fuzz::takeValue(input);
     op.location = fuzz::takeName(input);
     const auto source = fuzz::takeFile(input, DocumentKind::Properties);
     if (!source)
         return 0;
     const QList<Property> entries = parseProperties(*source);
-    if (place < entries.size())
-        op.location = entries[place].key;
+    if (entryIndex < entries.size())
+        op.location = entries[entryIndex].key;
     // An edit may be refused. applyAndVerifyEdit() itself aborts if a result is wrong.
     std::ignore = fuzz::applyAndVerifyEdit(DocumentKind::Properties, *source, op);
     return 0;

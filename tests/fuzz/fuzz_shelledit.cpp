@@ -1,4 +1,4 @@
-// Sets variables of a shell script and options of its java command.
+// Fuzzes the editor that sets the variables of a shell script and the options of its java command.
 #include "document/shelledit.h"
 
 #include "editinput.h"
@@ -11,8 +11,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// What could be meant in a script: its variables, or options of a java command.
-QStringList namesIn(const SourceText &source, EditVerb verb)
+/// Returns the names that an edit with `verb` can address: the script's variables or Java options.
+QStringList editableNames(const SourceText &source, EditVerb verb)
 {
     static const QRegularExpression variable(u"(?:^|\\n)((?:export )?[A-Za-z_][A-Za-z0-9_]*)="_s);
     static const QRegularExpression option(u"(-D[A-Za-z0-9_.-]+)"_s);
@@ -31,19 +31,19 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     FuzzedDataProvider input(data, size);
     EditOp op;
     op.verb = fuzz::takeChoice(input, 2) == 0 ? EditVerb::Set : EditVerb::JavaOption;
-    const qsizetype place = fuzz::takeChoice(input, 16);
+    const qsizetype nameIndex = fuzz::takeChoice(input, 16);
     op.value = fuzz::takeValue(input);
     op.location = fuzz::takeName(input);
     const auto source = fuzz::takeFile(input, DocumentKind::Shell);
     if (!source)
         return 0;
-    const QStringList names = namesIn(*source, op.verb);
-    if (place < names.size())
-        op.location = names[place];
+    const QStringList names = editableNames(*source, op.verb);
+    if (nameIndex < names.size())
+        op.location = names[nameIndex];
     const Result<SourceText> edited = fuzz::applyAndVerifyEdit(DocumentKind::Shell, *source, op);
     static const QRegularExpression quote(u"[\"'`$\\\\]"_s);
     fuzz::require(edited || !edited.error().message.contains("leave open"_L1) ||
                       source->text().toString().contains(quote),
-                  u"where there are no quotes, it is clear what belongs to a value"_s);
+                  u"a script without quotes is never refused for ambiguous quoting"_s);
     return 0;
 }

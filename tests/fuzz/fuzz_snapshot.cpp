@@ -1,4 +1,4 @@
-// Reads what a node says of its files.
+// Fuzzes the reader for snapshots, which contain the configuration files of a node.
 #include "fuzz.h"
 #include "pack/packsource.h"
 #include "pack/snapshot.h"
@@ -10,13 +10,13 @@ using namespace Qt::StringLiterals;
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
 {
-    const Result<QList<Snapshot>> all = readSnapshots(fuzz::bytesOf(data, size), u"file"_s);
-    for (const Snapshot &snapshot : all.value_or(QList<Snapshot>())) {
+    const Result<QList<Snapshot>> snapshots = readSnapshots(fuzz::bytesOf(data, size), u"file"_s);
+    for (const Snapshot &snapshot : snapshots.value_or(QList<Snapshot>())) {
         fuzz::require(std::ranges::all_of(snapshot.files.keys(), isSafeRelativePath),
-                      u"no file leaves the home"_s);
-        const Result<QList<Snapshot>> again = readSnapshots(snapshot.bytes, u"file"_s);
-        fuzz::require(again && again->size() == 1 && again->first().files == snapshot.files,
-                      u"it can be saved and read again"_s);
+                      u"no path leaves the installation folder"_s);
+        const Result<QList<Snapshot>> reread = readSnapshots(snapshot.bytes, u"file"_s);
+        fuzz::require(reread && reread->size() == 1 && reread->first().files == snapshot.files,
+                      u"a snapshot can be saved and read again"_s);
     }
     return 0;
 }

@@ -1,4 +1,5 @@
-// Reads the plan's URL of a repository and what a server there says first.
+// Fuzzes the parsers for the URL of a Subversion repository and for the first response of its
+// server.
 #include "fuzz.h"
 #include "probe/clockdifference.h"
 #include "probe/svn/svnhandshake.h"
@@ -17,11 +18,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     if (const auto target = parseSvnUrl(QString::fromUtf8(bytes))) {
         fuzz::require(target->port > 0 && target->port <= 65535, u"a URL has a port"_s);
         fuzz::require(!target->host.isEmpty(), u"a URL has a host"_s);
-        const QByteArray handshake = httpOptionsRequest(*target);
-        fuzz::require(handshake.count('\r') == handshake.count("\r\n") &&
-                          handshake.count('\n') == handshake.count("\r\n") &&
-                          handshake.indexOf("\r\n\r\n") == handshake.size() - 4,
-                      u"a request is one head"_s);
+        const QByteArray request = httpOptionsRequest(*target);
+        fuzz::require(request.count('\r') == request.count("\r\n") &&
+                          request.count('\n') == request.count("\r\n") &&
+                          request.indexOf("\r\n\r\n") == request.size() - 4,
+                      u"a URL cannot add line breaks to the HTTP request"_s);
     }
     return 0;
 }

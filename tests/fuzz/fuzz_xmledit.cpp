@@ -1,4 +1,4 @@
-// Sets elements and attributes of an XML file, and takes elements out of comments.
+// Fuzzes the XML editor: sets elements and attributes, and uncomments elements.
 #include "editinput.h"
 #include "fuzz.h"
 #include "support/editlaws.h"
@@ -8,18 +8,20 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The element, one of its attributes, or an attribute or a child `name` that it may have.
-XmlPath placeAt(const XmlIndex &index, int element, qsizetype which, const QString &name)
+/// Returns the path to edit. `choice` 1 selects the attribute `name` of the element, 2 its child
+/// `name`, and 3 or more one of its existing attributes. Any other choice selects the element
+/// itself.
+XmlPath choosePath(const XmlIndex &index, int element, qsizetype choice, const QString &name)
 {
-    XmlPath place = test::xmlPathToElement(index, element);
+    XmlPath path = test::xmlPathToElement(index, element);
     const QList<XmlAttribute> &attributes = index.element(element).attributes;
-    if (which == 1)
-        place.attribute = name;
-    else if (which == 2)
-        (place = test::withoutChildPredicates(place)).steps.append({name, {}});
-    else if (which - 3 < attributes.size() && which >= 3)
-        place.attribute = attributes[which - 3].name;
-    return place;
+    if (choice == 1)
+        path.attribute = name;
+    else if (choice == 2)
+        (path = test::withoutChildPredicates(path)).steps.append({name, {}});
+    else if (choice - 3 < attributes.size() && choice >= 3)
+        path.attribute = attributes[choice - 3].name;
+    return path;
 }
 
 } // namespace
@@ -30,7 +32,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     EditOp op;
     op.verb = fuzz::takeChoice(input, 2) == 0 ? EditVerb::Set : EditVerb::Uncomment;
     const qsizetype element = fuzz::takeChoice(input, 256);
-    const qsizetype which = fuzz::takeChoice(input, 8);
+    const qsizetype choice = fuzz::takeChoice(input, 8);
     op.value = fuzz::takeValue(input);
     const QString name = fuzz::takeName(input);
     const auto source = fuzz::takeFile(input, DocumentKind::Xml);
@@ -39,7 +41,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     const Result<XmlIndex> index = XmlIndex::build(*source);
     fuzz::require(index.has_value(), u"a file that decodes has an index"_s);
     const int id = int(element % index->elements().size());
-    op.location = placeAt(*index, id, which, name).text();
+    op.location = choosePath(*index, id, choice, name).text();
     // An edit may be refused. applyAndVerifyEdit() itself aborts if a result is wrong.
     std::ignore = fuzz::applyAndVerifyEdit(DocumentKind::Xml, *source, op);
     return 0;

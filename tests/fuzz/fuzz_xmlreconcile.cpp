@@ -1,4 +1,5 @@
-// Puts fragments into an XML file: the element that they describe, or all children of one.
+// Fuzzes the XML edits that insert fragments: they ensure that an element exists, or replace all
+// children of an element.
 #include "document/xmlfragment.h"
 #include "editinput.h"
 #include "fuzz.h"
@@ -9,8 +10,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The step that names the fragment's root, perhaps by its first attribute.
-XmlStep stepTo(const QString &fragment, bool byAttribute)
+/// Returns the path step for the fragment's root element. With `byAttribute`, the step also tests
+/// the first attribute of that element.
+XmlStep stepToRoot(const QString &fragment, bool byAttribute)
 {
     const Result<XmlFile> parsed = parseFragment(fragment, u"file"_s);
     if (!parsed)
@@ -41,14 +43,14 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
         return 0;
     const Result<XmlIndex> index = XmlIndex::build(*source);
     const int id = int(element % index->elements().size());
-    XmlPath place = test::withoutChildPredicates(test::xmlPathToElement(*index, id));
+    XmlPath path = test::withoutChildPredicates(test::xmlPathToElement(*index, id));
     if (op.verb == EditVerb::Ensure) {
         op.value = fragment;
-        place.steps.append(stepTo(fragment, byAttribute));
+        path.steps.append(stepToRoot(fragment, byAttribute));
         if (const auto &children = index->element(id).children; sibling < children.size())
             op.precedingSiblingPath = test::xmlPathToElement(*index, children[sibling]).text();
     }
-    op.location = place.text();
+    op.location = path.text();
     // An edit may be refused. applyAndVerifyEdit() itself aborts if a result is wrong.
     std::ignore = fuzz::applyAndVerifyEdit(DocumentKind::Xml, *source, op);
     return 0;

@@ -1,4 +1,4 @@
-// Opens a zip as a pack and reads every entry.
+// Fuzzes the zip reader: opens the input as a product pack and reads its entries.
 #include "fuzz.h"
 #include "pack/ziparchive.h"
 #include "pack/zippack.h"
@@ -13,12 +13,13 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A file in memory, as long as it lives.
+/// A file in memory that has a path until this object is destroyed.
 class MemoryFile {
 public:
     MemoryFile(const uint8_t *data, std::size_t size) : m_descriptor(memfd_create("fuzz", 0))
     {
-        fuzz::require(::write(m_descriptor, data, size) == ssize_t(size), u"memory can be had"_s);
+        fuzz::require(::write(m_descriptor, data, size) == ssize_t(size),
+                      u"the memory file can be written"_s);
     }
     ~MemoryFile() { ::close(m_descriptor); }
     Q_DISABLE_COPY_MOVE(MemoryFile)
@@ -29,7 +30,8 @@ private:
     int m_descriptor;
 };
 
-/// Entries may unpack to much more than the input.
+/// Limits the time for one input, because each entry can unpack to far more than the size of the
+/// input.
 constexpr qsizetype kMaxEntries = 16;
 
 } // namespace
@@ -54,7 +56,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
                           .contains(name.mid(slash + 1)),
                       u"an entry is one of its folder's files: "_s + name);
         const Result<std::optional<PackFile>> read = (*pack)->read(name);
-        fuzz::require(!read || read->has_value(), u"an entry of the index is there: "_s + name);
+        fuzz::require(!read || read->has_value(), u"an entry of the index exists: "_s + name);
     }
     return 0;
 }
