@@ -1,14 +1,14 @@
-"""One Hazelcast cluster from the axis2.xml of each node; the rules stand in for a probe."""
+"""Starts a Hazelcast member from the axis2.xml of each node, and compares the result with that of "das-setup check"."""
 import json
 
 import world
 
 
 def run():
-    plan = world.new_plan('cluster')
-    files = [home / 'repository/conf/axis2/axis2.xml' for home in world.bundles(plan)]
-    did = world.client(world.java('hazelcast', 'Members', *files))
-    found = [finding['message'] for finding in json.loads(world.das_setup('check', plan, '--json', ok=(0, 1)))
-             if finding['severity'] == 'error']
-    world.row('Hazelcast 3.5.4', 'the members that axis2.xml names',
-              ('failed', found[0]) if found else ('passed', ''), did)
+    plan = world.write_plan('cluster')
+    files = [home / 'repository/conf/axis2/axis2.xml' for home in world.unpack_bundles(plan)]
+    client_result = world.run_client(world.java_command('hazelcast', 'Members', *files))
+    errors = [issue['message'] for issue in json.loads(world.run_das_setup('check', plan, '--json', exit_codes=(0, 1)))
+              if issue['severity'] == 'error']
+    world.print_row('Hazelcast 3.5.4', 'the members that axis2.xml names',
+                    ('failed', errors[0]) if errors else ('passed', ''), client_result)

@@ -1,4 +1,4 @@
-"""MySQL 5.7, 8.0 and 9.6 and Debian's MariaDB, opened by Connector/J and tomcat-jdbc with the written data sources."""
+"""Opens the generated datasources with Connector/J and tomcat-jdbc, on MySQL 5.7, 8.0 and 9.6 and on Debian's MariaDB."""
 import json
 import subprocess
 import time
@@ -7,17 +7,17 @@ import world
 
 DRIVERS = {'5.1.38': 'mysql-connector-java-5.1.38.jar', '5.1.49': 'mysql-connector-java-5.1.49.jar',
            '8.0.33': 'mysql-connector-j-8.0.33.jar'}
-NEW_PLAN = json.loads(world.das_setup('sample'))['connections']['main']['urlOptions']
-OPTIONS = {'no options': '', 'those of a new plan': NEW_PLAN, 'useSSL=false': 'useSSL=false',
+DEFAULT_URL_OPTIONS = json.loads(world.run_das_setup('sample'))['connections']['main']['urlOptions']
+OPTIONS = {'no options': '', 'those of a new plan': DEFAULT_URL_OPTIONS, 'useSSL=false': 'useSSL=false',
            'useSSL=true, unchecked': 'useSSL=true&verifyServerCertificate=false'}
-# A record table as the servers make it: those of DAS, and of all other analytics.
+# Record tables as the products create them. DAS uses the narrow form, and all other analytics products use the wide form.
 RECORDS = 'CREATE TABLE {} (record_id VARCHAR(128), {} data LONGBLOB, PRIMARY KEY(record_id)) ENGINE=MyISAM'
 NARROW = RECORDS.format('narrow', '')
 WIDE = RECORDS.format('wide', ''.join(f'c{i} VARCHAR(4000),' for i in range(10)))
 
 
 class Database:
-    """A server of its own data folder, with the account das."""
+    """A database server with a new data folder. The user "das" has all privileges, and the user "reader" may only read."""
 
     def __init__(self, name, title, program, base=None, options=()):
         self.name, self.title, self.host = name, title, world.HOSTS[name]
@@ -36,104 +36,106 @@ class Database:
                             '--auth-root-authentication-method=normal', '--skip-test-db'], check=True,
                            capture_output=True)
         self.start()
-        secret = world.PASSWORD.replace("'", "''")
-        self.sql(f"CREATE USER 'das'@'%' IDENTIFIED BY '{secret}'; GRANT ALL ON *.* TO 'das'@'%';"
-                 f"CREATE USER 'reader'@'%' IDENTIFIED BY '{secret}'; GRANT SELECT ON *.* TO 'reader'@'%'")
+        password = world.PASSWORD.replace("'", "''")
+        self.sql(f"CREATE USER 'das'@'%' IDENTIFIED BY '{password}'; GRANT ALL ON *.* TO 'das'@'%';"
+                 f"CREATE USER 'reader'@'%' IDENTIFIED BY '{password}'; GRANT SELECT ON *.* TO 'reader'@'%'")
 
     def start(self):
         self.server = world.Server(self.name, self.command, self.host, 3306)
         world.wait_for((self.folder / 'socket').exists, 30, f'the socket of {self.title}')
 
     def sql(self, statements):
-        done = subprocess.run(['mariadb', '--no-defaults', '--skip-ssl', '-uroot', f'--socket={self.folder}/socket', '-Ne',
-                               statements], capture_output=True, text=True, check=False)
-        if done.returncode:
-            raise RuntimeError(f'{self.title}: {done.stderr}')
-        return done.stdout
+        process = subprocess.run(['mariadb', '--no-defaults', '--skip-ssl', '-uroot', f'--socket={self.folder}/socket', '-Ne',
+                                  statements], capture_output=True, text=True, check=False)
+        if process.returncode:
+            raise RuntimeError(f'{self.title}: {process.stderr}')
+        return process.stdout
 
-    def forget(self):
-        """Sign-ins that the server remembers would hide that an account cannot sign in by itself."""
+    def clear_password_cache(self):
+        """Clears the server's password cache. After a cached sign-in, a driver could succeed that fails with an empty cache."""
         self.sql('FLUSH PRIVILEGES')
 
 
 class Sources:
-    """The program that opens data sources, for all drivers."""
+    """Runs java/Sources.java, which opens datasources with any of the drivers."""
 
     def __init__(self):
-        self.process = subprocess.Popen(world.java('mysql', 'Sources'), stdin=subprocess.PIPE, text=True,
+        self.process = subprocess.Popen(world.java_command('mysql', 'Sources'), stdin=subprocess.PIPE, text=True,
                                         stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, encoding='utf-8')
 
-    def ask(self, verb, driver, plan, *words):
+    def request(self, verb, driver, plan, *words):
         jar = world.STORE / f'connectorj-{driver}' / DRIVERS[driver]
-        print(verb, jar, world.datasources(plan), *words, sep='\t', file=self.process.stdin, flush=True)
+        print(verb, jar, world.datasource_folder(plan), *words, sep='\t', file=self.process.stdin, flush=True)
         return self.process.stdout.readline().strip()
 
 
 def plan_for(server, name, driver, options, **changes):
     jar = world.STORE / f'connectorj-{driver}' / DRIVERS[driver]
-    kind = 'com.mysql.cj.jdbc.Driver' if driver.startswith('8') else 'com.mysql.jdbc.Driver'
-    return world.new_plan(f'{server.name}-{name}', connections__main__host=server.host, connections__main__user='das',
-                          connections__main__urlOptions=options, connections__main__driverJar=str(jar),
-                          connections__main__driverClass=kind, **changes)
+    driver_class = 'com.mysql.cj.jdbc.Driver' if driver.startswith('8') else 'com.mysql.jdbc.Driver'
+    return world.write_plan(f'{server.name}-{name}', connections__main__host=server.host, connections__main__user='das',
+                            connections__main__urlOptions=options, connections__main__driverJar=str(jar),
+                            connections__main__driverClass=driver_class, **changes)
 
 
-def drivers(server, sources):
+def compare_drivers(server, sources):
     for driver in DRIVERS:
         for number, (title, options) in enumerate(OPTIONS.items()):
-            # The sample pack is of 3.0.0, the databases are as 3.1.0 wants them.
-            said = world.probe(plan_for(server, f'{driver}-{number}', driver, options, product='wso2das-3.1.0'), 'mysql')
-            server.forget()
-            world.row(server.title, f'Connector/J {driver}, {title}', said,
-                      sources.ask('open', driver, plan_for(server, f'{driver}-{number}-300', driver, options)))
+            # The connection test uses DAS 3.1.0, for which the databases were created. The client needs a bundle, and
+            # therefore uses DAS 3.0.0, the version of the sample pack.
+            test_result = world.test_connection(plan_for(server, f'{driver}-{number}', driver, options, product='wso2das-3.1.0'), 'mysql')
+            server.clear_password_cache()
+            world.print_row(server.title, f'Connector/J {driver}, {title}', test_result,
+                            sources.request('open', driver, plan_for(server, f'{driver}-{number}-300', driver, options)))
 
 
-def databases(server, sources):
-    """What das-setup creates takes names in every script and the tables of the stores."""
-    plan = plan_for(server, 'names', '5.1.49', NEW_PLAN, product='wso2das-3.1.0')
+def compare_databases(server, sources):
+    """Checks that the created databases can store names in any writing system, and the record tables of the products."""
+    plan = plan_for(server, 'names', '5.1.49', DEFAULT_URL_OPTIONS, product='wso2das-3.1.0')
     store = 'WSO2_ANALYTICS_PROCESSED_DATA_STORE_DB'
-    opened = plan_for(server, 'opened', '5.1.49', NEW_PLAN)
+    client_plan = plan_for(server, 'opened', '5.1.49', DEFAULT_URL_OPTIONS)
     server.sql('CREATE TABLE userdb.names (name VARCHAR(100))')
-    said = world.probe(plan, 'mysql')
+    test_result = world.test_connection(plan, 'mysql')
     for name in ('Müller', '管理者', 'сергей', 'නිමල්', 'أحمد'):
-        world.row(server.title, f'a user called {name}', said, sources.ask('keep', '5.1.49', opened, 'WSO2_DAS_UM', name))
-    ei = plan_for(server, 'ei', '5.1.49', NEW_PLAN, product='wso2ei-6.3.0')
-    world.row(server.title, 'record tables of EI', world.probe(ei, 'mysql'),
-              sources.ask('run', '5.1.49', opened, store, WIDE))
+        world.print_row(server.title, f'a user called {name}', test_result,
+                        sources.request('keep', '5.1.49', client_plan, 'WSO2_DAS_UM', name))
+    ei = plan_for(server, 'ei', '5.1.49', DEFAULT_URL_OPTIONS, product='wso2ei-6.3.0')
+    world.print_row(server.title, 'record tables of EI', world.test_connection(ei, 'mysql'),
+                    sources.request('run', '5.1.49', client_plan, store, WIDE))
     server.sql('ALTER DATABASE analytics_processed_data_store CHARACTER SET utf8mb4')
-    world.row(server.title, 'record tables of DAS, a store in utf8mb4', world.probe(plan, 'mysql'),
-              sources.ask('run', '5.1.49', opened, store, NARROW))
+    world.print_row(server.title, 'record tables of DAS, a store in utf8mb4', world.test_connection(plan, 'mysql'),
+                    sources.request('run', '5.1.49', client_plan, store, NARROW))
     server.sql('DROP TABLE analytics_processed_data_store.wide')
-    # In a connection of its own: MariaDB's keep the character set that the database had when they began.
-    fresh = plan_for(server, 'fresh', '5.1.49', NEW_PLAN + '&tcpKeepAlive=true')
-    world.row(server.title, 'record tables of EI, a store in utf8mb4', world.probe(ei, 'mysql'),
-              sources.ask('run', '5.1.49', fresh, store, WIDE))
+    # Another URL forces a new connection. In MariaDB, an open connection keeps the database's earlier character set.
+    reconnecting_plan = plan_for(server, 'fresh', '5.1.49', DEFAULT_URL_OPTIONS + '&tcpKeepAlive=true')
+    world.print_row(server.title, 'record tables of EI, a store in utf8mb4', world.test_connection(ei, 'mysql'),
+                    sources.request('run', '5.1.49', reconnecting_plan, store, WIDE))
     server.sql('ALTER DATABASE analytics_processed_data_store CHARACTER SET latin1')
-    reader = plan_for(server, 'reader', '5.1.49', NEW_PLAN)
+    reader = plan_for(server, 'reader', '5.1.49', DEFAULT_URL_OPTIONS)
     changed = json.loads(reader.read_text())
     changed['connections']['main']['user'] = 'reader'
     reader.write_text(json.dumps(changed))
-    world.row(server.title, 'an account that may only read', world.probe(reader, 'mysql'),
-              sources.ask('run', '5.1.49', reader, store, NARROW.replace('narrow', 'another')))
+    world.print_row(server.title, 'a user who may only read', world.test_connection(reader, 'mysql'),
+                    sources.request('run', '5.1.49', reader, store, NARROW.replace('narrow', 'another')))
 
 
-def restart(server, sources):
-    """A pool lends no connection that did not survive a restart."""
-    plan = plan_for(server, 'opened', '5.1.49', NEW_PLAN)
-    probed = plan_for(server, 'names', '5.1.49', NEW_PLAN, product='wso2das-3.1.0')
-    sources.ask('run', '5.1.49', plan, 'WSO2_DAS_UM', 'SELECT 1')
+def compare_after_restart(server, sources):
+    """Checks that the connection pool discards its old connections after a restart of the server."""
+    plan = plan_for(server, 'opened', '5.1.49', DEFAULT_URL_OPTIONS)
+    tested_plan = plan_for(server, 'names', '5.1.49', DEFAULT_URL_OPTIONS, product='wso2das-3.1.0')
+    sources.request('run', '5.1.49', plan, 'WSO2_DAS_UM', 'SELECT 1')
     server.server.stop()
-    began = time.monotonic()
+    stop_time = time.monotonic()
     server.start()
-    time.sleep(max(0, 1 - (time.monotonic() - began)))  # validationInterval
-    world.row(server.title, 'right after a restart', world.probe(probed, 'mysql'),
-              sources.ask('run', '5.1.49', plan, 'WSO2_DAS_UM', 'SELECT 1'))
+    time.sleep(max(0, 1 - (time.monotonic() - stop_time)))  # Wait for the pool's validationInterval.
+    world.print_row(server.title, 'right after a restart', world.test_connection(tested_plan, 'mysql'),
+                    sources.request('run', '5.1.49', plan, 'WSO2_DAS_UM', 'SELECT 1'))
 
 
 def run():
     key, certificate = world.FOLDER / 'key.pem', world.FOLDER / 'certificate.pem'
     subprocess.run(['openssl', 'req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-days', '2', '-subj', '/CN=db',
                     '-keyout', key, '-out', certificate], check=True, capture_output=True)
-    # MySQL 5.7 reads the older form of keys only.
+    # MySQL 5.7 reads private keys only in the traditional PKCS #1 format.
     subprocess.run(['openssl', 'rsa', '-traditional', '-in', key, '-out', key], check=True, capture_output=True)
     tls = (f'--ssl-key={key}', f'--ssl-cert={certificate}')
     sources = Sources()
@@ -146,13 +148,13 @@ def run():
         if name == 'mariadb':
             server.title += ' ' + server.sql('SELECT VERSION()').split('-')[0]
         for product in ('wso2das-3.1.0', 'wso2das-3.0.0', 'wso2ei-6.3.0'):
-            plan = plan_for(server, product, '5.1.49', NEW_PLAN, product=product)
+            plan = plan_for(server, product, '5.1.49', DEFAULT_URL_OPTIONS, product=product)
             if name == 'mysql5':
-                world.das_setup('databases', plan, '--create')
+                world.run_das_setup('databases', plan, '--create')
             else:
-                server.sql(world.das_setup('databases', plan))  # the same by an administrator
-        drivers(server, sources)
-        databases(server, sources)
-        restart(server, sources)
+                server.sql(world.run_das_setup('databases', plan))  # Run the generated SQL, as an administrator would.
+        compare_drivers(server, sources)
+        compare_databases(server, sources)
+        compare_after_restart(server, sources)
         server.server.stop()
     sources.process.stdin.close()

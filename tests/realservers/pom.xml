@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The servers and clients that the tests here run, pinned: a profile for each set that shares a class path. -->
+<!-- Pins the versions of the servers and clients. Each profile lists the jars of one class path. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.github.das_setup</groupId>
@@ -24,7 +24,7 @@
         <dependency><groupId>org.apache.tomcat</groupId><artifactId>tomcat-jdbc</artifactId><version>7.0.59</version></dependency>
       </dependencies>
     </profile>
-    <!-- One artifact, three versions: each has a profile of its own. -->
+    <!-- A profile can contain only one version of an artifact, so each version of Connector/J has its own profile. -->
     <profile>
       <id>connectorj-5.1.38</id>
       <dependencies>

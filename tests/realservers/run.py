@@ -1,4 +1,7 @@
-"""run.py DAS-SETUP STORE [SET...]: see run.sh. Ends with 1 where a probe and a real client disagree."""
+"""Runs the sets of comparisons, and exits with code 1 if a connection test and a real client disagree.
+
+Usage: run.py DAS-SETUP STORE [SET...]. run.sh downloads the packages into STORE, and starts this script in its own namespaces.
+"""
 import sys
 import time
 
@@ -10,12 +13,12 @@ import world
 
 SETS = {'mysql': mysql.run, 'hazelcast': hazelcast.run, 'hadoop': hadoop.run, 'svn': svn.run}
 
-world.begin()
-print(f'  {"service":24} {"state":52} {"probe":7} client')
+world.set_up()
+print(f'  {"service":24} {"state":52} {"test":7} client')
 for name in sys.argv[3:] or SETS:
-    began = time.monotonic()
+    start_time = time.monotonic()
     SETS[name]()
-    print(f'  {name}: {time.monotonic() - began:.0f} s', flush=True)
-wrong = world.rows.count(False)
-print(f'{len(world.rows)} rows, {wrong} where probe and client disagree')
-sys.exit(wrong != 0 or not world.rows)
+    print(f'  {name}: {time.monotonic() - start_time:.0f} s', flush=True)
+disagreement_count = world.rows.count(False)
+print(f'{len(world.rows)} rows, {disagreement_count} in which the connection test and the client disagree')
+sys.exit(disagreement_count != 0 or not world.rows)

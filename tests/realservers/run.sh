@@ -1,6 +1,7 @@
 #!/bin/sh
-# run.sh DAS-SETUP [SET...]: what das-setup says of real servers, beside what their real clients do there.
-# SET: mysql, hazelcast, hadoop, svn; all by default. Needs maven, micromamba, a JDK and the packages that README.md names.
+# Compares the connection tests of das-setup with the results of real clients, on real servers. It needs Maven, micromamba,
+# a JDK and the packages that README.md lists. The file .whole marks a download as complete.
+# Usage: sh tests/realservers/run.sh DAS-SETUP [SET...]. The sets are mysql, hazelcast, hadoop and svn; by default all run.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 program=$(realpath "$1")
@@ -15,7 +16,7 @@ for set in mysql connectorj-5.1.38 connectorj-5.1.49 connectorj-8.0.33 hazelcast
     }
     touch "$store/$set/.whole"
 done
-command -v micromamba >/dev/null || echo "micromamba is missing, which installs MySQL: only MariaDB is tried" >&2
+command -v micromamba >/dev/null || echo "Only MariaDB is tested, because micromamba, which downloads MySQL, is not installed" >&2
 for server in mysql=5.7.20 mysql-server=8.0.33 mysql-server=9.6.0; do
     [ -e "$store/mysql-${server#*=}/.whole" ] && continue
     command -v micromamba >/dev/null || break
@@ -23,7 +24,7 @@ for server in mysql=5.7.20 mysql-server=8.0.33 mysql-server=9.6.0; do
     touch "$store/mysql-${server#*=}/.whole"
 done
 
-# Everything runs in namespaces of its own: no network but loopback, names of its own, and no process outlives it.
-[ "$(id -u)" = 0 ] || own=--map-root-user
-exec unshare ${own:+"$own"} --net --mount --pid --fork --kill-child --mount-proc \
+# The namespaces give the test a private network and its own /etc/hosts, and ensure that no server outlives it.
+[ "$(id -u)" = 0 ] || user_mapping=--map-root-user
+exec unshare ${user_mapping:+"$user_mapping"} --net --mount --pid --fork --kill-child --mount-proc \
     python3 "$here/run.py" "$program" "$store" "$@"

@@ -1,4 +1,4 @@
-"""Servers and clients in a namespace of their own, and the table of what they did."""
+"""Starts servers, clients and das-setup in the private network of run.sh, and prints the table that compares their results."""
 import atexit
 import json
 import os
@@ -17,21 +17,22 @@ HERE = Path(__file__).parent
 FOLDER = Path(tempfile.mkdtemp(prefix='das-realservers-'))
 CLASSES = FOLDER / 'classes'
 PASSWORD = 'pw & <more>'
-# Names and addresses of all servers; the plans have the same ones.
+# The host names and addresses of all servers. The plans use the same names and addresses.
 HOSTS = {'mysql5': '192.0.2.5', 'mysql8': '192.0.2.8', 'mysql9': '192.0.2.9',
          'mariadb': '192.0.2.10', 'zookeeper': '192.0.2.20',
          'namenode': '192.0.2.21', 'datanode': '192.0.2.22', 'master': '192.0.2.23', 'region': '192.0.2.24',
          'svn': '192.0.2.30', 'node1': '192.0.2.41', 'node2': '192.0.2.42', 'node3': '192.0.2.43',
          'node4': '192.0.2.44'}
-# Hadoop 2 reaches into Java in ways that newer versions close.
+# Hadoop 2 uses reflection on these packages, which current Java versions allow only on request.
 OPENS = [f'--add-opens=java.base/{package}=ALL-UNNAMED' for package in
          ('java.lang', 'java.lang.reflect', 'java.nio', 'java.net', 'java.io', 'java.util', 'java.util.concurrent',
           'java.math', 'java.text', 'java.security', 'sun.nio.ch', 'sun.security.action', 'jdk.internal.ref')]
 
-rows = []
+rows = []  # For each printed row, whether the connection test and the client agree.
 
 
-def begin():
+def set_up():
+    """Creates the addresses and names of all hosts, and compiles the Java clients."""
     atexit.register(shutil.rmtree, FOLDER, ignore_errors=True)
     subprocess.run(['ip', 'link', 'set', 'lo', 'up'], check=True)
     for address in HOSTS.values():
@@ -45,34 +46,34 @@ def begin():
                     *map(str, (HERE / 'java').glob('*.java'))], check=True, stderr=subprocess.DEVNULL)
 
 
-def java(jars, *arguments, heap='256m', conf=None):
-    """The command line of a Java program with the jars of a set."""
+def java_command(jars, *arguments, heap='256m', conf=None):
+    """Returns the command line of a Java program. `jars` names a folder in the store, and `conf` is added to the class path."""
     paths = [str(conf)] if conf else []
     return ['java', f'-Xmx{heap}', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', *OPENS,
             '-cp', ':'.join(paths + [str(CLASSES), f'{STORE}/{jars}/*']), *map(str, arguments)]
 
 
 class Server:
-    """A process that is ready once it accepts connections."""
+    """A server process. The constructor waits until it accepts connections, and exits if it ends or does not respond in time."""
 
-    def __init__(self, name, command, host, port, environment=None, within=90):
+    def __init__(self, name, command, host, port, environment=None, timeout=90):
         self.log = FOLDER / f'{name}.log'
         with self.log.open('ab') as log:
             self.process = subprocess.Popen([str(word) for word in command], stdout=log, stderr=log,
                                             stdin=subprocess.DEVNULL, env={**os.environ, **(environment or {})})
-        wait_for(lambda: accepts(host, port) or self.process.poll() is not None, within, f'{name} on {host}:{port}')
+        wait_for(lambda: accepts_connections(host, port) or self.process.poll() is not None, timeout, f'{name} on {host}:{port}')
         if self.process.poll() is not None:
             sys.exit(f'{name} ended at once:\n{self.log.read_text(errors="replace")[-2000:]}')
 
-    def wait_for_line(self, words):
-        wait_for(lambda: words in self.log.read_text(errors='replace'), 120, f'{self.log.stem}: "{words}"')
+    def wait_for_line(self, text):
+        wait_for(lambda: text in self.log.read_text(errors='replace'), 120, f'{self.log.stem}: "{text}"')
 
-    def stop(self, how=signal.SIGTERM):
-        self.process.send_signal(how)
+    def stop(self, signal_number=signal.SIGTERM):
+        self.process.send_signal(signal_number)
         self.process.wait()
 
 
-def accepts(host, port):
+def accepts_connections(host, port):
     try:
         socket.create_connection((host, port), 1).close()
         return True
@@ -80,29 +81,32 @@ def accepts(host, port):
         return False
 
 
-def wait_for(is_done, seconds, what):
+def wait_for(is_done, seconds, description):
     end = time.monotonic() + seconds
     while not is_done():
         if time.monotonic() > end:
-            sys.exit(f'{what}: not ready within {seconds} s')
+            sys.exit(f'{description}: not ready within {seconds} s')
         time.sleep(0.2)
 
 
-def das_setup(*arguments, ok=(0,), environment=None):
-    done = subprocess.run([PROGRAM, *map(str, arguments)], capture_output=True, text=True, check=False,
-                          env={**os.environ, 'DAS_SETUP_MYSQL_PASSWORD': PASSWORD, 'DAS_SETUP_SVN_PASSWORD': PASSWORD,
-                               'LC_ALL': 'C.UTF-8', 'HOME': str(FOLDER), **(environment or {})})
-    if done.returncode not in ok:
-        sys.exit(f'das-setup {" ".join(map(str, arguments))}: exit {done.returncode}\n{done.stdout}{done.stderr}')
-    return done.stdout
+def run_das_setup(*arguments, exit_codes=(0,), environment=None):
+    """Runs das-setup and returns its output. Exits if the exit code is not accepted."""
+    process = subprocess.run([PROGRAM, *map(str, arguments)], capture_output=True, text=True, check=False,
+                             env={**os.environ, 'DAS_SETUP_MYSQL_PASSWORD': PASSWORD, 'DAS_SETUP_SVN_PASSWORD': PASSWORD,
+                                  'LC_ALL': 'C.UTF-8', 'HOME': str(FOLDER), **(environment or {})})
+    if process.returncode not in exit_codes:
+        sys.exit(f'das-setup {" ".join(map(str, arguments))}: exit {process.returncode}\n{process.stdout}{process.stderr}')
+    return process.stdout
 
 
-def new_plan(name, product='wso2das-3.0.0', **changes):
-    """A plan of four nodes on these hosts, beside the sample pack; changes: key__key=value."""
+def write_plan(name, product='wso2das-3.0.0', **changes):
+    """Writes a plan with four nodes that uses the sample pack, and returns its path.
+
+    Each keyword argument replaces a value of the plan: deploymentSync__url sets the key deploymentSync/url."""
     folder = FOLDER / 'plans'
     if not folder.exists():
-        das_setup('sample', '--out', folder)
-    plan = json.loads(das_setup('sample', '--pattern', 'custom', '--product', product))
+        run_das_setup('sample', '--out', folder)
+    plan = json.loads(run_das_setup('sample', '--pattern', 'custom', '--product', product))
     plan['source'] = next(file.name for file in folder.iterdir() if file.suffix == '.zip')
     plan['hosts'] = {host: HOSTS[host] for host in ('zookeeper', 'namenode', 'datanode', 'master', 'region')}
     for number, node in enumerate(plan['nodes'], 1):
@@ -112,24 +116,25 @@ def new_plan(name, product='wso2das-3.0.0', **changes):
                                   hdfs='hdfs://namenode:8020')
     for key, value in changes.items():
         *path, last = key.split('__')
-        place = plan
+        parent = plan
         for step in path:
-            place = place[step]
-        place[last] = value
+            parent = parent[step]
+        parent[last] = value
     file = folder / f'{name}.dasplan'
     file.write_text(json.dumps(plan))
     return file
 
 
-def datasources(plan):
-    """The folder of data sources that the first node of the plan gets."""
-    return bundles(plan)[0] / 'repository/conf/datasources'
+def datasource_folder(plan):
+    """Returns the folder with the datasource files in the bundle of the plan's first node."""
+    return unpack_bundles(plan)[0] / 'repository/conf/datasources'
 
 
-def bundles(plan):
+def unpack_bundles(plan):
+    """Creates and unpacks the bundles of the plan, and returns the folder of each node."""
     out = FOLDER / 'bundles' / plan.stem
     if not out.exists():
-        das_setup('bundle', plan, '--out', out)
+        run_das_setup('bundle', plan, '--out', out)
     homes = []
     for node in json.loads(plan.read_text())['nodes']:
         home = out / node['id']
@@ -139,10 +144,10 @@ def bundles(plan):
     return homes
 
 
-def probe(plan, what, environment=None):
-    """The worst status of a probe, and the words for it."""
-    reports = json.loads(das_setup('test', plan, '--only', what, '--json', '--timeout', 8, ok=(0, 1),
-                                   environment=environment))
+def test_connection(plan, service, environment=None):
+    """Runs the connection test of `service`, and returns its worst status with the summary of that result."""
+    reports = json.loads(run_das_setup('test', plan, '--only', service, '--json', '--timeout', 8, exit_codes=(0, 1),
+                                       environment=environment))
     for status in ('failed', 'warned', 'passed'):
         found = [report for report in reports if report['status'] == status]
         if found:
@@ -150,21 +155,21 @@ def probe(plan, what, environment=None):
     return 'skipped', ''
 
 
-def client(command, environment=None, within=60):
-    """Runs a program that prints "ok" or "failed ..."."""
+def run_client(command, environment=None, timeout=60):
+    """Runs a client program, and returns its last output line that starts with "ok" or "failed"."""
     try:
-        said = subprocess.run(command, capture_output=True, text=True, check=False, timeout=within,
-                              env={**os.environ, **(environment or {})}).stdout
+        output = subprocess.run(command, capture_output=True, text=True, check=False, timeout=timeout,
+                                env={**os.environ, **(environment or {})}).stdout
     except subprocess.TimeoutExpired:
-        return f'failed nothing within {within} s'
-    answers = [line for line in said.splitlines() if line.startswith(('ok', 'failed'))]
-    return answers[-1] if answers else 'failed without a word'
+        return f'failed to respond within {timeout} s'
+    result_lines = [line for line in output.splitlines() if line.startswith(('ok', 'failed'))]
+    return result_lines[-1] if result_lines else 'failed without output'
 
 
-def row(service, state, probed, did):
-    """A line of the table. "warned" says what could not be tried, and agrees with both."""
-    status, words = probed
-    agrees = status == 'warned' or (status == 'passed') == did.startswith('ok')
+def print_row(service, state, test_result, client_result):
+    """Prints a row of the table. The status "warned" means that something was not tested, so it agrees with any client result."""
+    status, summary = test_result
+    agrees = status == 'warned' or (status == 'passed') == client_result.startswith('ok')
     rows.append(agrees)
-    print(f'{"  " if agrees else "! "}{service:24} {state:52} {status:7} {did.split(" ")[0]:7}'
-          f'{words[:110]}{" | " if words else ""}{did[7:117] if did.startswith("failed") else ""}', flush=True)
+    print(f'{"  " if agrees else "! "}{service:24} {state:52} {status:7} {client_result.split(" ")[0]:7}'
+          f'{summary[:110]}{" | " if summary else ""}{client_result[7:117] if client_result.startswith("failed") else ""}', flush=True)

@@ -5,7 +5,12 @@ import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.hdfs.DistributedFileSystem;
 import org.apache.hadoop.hdfs.protocol.HdfsConstants.SafeModeAction;
 
-/** What the superuser of HDFS does: Admin URL give|take ACCOUNT | enter | leave (safe mode) */
+/**
+ * Changes HDFS as its superuser. Usage:
+ *   Admin URL give USER      creates /_data and makes USER its owner
+ *   Admin URL take           deletes /_data
+ *   Admin URL enter|leave    enters or leaves the safe mode
+ */
 public class Admin {
     public static void main(String[] arguments) {
         try {

@@ -6,7 +6,7 @@ import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 
-/** Writes below /_data with the HDFS data source of a configuration, and reads it again: Files DATASOURCES-FOLDER */
+/** Writes a file below /_data with the HDFS datasource, and reads it back. Usage: Files DATASOURCES-FOLDER */
 public class Files {
     public static void main(String[] arguments) {
         try {

@@ -13,8 +13,8 @@ import org.w3c.dom.Document;
 import org.w3c.dom.NodeList;
 
 /**
- * Starts a member for each axis2.xml, with what its <clustering> says, and waits until all see each other:
- * Members AXIS2-XML...
+ * Starts a member for each axis2.xml, with the settings of its <clustering> element, and waits until all have joined.
+ * Usage: Members AXIS2-XML...
  */
 public class Members {
     public static void main(String[] files) {
@@ -44,7 +44,7 @@ public class Members {
         Config config = new Config();
         config.setProperty("hazelcast.logging.type", "none");
         config.setProperty("hazelcast.phone.home.enabled", "false");
-        config.setProperty("hazelcast.socket.bind.any", "false"); // each node is a machine of its own
+        config.setProperty("hazelcast.socket.bind.any", "false"); // Each member must listen only on the address of its node.
         config.getGroupConfig().setName(path.evaluate(String.format(parameter, "domain"), document).trim());
         config.getNetworkConfig().setPort(port).setPortAutoIncrement(false).setPublicAddress(address);
         config.getNetworkConfig().getInterfaces().setEnabled(true).addInterface(address);

@@ -5,8 +5,9 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
-/** The properties of a Hadoop data source, as analytics-datasources.xml has them. */
+/** Functions that the client programs share. */
 public class Settings {
+    /** Returns the properties of the datasource of that type in analytics-datasources.xml. Throws if there are none. */
     static Map<String, String> of(String datasources, String type) throws Exception {
         File file = new File(datasources, "analytics-datasources.xml");
         NodeList definitions = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(file)
@@ -25,7 +26,7 @@ public class Settings {
         return settings;
     }
 
-    /** Prints what came of it in one line and ends, whatever threads a client left behind. */
+    /** Prints "ok" if the error is null, and otherwise "failed" with its cause. Exits even if client threads still run. */
     static void end(Throwable error) {
         Throwable cause = error;
         while (cause != null && cause.getCause() != null) cause = cause.getCause();

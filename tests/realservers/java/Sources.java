@@ -20,12 +20,12 @@ import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 
 /**
- * Opens the MySQL data sources of a configuration with tomcat-jdbc, as the servers do. Reads lines of standard input,
- * fields separated by tabs, and answers each with "ok ..." or "failed ...":
- *   open DRIVER-JAR DATASOURCES-FOLDER            every one of them
- *   run DRIVER-JAR DATASOURCES-FOLDER NAME SQL    a statement on one
+ * Opens the MySQL datasources of a configuration with tomcat-jdbc, as the products do. Reads one command from each line of
+ * standard input, with tabs between the fields, and responds with "ok ..." or "failed ...":
+ *   open DRIVER-JAR DATASOURCES-FOLDER            opens every datasource
+ *   run DRIVER-JAR DATASOURCES-FOLDER NAME SQL    runs a statement on the datasource NAME
  *   keep DRIVER-JAR DATASOURCES-FOLDER NAME TEXT  writes the text into the table `names` and reads it again
- * The class path holds tomcat-jdbc; each driver has a class loader of its own. Pools stay open between lines.
+ * tomcat-jdbc must be in the class path. Each driver gets its own class loader. The pools stay open between commands.
  */
 public class Sources {
     private static final Map<String, DataSource> pools = new HashMap<>();
@@ -77,7 +77,7 @@ public class Sources {
         }
     }
 
-    /** Name to settings of the data sources that lead to MySQL. */
+    /** Returns the settings of all MySQL datasources in the folder, by datasource name. */
     private static Map<String, Map<String, String>> read(File folder) throws Exception {
         Map<String, Map<String, String>> sources = new LinkedHashMap<>();
         for (File file : folder.listFiles((where, name) -> name.endsWith("-datasources.xml"))) {
@@ -102,7 +102,7 @@ public class Sources {
         return pools.get(key);
     }
 
-    /** The pool's classes again for each driver: it looks for the driver beside its own. */
+    /** Creates a pool in a new class loader, because tomcat-jdbc loads the driver with the pool's own class loader. */
     private static DataSource open(String jar, Map<String, String> settings) throws Exception {
         String[] places = System.getProperty("java.class.path").split(File.pathSeparator);
         URL[] urls = new URL[places.length + 1];

@@ -11,8 +11,8 @@ import org.tmatesoft.svn.core.wc.SVNRevision;
 import org.tmatesoft.svn.core.wc.SVNWCUtil;
 
 /**
- * What the committing node and another one do at their first start, with SVNKit: Synchronize URL USER PASSWORD FOLDER
- * The folder of the super tenant is made where it is missing, a new file is committed, the other node gets it.
+ * Uses SVNKit as two nodes do at their first start. The committing node creates the super tenant's folder if it is missing
+ * and commits a new file, which the other node must then receive. Usage: Synchronize URL USER PASSWORD FOLDER
  */
 public class Synchronize {
     public static void main(String[] arguments) {

@@ -11,15 +11,15 @@ import org.apache.hadoop.hbase.client.Get;
 import org.apache.hadoop.hbase.client.Put;
 import org.apache.hadoop.hbase.client.Table;
 
-/** Makes a table with the HBase data source of a configuration, writes and reads a row: Tables DATASOURCES-FOLDER */
+/** Creates a table with the HBase datasource, and writes and reads a row. Usage: Tables DATASOURCES-FOLDER */
 public class Tables {
     public static void main(String[] arguments) {
         try {
-            System.setProperty("java.version", "1.8.0_0"); // HBase 1 refuses newer ones by their number
+            System.setProperty("java.version", "1.8.0_0"); // HBase 1 refuses the version numbers of later Java releases.
             Configuration configuration = HBaseConfiguration.create();
             for (Map.Entry<String, String> one : Settings.of(arguments[0], "HBASE").entrySet())
                 configuration.set(one.getKey(), one.getValue());
-            // A server that does not serve is told in seconds here, in minutes there.
+            // With the default limits, the client would take minutes to report a server that does not respond.
             configuration.setInt("hbase.client.retries.number", 3);
             configuration.setInt("hbase.rpc.timeout", 5000);
             configuration.setInt("hbase.client.operation.timeout", 10000);
