@@ -61,7 +61,7 @@ def enter_namespaces():
         sys.exit('Run this as root: the simulated hosts need namespaces and several users.')
     with tempfile.TemporaryDirectory(prefix='lab') as folder:
         os.chmod(folder, 0o755)
-        # The shell is the first process, so that it collects the exit codes of orphaned processes.
+        # The shell becomes process 1 of the namespace, so that it collects the exit codes of orphaned processes.
         command = ['unshare', '--net', '--mount', '--pid', '--uts', '--fork', '--mount-proc', '--kill-child',
                    'sh', '-c', '"$@"; exit', '-', sys.executable, '-B', *sys.argv]
         sys.exit(subprocess.call(command, env=dict(os.environ, DAS_LAB_FOLDER=folder)))
@@ -105,6 +105,7 @@ class Host:
         (etc / 'sudoers').chmod(0o440)
 
     def _boot(self, lab, programs):
+        """Starts sshd in the namespaces of the host, and waits until it listens. The folder `programs` becomes /usr/bin."""
         run('ip', 'addr', 'add', f'{self.address}/32', 'dev', 'lo')
         log_path = self.root / 'sshd.log'
         with open(log_path, 'w') as log:
@@ -160,6 +161,7 @@ class Lab:
         run(self.program, 'sample', '--out', work / 'plan', env=self.environment)
 
     def _create_etc_template(self):
+        """Creates the files that each host copies into its /etc, including the users "admin" and "wso2"."""
         etc = self.work / 'etc'
         run('cp', '-a', *filter(os.path.exists, (f'/etc/{name}' for name in SHARED_ETC_FILES.split())), etc)
         password_hash = run('openssl', 'passwd', '-6', ADMIN_PASSWORD).strip()
