@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
-# MySQL Connector/J 5.1.49 with rewriteBatchedStatements=true: executeBatch() ends in a NullPointerException where a
-# row binds a stream without a length, PreparedStatement.setBinaryStream(int, InputStream), which JDBC 4.0 allows.
-# The same batch passes without the option, and with Connector/J 8.0.33 in either case. Callers who catch SQLException
-# lose the batch and their thread.
+# With rewriteBatchedStatements=true, executeBatch() of MySQL Connector/J 5.1.49 throws a NullPointerException if a row binds
+# a stream without a length. JDBC 4.0 allows that with PreparedStatement.setBinaryStream(int, InputStream). The same batch
+# succeeds without the option, and with Connector/J 8.0.33. A caller that catches only SQLException loses the batch, and its
+# thread ends.
 # Seen on MySQL 5.7.20:
 #   5.1.49 rewriteBatchedStatements=false: stored 2
 #   5.1.49 rewriteBatchedStatements=true: java.lang.NullPointerException
 #   8.0.33 rewriteBatchedStatements=true: stored 2
-# Needs: maven, micromamba, a JDK; runs in a network namespace of its own.
+# Needs: maven, micromamba, a JDK. The script runs in its own network namespace.
 set -euo pipefail
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Hazelcast 3.5.4: a member whose public address is 127.0.0.1 tells the others that its port is 0, although it listens
-# on the port that was configured. With any other address the port is right. Logs then name [127.0.0.1]:0, which looks
-# like a port that was taken.
+# A member of Hazelcast 3.5.4 whose public address is 127.0.0.1 announces port 0, although it listens on the configured
+# port. With any other address it announces the correct port. The logs then show [127.0.0.1]:0, which wrongly suggests
+# that the configured port was in use.
 # Seen:
-#   public address 127.0.0.1: listens on 4000, says 127.0.0.1:0
-#   public address 127.0.0.2: listens on 4000, says 127.0.0.2:4000
-# Needs: maven, a JDK; runs in a network namespace of its own.
+#   public address 127.0.0.1: listens on 4000, announces 127.0.0.1:0
+#   public address 127.0.0.2: listens on 4000, announces 127.0.0.2:4000
+# Needs: maven, a JDK. The script runs in its own network namespace.
 set -euo pipefail
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -25,16 +25,16 @@ public class Member {
         config.getNetworkConfig().getJoin().getMulticastConfig().setEnabled(false);
         HazelcastInstance member = Hazelcast.newHazelcastInstance(config);
         new java.net.Socket("127.0.0.1", 4000).close();
-        java.net.InetSocketAddress said = member.getCluster().getLocalMember().getSocketAddress();
-        System.out.println("public address " + address[0] + ": listens on 4000, says "
-                + said.getAddress().getHostAddress() + ":" + said.getPort());
+        java.net.InetSocketAddress announced = member.getCluster().getLocalMember().getSocketAddress();
+        System.out.println("public address " + address[0] + ": listens on 4000, announces "
+                + announced.getAddress().getHostAddress() + ":" + announced.getPort());
         Runtime.getRuntime().halt(0);
     }
 }
 JAVA
 javac -cp hazelcast-3.5.4.jar Member.java
-# shellcheck disable=SC2016 # the inner shell's
+# shellcheck disable=SC2016 # The inner shell expands the variable.
 unshare --map-root-user --net sh -c 'ip link set lo up
     for address in 127.0.0.1 127.0.0.2; do java -cp .:hazelcast-3.5.4.jar Member $address 2> /dev/null; done' | tee seen
-grep -q 'public address 127.0.0.1: listens on 4000, says 127.0.0.1:0$' seen
-grep -q 'public address 127.0.0.2: listens on 4000, says 127.0.0.2:4000$' seen
+grep -q 'public address 127.0.0.1: listens on 4000, announces 127.0.0.1:0$' seen
+grep -q 'public address 127.0.0.2: listens on 4000, announces 127.0.0.2:4000$' seen

@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
-# Hazelcast 3.5.4: a member that gets SIGTERM ends without handing over its data, and a member that has just joined
-# does not have its copies yet. So a rolling restart of two members loses counters, although one of them runs at all
-# times and each counter has a backup. They read 0 afterwards, without an error. Carbon counts its task servers in one.
-# Seen (how many depends on the machine):
+# A member of Hazelcast 3.5.4 that receives SIGTERM exits without handing over its data, and a member that has just joined
+# has no backups yet. A rolling restart of two members therefore loses counters, although one member always runs and each
+# counter is configured with a backup. A lost counter reads 0, without an error. WSO2 Carbon counts its task servers in
+# such a counter.
+# Seen (the number of lost counters depends on the computer):
 #   stopped right after the other joined: lost some
 #   stopped once the cluster is safe: lost none
-# Needs: maven, a JDK; runs in a network namespace of its own.
+# Needs: maven, a JDK. The script runs in its own network namespace.
 set -euo pipefail
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -18,19 +19,19 @@ import com.hazelcast.core.*;
 import java.util.stream.IntStream;
 
 public class Member {
-    public static void main(String[] kind) throws Exception {
+    public static void main(String[] mode) throws Exception {
         Config config = new Config();
         config.setProperty("hazelcast.logging.type", "none");
         config.setProperty("hazelcast.phone.home.enabled", "false");
         config.getNetworkConfig().getJoin().getMulticastConfig().setEnabled(false);
         config.getNetworkConfig().getJoin().getTcpIpConfig().setEnabled(true).addMember("127.0.0.1");
         HazelcastInstance member = Hazelcast.newHazelcastInstance(config);
-        if (kind[0].equals("older")) {
+        if (mode[0].equals("older")) {
             IntStream.range(0, 1000).forEach(i -> member.getAtomicLong("count" + i).set(2));
             System.out.println("ready");
             return;
         }
-        if (kind[0].equals("patient")) {
+        if (mode[0].equals("wait-until-safe")) {
             do
                 Thread.sleep(5000);
             while (!member.getPartitionService().isClusterSafe());
@@ -61,8 +62,8 @@ rm older
 SH
 restart() { timeout 300 unshare --map-root-user --net sh restart.sh "$1"; }
 {
-    echo "stopped right after the other joined: $(restart hasty)"
-    echo "stopped once the cluster is safe: $(restart patient)"
+    echo "stopped right after the other joined: $(restart do-not-wait)"
+    echo "stopped once the cluster is safe: $(restart wait-until-safe)"
 } | tee seen
 grep -q 'right after the other joined: lost some$' seen
 grep -q 'once the cluster is safe: lost none$' seen

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# libzip 1.10 and later write an empty file that is to be deflated as two bytes, but copy the same entry out of another
-# zip (zip_source_zip) as none. So who copies what did not change instead of compressing it again, to get the same zip
-# from the same files, gets another one, two bytes shorter for each empty file. 1.9.2 gives the same zip both ways.
+# libzip 1.10 and later compress an empty file to two bytes, but write no bytes when they copy the same entry from another
+# zip with zip_source_zip(). A program that copies unchanged entries, instead of compressing them again, therefore gets
+# a different zip from the same files: it is two bytes shorter for each empty file. libzip 1.9.2 writes the same zip both ways.
 # Seen:
 #   libzip 1.9.2: written 118 bytes, copied 118
 #   libzip 1.10.1: written 118 bytes, copied 116
@@ -16,7 +16,7 @@ cat > copy.c <<'C'
 #include <stdlib.h>
 #include <zip.h>
 
-/* A zip with one empty file, new or out of `from`. */
+/* Creates a zip with one empty file in `bytes`, and returns its size. The file is copied from `from` unless that is NULL. */
 static size_t make(char **bytes, zip_t *from)
 {
     zip_error_t error;

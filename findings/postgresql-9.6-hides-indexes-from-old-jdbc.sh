@@ -1,14 +1,13 @@
 #!/usr/bin/env bash
-# PostgreSQL JDBC 9.4-1201, of the time when servers were 9.4, signs in to PostgreSQL 9.6 and to 18, reads and writes
-# there, and lists tables, columns and keys; but DatabaseMetaData.getIndexInfo() fails: it asks the catalogue for a
-# column that 9.6 has taken away. Tools that copy a schema or look for a missing index stop at that only. 9.4.1212, the
-# last one for Java 7, lists the indexes of all three.
+# PostgreSQL JDBC 9.4-1201 can sign in to PostgreSQL 9.6 and 18, read and write data, and list tables, columns and keys.
+# Only DatabaseMetaData.getIndexInfo() fails, because it queries a catalog column that PostgreSQL 9.6 has removed. This stops
+# tools that copy a schema or search for a missing index. JDBC 9.4.1212 for Java 7 lists the indexes on all tested servers.
 # Seen:
 #   PostgreSQL 9.5.4, JDBC 9.4-1201: indexes [records_pkey]
 #   PostgreSQL 9.6.3, JDBC 9.4-1201: ERROR: column am.amcanorder does not exist
 #   PostgreSQL 18.4, JDBC 9.4-1201: ERROR: column am.amcanorder does not exist
 #   PostgreSQL 9.5.4, 9.6.3 and 18.4, JDBC 9.4.1212: indexes [records_pkey]
-# Needs: root, maven, micromamba, a JDK; runs in a network namespace of its own.
+# Needs: root, maven, micromamba, a JDK. The script runs in its own network namespace.
 set -euo pipefail
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# svnclientadapter 1.10.12 (Subclipse's, which Java programs use where SVNKit is missing) with a command-line svn of 1.10
-# or newer reports no new files: it looks for "version 1.1" in what `svn --version` says, finds it in 1.14, and asks
-# `svn status -q`, as Subversion 1.1 needed it. Who adds what the status calls unversioned commits nothing, and hears
-# of no error. The same svn passes once it calls itself 1.9.7.
+# Java programs use Subclipse's svnclientadapter if SVNKit is missing. Its version 1.10.12 reports no new files with a
+# command-line svn of 1.10 or later. It searches the output of `svn --version` for "version 1.1", which also matches 1.14,
+# and then runs `svn status -q` as for Subversion 1.1. A program that adds the unversioned files therefore commits nothing,
+# and gets no error. The same svn works if it reports the version 1.9.7.
 # Seen with svn 1.14.2:
 #   svn as it is: 0 new files
 #   svn that calls itself 1.9.7: 1 new files
@@ -35,7 +35,7 @@ public class Status {
 JAVA
 javac -cp "$jar" Status.java
 mkdir older
-# shellcheck disable=SC2016 # the script's own
+# shellcheck disable=SC2016 # The generated script expands the variables.
 printf '#!/bin/sh\n[ "$1" = --version ] && exec echo "svn, version 1.9.7 (r1800392)"\nexec %s "$@"\n' "$(command -v svn)" > older/svn
 chmod +x older/svn
 echo "svn as it is: $(java -cp ".:$jar" Status "$work/checkout")" | tee seen
