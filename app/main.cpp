@@ -2,6 +2,7 @@
 #include "look/desktoplook.h"
 #include "page/planpage.h"
 #include "plan/secrets.h"
+#include "session/generatedpasswords.h"
 #include "session/plansession.h"
 #include "session/rememberedpasswords.h"
 #include "session/sandboxrun.h"
@@ -167,6 +168,7 @@ int main(int argc, char *argv[])
         // window has appeared.
         QApplication::setWindowIcon(QIcon(u":/das/appicon/das-setup-wizard.svg"_s));
         das::RememberedPasswords::of(session).setKeyring(keyring);
+        das::GeneratedPasswords::of(session).setKeyring(keyring);
         if (!parser.isSet(pageOptionName))
             wizard.showOpenedPlan();
         wizard.offerRecovery();

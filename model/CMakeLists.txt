@@ -22,6 +22,7 @@ set(sources
     plan/settings.cpp
     plan/sparklinks.cpp
     plan/secrets.cpp
+    plan/secretsfile.cpp
     document/ciphertext.cpp
     document/planedit.cpp
     document/propertiesedit.cpp

@@ -59,6 +59,7 @@ add_library(das_wizard STATIC
     nodes/nodetablemodel.cpp
     nodes/pastepopover.cpp
     nodes/rangeexpansion.cpp
+    nodes/securityform.cpp
     nodes/suggestions.cpp
     page/dialogs.cpp
     page/planpage.cpp
@@ -80,6 +81,7 @@ add_library(das_wizard STATIC
     review/worddiff.cpp
     session/deploymentstate.cpp
     session/derivedvalues.cpp
+    session/generatedpasswords.cpp
     session/planrecovery.cpp
     session/plansession.cpp
     session/recentplans.cpp

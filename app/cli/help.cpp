@@ -91,7 +91,9 @@ QList<HelpRow> environmentVariableRows()
             {QString::fromLatin1(kSvnPasswordVariable),
              Text::tr("The password of the %1 user").arg(u"Subversion"_s)},
             {QString::fromLatin1(kAdminPasswordVariable),
-             Text::tr("The password of the product's administrator, for the test event")}};
+             Text::tr("The password of the product's administrator")},
+            {QString::fromLatin1(kKeystorePasswordVariable),
+             Text::tr("The password of the cluster's keystore")}};
 }
 
 QList<HelpRow> exitCodeRows()

@@ -4,13 +4,10 @@
 #include "keyring/keyring.h"
 #include "keyring/keyringkeys.h"
 #include "plan/databases.h"
-#include "plan/jsontree.h"
-#include "plan/secrets.h"
-#include "support/fileio.h"
+#include "plan/secretsfile.h"
 #include "support/text.h"
 
 #include <QEventLoop>
-#include <QFileInfo>
 #include <QTimer>
 
 #include <termios.h>
@@ -49,52 +46,17 @@ private:
     bool m_isStdinTerminal = false;
 };
 
-/// Returns whether the password `name` is only used to sign in. Such a password is optional, is
-/// asked for only when a server requires it, and must never reach a configuration file.
-bool isSignInPassword(const QString &name)
+/// Returns whether the password `name` is read only by the commands that name it. Such a password
+/// is never prompted for while it is optional.
+bool isReadOnRequest(const QString &name)
 {
-    return name == kSshPasswordName || name == kAdminPasswordName;
+    return name == kSshPasswordName || name == kAdminPasswordName || name == kKeystorePasswordName;
 }
 
-/// Returns whether `key` is a valid name for a password in the secrets file, such as "svn.password"
-/// or "connections.NAME.password".
-bool isPasswordName(const QString &key)
+/// Returns whether the password `name` may have been saved for this plan when it was generated.
+bool isGeneratedFor(const ClusterPlan &plan, const QString &name)
 {
-    const bool hasPasswordKeyPrefix =
-        key.startsWith("connections."_L1) || key.startsWith("databases."_L1);
-    return key == kDatabasePasswordName || key == kSvnPasswordName || isSignInPassword(key) ||
-           (hasPasswordKeyPrefix && key.endsWith(".password"_L1) && key.count(u'.') >= 2);
-}
-
-Result<> readSecretsFile(const QString &path, Secrets &secrets)
-{
-    const Result<QByteArray> bytes = readFile(path);
-    if (!bytes)
-        return tl::unexpected(bytes.error());
-    constexpr QFileDevice::Permissions kGroupAndOtherAccess =
-        QFileDevice::ReadGroup | QFileDevice::WriteGroup | QFileDevice::ReadOther |
-        QFileDevice::WriteOther;
-    if (QFileInfo(path).permissions() & kGroupAndOtherAccess)
-        return fail(Text::tr("other users can access this file; run chmod 600 on it"), path);
-    const Result<JsonNode> secretsJson = parseJson(*bytes, path);
-    if (!secretsJson)
-        return tl::unexpected(secretsJson.error());
-    if (secretsJson->kind != JsonNode::Kind::Object)
-        return fail(Text::tr("must be a JSON object: {...}"), path, secretsJson->line);
-    for (const JsonMember &passwordEntry : secretsJson->members) {
-        if (!isPasswordName(passwordEntry.key))
-            return fail(
-                Text::tr("unknown key; use %1 and %2").arg(kDatabasePasswordName, kSvnPasswordName),
-                path, passwordEntry.line);
-        if (passwordEntry.value.kind != JsonNode::Kind::Text)
-            return fail(Text::tr("%1: must be text in quotes").arg(passwordEntry.key), path,
-                        passwordEntry.line);
-        if (secrets.contains(passwordEntry.key))
-            return fail(Text::tr("%1: duplicate key").arg(passwordEntry.key), path,
-                        passwordEntry.line);
-        secrets.insert(passwordEntry.key, passwordEntry.value.text);
-    }
-    return {};
+    return generatedPasswordNames(plan).contains(name);
 }
 
 /// Reads the passwords that are still missing from the keyring and adds them to `secrets`. All
@@ -105,7 +67,9 @@ void readFromKeyring(const QStringList &names, const ClusterPlan &plan,
     QEventLoop loop;
     int pendingKeyringReadCount = 0;
     for (const QString &name : names) {
-        const QString key = keyringKey(plan, name);
+        const QString key = isGeneratedFor(plan, name)
+                                ? generatedPasswordKey(context.planFile(), name)
+                                : keyringKey(plan, name);
         if (secrets.contains(name) || key.isEmpty())
             continue;
         ++pendingKeyringReadCount;
@@ -144,7 +108,7 @@ namespace {
 /// an Oracle schema, because a schema usually shares the password of its database connection.
 bool shouldPromptFor(const QString &name, const ClusterPlan &plan)
 {
-    if (isSignInPassword(name))
+    if (isReadOnRequest(name))
         return false;
     return std::ranges::none_of(sharedDatabases(), [&](const SharedDatabase &sharedDatabase) {
         return databasePasswordName(sharedDatabase.key) == name &&
@@ -154,13 +118,41 @@ bool shouldPromptFor(const QString &name, const ClusterPlan &plan)
 
 Error missingPasswordError(const QString &name)
 {
-    const char *environmentVariable = name == kDatabasePasswordName ? kDatabasePasswordVariable
-                                      : name == kSvnPasswordName    ? kSvnPasswordVariable
-                                                                    : nullptr;
+    const char *environmentVariable = passwordVariable(name);
     if (environmentVariable == nullptr)
         return {Text::tr("%1 is missing. Enter it when prompted, or use --secrets FILE").arg(name)};
     return {Text::tr("%1 is missing. Enter it when prompted, or use --secrets FILE or %2")
                 .arg(name, QLatin1StringView(environmentVariable))};
+}
+
+/// Returns the passwords of `secretsFile`, and those in `names` that another source has. Never
+/// prompts.
+Result<Secrets> readStoredSecrets(const QString &secretsFile, const QStringList &names,
+                                  const ClusterPlan &plan, const CommandContext &context)
+{
+    Result<Secrets> secrets = secretsFile.isEmpty() ? Secrets() : readSecretsFile(secretsFile);
+    if (!secrets)
+        return secrets;
+    secrets->removeIf([&names](Secrets::iterator secret) {
+        return isReadOnRequest(secret.key()) && !names.contains(secret.key());
+    });
+    const QString databasePasswordAlias = u"connections.%1.password"_s.arg(plan.connection().name);
+    if (secrets->contains(databasePasswordAlias) && !secrets->contains(kDatabasePasswordName))
+        secrets->insert(kDatabasePasswordName, secrets->take(databasePasswordAlias));
+    for (const QString &name : names) {
+        if (!secrets->contains(name) && context.streams.environment.contains(name))
+            secrets->insert(name, context.streams.environment.value(name));
+        if (secrets->contains(name) || !isGeneratedFor(plan, name))
+            continue;
+        Result<Secrets> saved = readSecretsBeside(context.planFile());
+        if (!saved)
+            return saved;
+        if (saved->contains(name))
+            secrets->insert(name, saved->value(name));
+    }
+    if (context.streams.keyring != nullptr)
+        readFromKeyring(names, plan, context, *secrets);
+    return secrets;
 }
 
 } // namespace
@@ -169,25 +161,11 @@ Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requi
                             const ClusterPlan &plan, const CommandContext &context,
                             const QStringList &optionalPasswordNames)
 {
-    Secrets secrets;
-    if (!secretsFile.isEmpty()) {
-        const Result<> readResult = readSecretsFile(secretsFile, secrets);
-        if (!readResult)
-            return tl::unexpected(readResult.error());
-    }
-    secrets.removeIf([&](Secrets::iterator secret) {
-        return isSignInPassword(secret.key()) &&
-               !(requiredNames + optionalPasswordNames).contains(secret.key());
-    });
-    const QString databasePasswordAlias = u"connections.%1.password"_s.arg(plan.connection().name);
-    if (secrets.contains(databasePasswordAlias) && !secrets.contains(kDatabasePasswordName))
-        secrets.insert(kDatabasePasswordName, secrets.take(databasePasswordAlias));
-    for (const auto &[name, password] : context.streams.environment.asKeyValueRange()) {
-        if ((requiredNames + optionalPasswordNames).contains(name) && !secrets.contains(name))
-            secrets.insert(name, password);
-    }
-    if (context.streams.keyring != nullptr)
-        readFromKeyring(requiredNames + optionalPasswordNames, plan, context, secrets);
+    Result<Secrets> stored =
+        readStoredSecrets(secretsFile, requiredNames + optionalPasswordNames, plan, context);
+    if (!stored)
+        return stored;
+    Secrets secrets = *stored;
     for (const QString &name : requiredNames) {
         if (secrets.contains(name))
             continue;
@@ -205,6 +183,17 @@ Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requi
             secrets.insert(name, value);
     }
     return secrets;
+}
+
+Result<QString> generateAndSavePassword(const QString &name, const CommandContext &context)
+{
+    const QString password = generatePassword();
+    return saveSecretBeside(context.planFile(), name, password).map([&] {
+        context.printMessage(Text::tr("%1 was generated and saved in %2. Keep this file private, "
+                                      "and back it up")
+                                 .arg(name, secretsFileBeside(context.planFile())));
+        return password;
+    });
 }
 
 Result<QString> readSshPassword(const ClusterPlan &plan, const CommandContext &context)

@@ -5,16 +5,21 @@
 namespace das {
 
 /// Collects passwords by name, such as "svn.password". The sources are tried in this order:
-/// `secretsFile` (unless empty), the environment, the keyring, and a prompt on the terminal.
+/// `secretsFile` (unless empty), the environment, the secrets file beside the plan (only for
+/// generatedPasswordNames()), the keyring, and a prompt on the terminal.
 ///
 /// Fails if a required password is not found. Fails if `secretsFile` is unreadable, invalid or
 /// accessible to other users. The error never contains a password.
 ///
-/// The result contains the SSH password and the administrator's password only if one of the two
-/// lists names them.
+/// The result contains the passwords of the SSH user, the administrator and the keystore only if
+/// one of the two lists names them.
 Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requiredNames,
                             const ClusterPlan &plan, const CommandContext &context,
                             const QStringList &optionalPasswordNames = {});
+
+/// Generates the password `name`, saves it in the secrets file beside the plan, and tells the user
+/// where it is. Fails if that file cannot be written.
+Result<QString> generateAndSavePassword(const QString &name, const CommandContext &context);
 
 /// Returns the SSH user's password from the file of --secrets or from the keyring, or an empty
 /// string if neither has it. Never prompts. Fails if the secrets file cannot be used.

@@ -2,6 +2,7 @@
 
 #include "plan/databases.h"
 
+#include <QFileInfo>
 #include <QUrl>
 
 #include <algorithm>
@@ -74,8 +75,6 @@ QString keyringKey(const ClusterPlan &plan, const QString &name)
 {
     if (name == kSshPasswordName)
         return sshKeyringKey(plan);
-    if (name == kAdminPasswordName)
-        return plan.nodes.isEmpty() ? QString() : u"admin %1"_s.arg(hostListOf(plan));
     if (name == kSvnPasswordName)
         return svnKeyringKey(plan.deploymentSync);
     for (const DatabaseConnection &connection : plan.connections) {
@@ -92,6 +91,12 @@ QString keyringKey(const ClusterPlan &plan, const QString &name)
                                   databaseUserOf(plan, database));
     }
     return {};
+}
+
+QString generatedPasswordKey(const QString &planFile, const QString &name)
+{
+    const QString path = QFileInfo(planFile).canonicalFilePath();
+    return path.isEmpty() ? QString() : u"%1 %2"_s.arg(name, path);
 }
 
 QStringList passwordNamesToLookUp(const ClusterPlan &plan)

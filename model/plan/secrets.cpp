@@ -1,22 +1,46 @@
 #include "plan/secrets.h"
 
+#include <algorithm>
+#include <array>
+
 namespace das {
+
+namespace {
+
+struct PasswordVariable {
+    QLatin1StringView passwordName;
+    const char *variable;
+};
+constexpr std::array kPasswordVariables{
+    PasswordVariable{kDatabasePasswordName, kDatabasePasswordVariable},
+    PasswordVariable{kSvnPasswordName, kSvnPasswordVariable},
+    PasswordVariable{kAdminPasswordName, kAdminPasswordVariable},
+    PasswordVariable{kKeystorePasswordName, kKeystorePasswordVariable}};
+
+} // namespace
+
+const char *passwordVariable(const QString &name)
+{
+    const auto *found =
+        std::ranges::find(kPasswordVariables, name, &PasswordVariable::passwordName);
+    return found == kPasswordVariables.end() ? nullptr : found->variable;
+}
 
 Secrets secretsFromEnvironment()
 {
-    Secrets secrets{{kDatabasePasswordName, qEnvironmentVariable(kDatabasePasswordVariable)},
-                    {kSvnPasswordName, qEnvironmentVariable(kSvnPasswordVariable)},
-                    {kAdminPasswordName, qEnvironmentVariable(kAdminPasswordVariable)}};
-    // Treat an empty password as missing, because CI systems pass unset secrets as empty variables.
-    secrets.removeIf([](Secrets::iterator secret) { return secret->isEmpty(); });
+    Secrets secrets;
+    for (const auto &[name, variable] : kPasswordVariables) {
+        // An empty password counts as missing, because CI systems pass unset secrets that way.
+        if (!qEnvironmentVariableIsEmpty(variable))
+            secrets.insert(name, qEnvironmentVariable(variable));
+    }
     return secrets;
 }
 
 void clearPasswordVariables()
 {
-    qunsetenv(kDatabasePasswordVariable);
-    qunsetenv(kSvnPasswordVariable);
-    qunsetenv(kAdminPasswordVariable);
+    for (const PasswordVariable &password : kPasswordVariables)
+        qunsetenv(password.variable);
 }
 
 } // namespace das

@@ -30,6 +30,12 @@ constexpr const char *kDatabasePasswordVariable = "DAS_SETUP_MYSQL_PASSWORD";
 constexpr const char *kSvnPasswordVariable = "DAS_SETUP_SVN_PASSWORD";
 /// The environment variable that can supply the administrator's password.
 constexpr const char *kAdminPasswordVariable = "DAS_SETUP_ADMIN_PASSWORD";
+/// The environment variable that can supply the keystore's password.
+constexpr const char *kKeystorePasswordVariable = "DAS_SETUP_KEYSTORE_PASSWORD";
+
+/// Returns the environment variable that can supply the password `name`, or nullptr if there is
+/// none.
+const char *passwordVariable(const QString &name);
 
 /// Reads the passwords from the environment variables above. Ignores empty variables.
 Secrets secretsFromEnvironment();

@@ -311,6 +311,18 @@ constexpr Setting kEventProcessorSettings[]{
                                       "The server never deletes its files in cep_persistence.")},
 };
 
+constexpr Setting kSecuritySettings[]{
+    {.key = "ownAdminLogin"_L1,
+     .accessor = kPlainFieldAccessor<&SecurityPlan::ownAdminPassword>,
+     .presence = OmittedIfDefault,
+     .label = QT_TRANSLATE_NOOP("das", "Set the administrator's pass&word"),
+     .help = QT_TRANSLATE_NOOP("das", "Otherwise each node keeps the password that it has. In the "
+                                      "product pack, that is admin.")},
+    {.key = "keystore"_L1,
+     .accessor = kPlainFieldAccessor<&SecurityPlan::keystore>,
+     .presence = OmittedIfDefault},
+};
+
 constexpr Setting kSshSettings[]{
     {.key = "user"_L1,
      .accessor = kPlainFieldAccessor<&SshPlan::user>,
@@ -451,6 +463,11 @@ std::span<const Setting> settingsOf(const SparkPlan &)
 std::span<const Setting> settingsOf(const EventProcessorPlan &)
 {
     return kEventProcessorSettings;
+}
+
+std::span<const Setting> settingsOf(const SecurityPlan &)
+{
+    return kSecuritySettings;
 }
 
 std::span<const Setting> settingsOf(const SshPlan &)

@@ -50,6 +50,7 @@ std::span<const Setting> settingsOf(const DeploymentSyncPlan &);
 std::span<const Setting> settingsOf(const ClusterSettings &);
 std::span<const Setting> settingsOf(const SparkPlan &);
 std::span<const Setting> settingsOf(const EventProcessorPlan &);
+std::span<const Setting> settingsOf(const SecurityPlan &);
 std::span<const Setting> settingsOf(const SshPlan &);
 std::span<const Setting> settingsOf(const NodePlan &);
 
@@ -63,6 +64,7 @@ void visitSectionsAfterDatabases(auto &visitor, auto &plan)
     visitor.visitObject("cluster"_L1, plan.cluster);
     visitor.visitObject("spark"_L1, plan.spark);
     visitor.visitObject("eventProcessor"_L1, plan.eventProcessor, KeyPresence::Optional);
+    visitor.visitObject("security"_L1, plan.security, KeyPresence::OmittedIfDefault);
     visitor.visitObject("ssh"_L1, plan.ssh, KeyPresence::OmittedIfDefault);
     visitor.visitList("nodes"_L1, plan.nodes);
 }

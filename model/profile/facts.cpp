@@ -196,6 +196,7 @@ NodeFactsBuilder::NodeFactsBuilder(const ProductProfile &profile, const ClusterP
     addPlanSettingVariables(m_clusterWideFacts, "cluster"_L1, plan.cluster);
     addPlanSettingVariables(m_clusterWideFacts, "spark"_L1, plan.spark);
     addPlanSettingVariables(m_clusterWideFacts, "eventProcessor"_L1, plan.eventProcessor);
+    addPlanSettingVariables(m_clusterWideFacts, "security"_L1, plan.security);
     addInstallationVariables(m_clusterWideFacts, installedSettings, taskServerCount(plan));
     addJarListVariables(m_clusterWideFacts, plan);
     addDeploymentSyncVariables(m_clusterWideFacts, plan, secrets, installedSettings);

@@ -75,6 +75,8 @@ struct HomeNames {
 
     // The remaining members describe installations that are already part of a cluster.
 
+    /// True if someone has edited the configuration files, as in an imported cluster.
+    bool isConfigured = false;
     /// True if the node's address in axis2.xml is a placeholder that is filled in at startup, as is
     /// common in containers.
     bool hasPlaceholderMemberHost = false;

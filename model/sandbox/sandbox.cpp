@@ -5,6 +5,7 @@
 #include "pack/packproduct.h"
 #include "pack/unpack.h"
 #include "plan/planjson.h"
+#include "plan/secretsfile.h"
 #include "probe/databases/preparation.h"
 #include "probe/preparedatabases.h"
 #include "profile/profilecatalog.h"
@@ -17,19 +18,12 @@
 
 #include <QDir>
 #include <QJsonDocument>
-#include <QRandomGenerator>
 
 #include <algorithm>
 
 namespace das {
 
 namespace {
-
-QString generateSandboxPassword()
-{
-    QRandomGenerator &random = *QRandomGenerator::system();
-    return QString::number(random.generate64(), 36) + QString::number(random.generate64(), 36);
-}
 
 Result<const ProductProfile *> profileOfSandboxPack(const QString &path)
 {
@@ -186,7 +180,7 @@ Result<> Sandbox::writePlanAndSecrets()
         QJsonDocument::fromJson(readFile(secretsFile()).value_or(QByteArray())).object();
     for (const QLatin1StringView name : {kDatabasePasswordName, kSvnPasswordName}) {
         if (secrets.value(name).toString().isEmpty())
-            secrets.insert(name, generateSandboxPassword());
+            secrets.insert(name, generatePassword());
         m_work.secrets.insert(name, secrets.value(name).toString());
     }
     return writeFile(secretsFile(), QJsonDocument(secrets).toJson(), kPrivateFileMode)

@@ -136,7 +136,9 @@ DeploymentPasswords choosePasswords(const ClusterWork &work, const QList<NodeSta
     chosen.secrets = complete.secrets;
     // Database passwords stand in for each other, so they can only be left out together.
     QStringList databaseNames = complete.secrets.keys();
-    databaseNames.removeAll(kSvnPasswordName);
+    for (const QLatin1StringView name :
+         {kSvnPasswordName, kAdminPasswordName, kKeystorePasswordName})
+        databaseNames.removeAll(name);
     const auto isSettled = [&](const QString &name) {
         return installed.contains(name) || replacedNames.contains(name);
     };

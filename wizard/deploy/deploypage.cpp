@@ -11,6 +11,7 @@
 #include "diagram/diagramview.h"
 #include "look/grid.h"
 #include "review/plannedchanges.h"
+#include "session/generatedpasswords.h"
 #include "session/sandboxrun.h"
 #include "widgets/controls.h"
 #include "widgets/plantable.h"
@@ -19,6 +20,7 @@
 #include <QFileInfo>
 #include <QHBoxLayout>
 #include <QHideEvent>
+#include <QPointer>
 #include <QStackedWidget>
 #include <QTabBar>
 
@@ -107,9 +109,14 @@ QString DeployPage::reasonNotReady() const
     if (const PlannedChanges::State state = PlannedChanges::of(session()).state();
         state == PlannedChanges::State::Outdated || state == PlannedChanges::State::Running)
         return tr("Comparing the files...");
-    if (const QStringList missing = m_target->missingPasswords(); !missing.isEmpty())
-        return tr("Enter the %1 password").arg(serviceTitlesForPasswords(plan(), missing.first(1)));
-    return {};
+    const QStringList missing = m_target->missingPasswords();
+    if (missing.isEmpty())
+        return {};
+    if (missing.first() == kAdminPasswordName)
+        return tr("Enter or generate the administrator password");
+    if (missing.first() == kKeystorePasswordName)
+        return tr("Enter the keystore password");
+    return tr("Enter the %1 password").arg(serviceTitlesForPasswords(plan(), missing.first(1)));
 }
 
 QString DeployPage::helpText() const
@@ -336,7 +343,21 @@ void DeployPage::forget()
     setDrawingShown(false);
 }
 
+/// Saves the generated passwords, so that no node gets one that could be lost, and then deploys.
 void DeployPage::begin()
+{
+    GeneratedPasswords::of(session()).saveThenCall([page = QPointer(this)](const Result<> &saved) {
+        if (page.isNull() || page->m_phase == DeployPhase::Writing)
+            return;
+        if (saved)
+            return page->confirmAndStart();
+        page->m_panel->showMessage(
+            {u"error"_s, tr("The generated passwords are not saved, so nothing was deployed"),
+             saved.error().text()});
+    });
+}
+
+void DeployPage::confirmAndStart()
 {
     m_target->confirm([this](bool yes) {
         if (yes && m_phase != DeployPhase::Writing && reasonNotReady().isEmpty())

@@ -56,6 +56,7 @@ private:
     void showReady();
     void forget();
     void begin();
+    void confirmAndStart();
     void start();
     void showProgress(int done);
     void finish(DeployPhase end, const DeployMessage &message);

@@ -22,6 +22,8 @@ DeployPasswords::DeployPasswords(PlanSession &session) : m_session(session)
     };
     add({}, kDatabasePasswordName, u"writeDatabasePasswordEdit"_s);
     add(DeployPage::tr("S&ubversion password"), kSvnPasswordName, u"writeSvnPasswordEdit"_s);
+    add(DeployPage::tr("Administrator password"), kAdminPasswordName, u"writeAdminPasswordEdit"_s);
+    add(DeployPage::tr("Keystore password"), kKeystorePasswordName, u"writeKeystorePasswordEdit"_s);
     hideAll();
 }
 

@@ -7,6 +7,7 @@
 #include "nodes/nodetable.h"
 #include "nodes/nodetablemodel.h"
 #include "nodes/pastepopover.h"
+#include "nodes/securityform.h"
 #include "widgets/controls.h"
 #include "widgets/emptystate.h"
 #include "widgets/form.h"
@@ -29,8 +30,10 @@ namespace das {
 namespace {
 
 const QStringList kAdvancedTabSettingPaths{u"cluster"_s, u"spark"_s, u"eventProcessor"_s};
-/// The index of the Advanced tab, which follows the two tabs of the node table.
-constexpr int kAdvancedTabIndex = 2;
+const QStringList kSecurityTabSettingPaths{u"security"_s, u"admin"_s, u"keystore"_s};
+/// The indexes of the tabs with forms, which follow the two tabs of the node table.
+constexpr int kSecurityTabIndex = 2;
+constexpr int kAdvancedTabIndex = 3;
 
 QToolButton *addToolButton(QLayout *toolLayout, QAction *action, bool showsText)
 {
@@ -54,8 +57,9 @@ NodesPage::NodesPage(PlanSession &session)
       m_model(new NodeTableModel(session, this)),
       m_table(new NodeTable(*m_model)),
       m_nodeActions(new NodeActions(session, *m_model, *m_table)),
-      m_tabBar(newTabBar(u"nodesViewTabs"_s, tr("View"),
-                         {tr("Roles and ports"), tr("Names and paths"), tr("Advanced")})),
+      m_tabBar(newTabBar(
+          u"nodesViewTabs"_s, tr("View"),
+          {tr("Roles and ports"), tr("Names and paths"), tr("Security"), tr("Advanced")})),
       // Also list the issues of the deployment pattern, such as too few nodes for high
       // availability, because the user adds and removes nodes on this page.
       m_issueStrip(newIssueStrip({u"nodes"_s, u"pattern"_s}, u"nodesFindings"_s))
@@ -74,6 +78,9 @@ NodesPage::NodesPage(PlanSession &session)
     connect(m_nodeActions, &NodeActions::rowsPasted, this, &NodesPage::openPastePopover);
     setTabOrder(m_tabBar, m_table);
     m_issueStrip->collapseToMakeRoomFor(*m_table);
+    m_securityForm = new SecurityForm(session, this);
+    m_securityForm->hide();
+    tableLayout->addWidget(m_securityForm, 1);
     m_advancedForm = addForm(tableLayout);
     m_advancedForm->addGap();
     m_advancedForm->hide();
@@ -97,7 +104,11 @@ bool NodesPage::focusField(const QString &planKey)
         m_tabBar->setCurrentIndex(kAdvancedTabIndex);
         return PlanPage::focusField(planKey);
     }
-    if (m_tabBar->currentIndex() == kAdvancedTabIndex)
+    if (matchesAnySettingPrefix(planKey, kSecurityTabSettingPaths)) {
+        m_tabBar->setCurrentIndex(kSecurityTabIndex);
+        return m_securityForm->focusField(planKey);
+    }
+    if (m_tabBar->currentIndex() >= kSecurityTabIndex)
         m_tabBar->setCurrentIndex(0);
     m_table->setFocus(Qt::OtherFocusReason);
     m_table->goToCell(m_model->cellForKey(planKey));
@@ -128,6 +139,7 @@ void NodesPage::load(const ClusterPlan &plan)
     m_table->setInapplicableColumns(inapplicableColumns);
     m_emptyTablePlaceholder->setVisible(plan.nodes.isEmpty());
     m_nodeActions->updateActionsEnabled();
+    m_securityForm->load(plan);
     m_advancedForm->load(plan);
     // Some DAS versions cannot save the event processor's state in a high-availability cluster, so
     // hide that option for them (facts: event processing, state).
@@ -214,15 +226,16 @@ void NodesPage::addAdvancedTabFields()
                            "keystore password."));
 }
 
-/// Switches to `tabIndex`. The Advanced tab replaces the table and its tool buttons with a form.
+/// Switches to `tabIndex`. The last two tabs replace the table and its tool buttons with a form.
 void NodesPage::showTab(int tabIndex)
 {
-    const bool isTableTab = tabIndex != kAdvancedTabIndex;
+    const bool isTableTab = tabIndex < kSecurityTabIndex;
     for (QWidget *tool :
          m_tabBar->parentWidget()->findChildren<QWidget *>(Qt::FindDirectChildrenOnly))
         tool->setVisible(isTableTab || tool == m_tabBar);
     m_table->setVisible(isTableTab);
-    m_advancedForm->setVisible(!isTableTab);
+    m_securityForm->setVisible(tabIndex == kSecurityTabIndex);
+    m_advancedForm->setVisible(tabIndex == kAdvancedTabIndex);
     if (isTableTab)
         m_table->setColumnSet(static_cast<NodeColumnSet>(tabIndex));
     updateTabIcons();
@@ -231,14 +244,15 @@ void NodesPage::showTab(int tabIndex)
 /// Marks each tab that contains an error or a warning with an icon, except for the current tab.
 void NodesPage::updateTabIcons()
 {
-    const QList<Issue> advancedTabIssues =
-        session().issuesForSettings(kAdvancedTabSettingPaths); // Errors come first.
-    const Severity advancedTabSeverity =
-        advancedTabIssues.isEmpty() ? Severity::Hint : advancedTabIssues.first().severity;
+    const auto worstSeverityOfForm = [this](int tabIndex) {
+        const QList<Issue> issues = session().issuesForSettings(
+            tabIndex == kSecurityTabIndex ? kSecurityTabSettingPaths : kAdvancedTabSettingPaths);
+        return issues.isEmpty() ? Severity::Hint : issues.first().severity; // Errors come first.
+    };
     for (int tabIndex = 0; tabIndex < m_tabBar->count(); ++tabIndex) {
         const std::optional<Severity> worstSeverity =
-            tabIndex == kAdvancedTabIndex
-                ? advancedTabSeverity
+            tabIndex >= kSecurityTabIndex
+                ? worstSeverityOfForm(tabIndex)
                 : m_model->worstSeverityIn(static_cast<NodeColumnSet>(tabIndex));
         const bool showsIcon = worstSeverity && *worstSeverity != Severity::Hint &&
                                tabIndex != m_tabBar->currentIndex();

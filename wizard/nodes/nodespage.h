@@ -50,6 +50,7 @@ private:
     PastePopover *m_pastePopover = nullptr; ///< Created on the first paste.
     EmptyState *m_emptyTablePlaceholder = nullptr;
     QToolButton *m_addNodeButton = nullptr;
+    Form *m_securityForm = nullptr;
     Form *m_advancedForm = nullptr;
     QLabel *m_analyzerCountLabel = nullptr;
     FormRow *m_saveProcessorStateRow = nullptr;

@@ -21,7 +21,7 @@ constexpr std::array kStepNames{
     StepName{"start"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Product"),
              "name source product pattern"_L1},
     StepName{"nodes"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Nodes"),
-             "nodes cluster spark eventProcessor"_L1},
+             "nodes cluster spark eventProcessor security admin keystore"_L1},
     StepName{"databases"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Databases"),
              "connections databases registry"_L1},
     StepName{"event-store"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Event store"),

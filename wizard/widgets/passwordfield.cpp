@@ -1,14 +1,45 @@
 #include "widgets/passwordfield.h"
 
 #include "look/icons.h"
+#include "session/generatedpasswords.h"
 #include "session/plansession.h"
 #include "session/rememberedpasswords.h"
 #include "widgets/fieldhelp.h"
 
 #include <QAction>
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QMimeData>
 #include <QSignalBlocker>
 
 namespace das {
+
+namespace {
+
+QString helpForPassword(const QString &name)
+{
+    if (name == kSvnPasswordName)
+        return PasswordField::tr("Sets SvnPassword in carbon.xml or in Secure Vault. It is not "
+                                 "saved in the plan. Press Ctrl+E to show it.");
+    if (name == kAdminPasswordName)
+        return PasswordField::tr("Sets the password of AdminUser in user-mgt.xml. Press Ctrl+E to "
+                                 "show it, or Ctrl+G in the empty field to generate one.");
+    if (name == kKeystorePasswordName)
+        return PasswordField::tr("The password of the keystore and of its key. It is not saved in "
+                                 "the plan. Press Ctrl+E to show it.");
+    return PasswordField::tr("The password in every datasource, or in Secure Vault. It is not "
+                             "saved in the plan. Press Ctrl+E to show it.");
+}
+
+} // namespace
+
+void copyPasswordToClipboard(const QString &password)
+{
+    auto *data = new QMimeData;
+    data->setText(password);
+    data->setData(u"x-kde-passwordManagerHint"_s, "secret"); // Keeps it out of clipboard histories.
+    QGuiApplication::clipboard()->setMimeData(data);
+}
 
 PasswordField::PasswordField(PlanSession &session, const QString &passwordName,
                              const QString &objectName, QWidget *parent)
@@ -22,17 +53,17 @@ PasswordField::PasswordField(PlanSession &session, const QString &passwordName,
     m_revealAction->setShortcut(QKeyCombination(Qt::CTRL, Qt::Key_E));
     m_revealAction->setShortcutContext(Qt::WidgetShortcut);
     setRevealed(false);
-    setHelp(*this, passwordName == kSvnPasswordName
-                       ? tr("Sets SvnPassword in carbon.xml or in Secure Vault. It is not saved in "
-                            "the plan. Press Ctrl+E to show it.")
-                       : tr("The password in every datasource, or in Secure Vault. It is not saved "
-                            "in the plan. Press Ctrl+E to show it."));
+    setHelp(*this, helpForPassword(passwordName));
+    if (passwordName == kAdminPasswordName)
+        addGenerateAction();
     connect(m_revealAction, &QAction::triggered, this, [this] { setRevealed(!isRevealed()); });
     connect(this, &QLineEdit::textChanged, this, [this](const QString &text) {
         m_session.setSecret(m_passwordName, text.isEmpty() ? std::nullopt : std::optional(text));
     });
-    connect(this, &QLineEdit::editingFinished, this,
-            [this] { RememberedPasswords::of(m_session).updateKeyringAfterEdit(m_passwordName); });
+    connect(this, &QLineEdit::editingFinished, this, [this] {
+        RememberedPasswords::of(m_session).updateKeyringAfterEdit(m_passwordName);
+        GeneratedPasswords::of(m_session).save();
+    });
     connect(&session, &PlanSession::secretsChanged, this, &PasswordField::load);
     load();
 }
@@ -57,6 +88,25 @@ void PasswordField::hideEvent(QHideEvent *event)
 {
     QLineEdit::hideEvent(event);
     setRevealed(false);
+}
+
+/// Adds a button that generates the password. Only an empty field has it, so that one click cannot
+/// overwrite the only copy of a password that is in use.
+void PasswordField::addGenerateAction()
+{
+    QAction *action = addAction(icon(u"add"_s), TrailingPosition);
+    action->setObjectName(objectName() + u"Generate"_s);
+    action->setText(tr("Generate a password"));
+    action->setShortcut(QKeyCombination(Qt::CTRL, Qt::Key_G));
+    action->setShortcutContext(Qt::WidgetShortcut);
+    setPlaceholderText(tr("Enter it, or click + to generate one"));
+    connect(action, &QAction::triggered, this,
+            [this] { GeneratedPasswords::of(m_session).generate(m_passwordName); });
+    const auto showIfEmpty = [this, action] {
+        action->setVisible(!m_session.secrets().contains(m_passwordName));
+    };
+    connect(&m_session, &PlanSession::secretsChanged, this, showIfEmpty);
+    showIfEmpty();
 }
 
 void PasswordField::load()

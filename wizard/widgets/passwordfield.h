@@ -8,6 +8,9 @@ namespace das {
 
 class PlanSession;
 
+/// Puts `password` on the clipboard, and marks it as a secret for clipboard managers.
+void copyPasswordToClipboard(const QString &password);
+
 /// A line edit for a password, which is kept in the editing session and never in the plan file. An
 /// eye button reveals the password. It is masked again when the widget is hidden, for example when
 /// the user leaves the page.
@@ -30,6 +33,7 @@ protected:
     void hideEvent(QHideEvent *event) override;
 
 private:
+    void addGenerateAction();
     void load();
 
     PlanSession &m_session;

@@ -1,0 +1,110 @@
+#include "plan/secretsfile.h"
+
+#include "plan/jsontree.h"
+#include "support/fileio.h"
+#include "support/text.h"
+
+#include <QDir>
+#include <QFileInfo>
+#include <QJsonDocument>
+#include <QRandomGenerator>
+
+namespace das {
+
+namespace {
+
+/// Returns whether `key` is a valid name for a password in the secrets file, such as "svn.password"
+/// or "connections.NAME.password".
+bool isPasswordName(const QString &key)
+{
+    const bool hasPasswordKeyPrefix =
+        key.startsWith("connections."_L1) || key.startsWith("databases."_L1);
+    return passwordVariable(key) != nullptr || key == kSshPasswordName ||
+           (hasPasswordKeyPrefix && key.endsWith(".password"_L1) && key.count(u'.') >= 2);
+}
+
+} // namespace
+
+Result<Secrets> readSecretsFile(const QString &path)
+{
+    const Result<QByteArray> bytes = readFile(path);
+    if (!bytes)
+        return tl::unexpected(bytes.error());
+    constexpr QFileDevice::Permissions kGroupAndOtherAccess =
+        QFileDevice::ReadGroup | QFileDevice::WriteGroup | QFileDevice::ReadOther |
+        QFileDevice::WriteOther;
+    if (QFileInfo(path).permissions() & kGroupAndOtherAccess)
+        return fail(Text::tr("other users can access this file; run chmod 600 on it"), path);
+    const Result<JsonNode> secretsJson = parseJson(*bytes, path);
+    if (!secretsJson)
+        return tl::unexpected(secretsJson.error());
+    if (secretsJson->kind != JsonNode::Kind::Object)
+        return fail(Text::tr("must be a JSON object: {...}"), path, secretsJson->line);
+    Secrets secrets;
+    for (const JsonMember &passwordEntry : secretsJson->members) {
+        if (!isPasswordName(passwordEntry.key))
+            return fail(
+                Text::tr("unknown key; use %1 and %2").arg(kDatabasePasswordName, kSvnPasswordName),
+                path, passwordEntry.line);
+        if (passwordEntry.value.kind != JsonNode::Kind::Text)
+            return fail(Text::tr("%1: must be text in quotes").arg(passwordEntry.key), path,
+                        passwordEntry.line);
+        if (secrets.contains(passwordEntry.key))
+            return fail(Text::tr("%1: duplicate key").arg(passwordEntry.key), path,
+                        passwordEntry.line);
+        secrets.insert(passwordEntry.key, passwordEntry.value.text);
+    }
+    return secrets;
+}
+
+QString generatePassword()
+{
+    // Characters that look alike are left out, because users may have to type the password.
+    constexpr QLatin1StringView kCharacters{
+        "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789"};
+    constexpr qsizetype kLength = 20;
+    QString password;
+    while (password.size() < kLength)
+        password += kCharacters[QRandomGenerator::system()->bounded(int(kCharacters.size()))];
+    return password;
+}
+
+QStringList generatedPasswordNames(const ClusterPlan &plan)
+{
+    QStringList names;
+    if (plan.security.ownAdminPassword)
+        names.append(kAdminPasswordName);
+    if (!plan.security.keystore.isEmpty())
+        names.append(kKeystorePasswordName);
+    return names;
+}
+
+QString secretsFileBeside(const QString &planFile)
+{
+    const QFileInfo plan(planFile);
+    return QDir::cleanPath(plan.dir().filePath(plan.completeBaseName() + u".secrets.json"_s));
+}
+
+Result<Secrets> readSecretsBeside(const QString &planFile)
+{
+    if (planFile.isEmpty() || !QFileInfo::exists(secretsFileBeside(planFile)))
+        return Secrets();
+    return readSecretsFile(secretsFileBeside(planFile));
+}
+
+Result<> saveSecretBeside(const QString &planFile, const QString &name, const QString &password)
+{
+    if (!QFileInfo(planFile).isFile())
+        return fail(Text::tr("is not a regular file, so %1 cannot be saved beside it").arg(name),
+                    planFile);
+    return readSecretsBeside(planFile).and_then([&](const Secrets &saved) {
+        QJsonObject object;
+        for (const auto &[savedName, savedPassword] : saved.asKeyValueRange())
+            object.insert(savedName, savedPassword);
+        object.insert(name, password);
+        return writeFile(secretsFileBeside(planFile), QJsonDocument(object).toJson(),
+                         kPrivateFileMode);
+    });
+}
+
+} // namespace das

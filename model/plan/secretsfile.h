@@ -1,0 +1,37 @@
+#pragma once
+
+/// \file
+/// Reads secrets files, and keeps the passwords that DAS Setup generates in such a file beside the
+/// plan. The command line always saves them there, and the window does if it has no keyring.
+
+#include "plan/clusterplan.h"
+#include "plan/secrets.h"
+#include "support/result.h"
+
+namespace das {
+
+/// Reads a JSON object that maps password names to passwords. Fails if the file is unreadable,
+/// invalid or accessible to other users. The error never contains a password.
+Result<Secrets> readSecretsFile(const QString &path);
+
+/// Returns a random password of 20 letters and digits. It needs no escaping in any file or shell,
+/// and meets the password rule of every product (facts: registry, administrator).
+QString generatePassword();
+
+/// Returns the names of the passwords of `plan` that belong to the cluster itself, so that DAS
+/// Setup can generate them: those of the administrator and of the keystore, if the plan sets them.
+QStringList generatedPasswordNames(const ClusterPlan &plan);
+
+/// Returns the path of the secrets file that belongs to a plan file: "orders.secrets.json" for
+/// "orders.dasplan", in the same folder.
+QString secretsFileBeside(const QString &planFile);
+
+/// Returns the passwords in secretsFileBeside(), or none if `planFile` is empty or that file does
+/// not exist. Fails as readSecretsFile() does.
+Result<Secrets> readSecretsBeside(const QString &planFile);
+
+/// Atomically adds or replaces a password in secretsFileBeside(), which gets the mode 0600. Fails,
+/// and changes nothing, if the file cannot be read or written.
+Result<> saveSecretBeside(const QString &planFile, const QString &name, const QString &password);
+
+} // namespace das

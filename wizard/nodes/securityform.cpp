@@ -1,0 +1,46 @@
+#include "nodes/securityform.h"
+
+#include "plan/databases.h"
+#include "plan/secretsfile.h"
+#include "session/generatedpasswords.h"
+#include "widgets/fieldhelp.h"
+#include "widgets/passwordfield.h"
+
+#include <QPushButton>
+
+namespace das {
+
+SecurityForm::SecurityForm(PlanSession &session, QWidget *parent) : Form(session, parent)
+{
+    addGap();
+    FormRow *row = addRow();
+    row->addCheckBox(u"security/ownAdminLogin"_s, u"ownAdminPasswordCheck"_s);
+    row->setExplanation(tr("The servers take the password at the cluster's first start. After "
+                           "that, change it in the management console first, and then here."));
+    addPasswordRow(tr("&Password"), kAdminPasswordName, u"adminPassword"_s);
+}
+
+FormRow *SecurityForm::addPasswordRow(const QString &label, const QString &name,
+                                      const QString &objectName)
+{
+    FormRow *row = addRow();
+    auto *field = new PasswordField(session(), name, objectName + u"Edit"_s);
+    row->addField(label, field, planKeyForPassword(name), kNameFieldChars,
+                  [row, name](const ClusterPlan &plan) {
+                      row->setVisible(generatedPasswordNames(plan).contains(name));
+                  });
+    QPushButton *copyButton = row->addButton(tr("Copy"), objectName + u"CopyButton"_s);
+    setHelp(*copyButton, tr("Copies the password to the clipboard."));
+    connect(copyButton, &QPushButton::clicked, this,
+            [field] { copyPasswordToClipboard(field->text()); });
+    GeneratedPasswords &passwords = GeneratedPasswords::of(session());
+    const auto showState = [this, row, copyButton, name, &passwords] {
+        copyButton->setEnabled(session().secrets().contains(name));
+        row->setExplanation(passwords.storageText(name));
+    };
+    connect(&passwords, &GeneratedPasswords::changed, this, showState);
+    showState();
+    return row;
+}
+
+} // namespace das

@@ -1,0 +1,66 @@
+#pragma once
+
+#include "keyring/keyring.h"
+#include "plan/secrets.h"
+#include "support/result.h"
+
+#include <QObject>
+
+namespace das {
+
+class PlanSession;
+
+/// Generates, saves and loads the passwords that belong to the cluster itself, which are those of
+/// generatedPasswordNames().
+///
+/// Nobody else has a copy of these passwords, so they are saved without asking whenever the plan
+/// is: in the keyring, or else in the secrets file beside the plan. A saved password is never
+/// deleted.
+class GeneratedPasswords : public QObject {
+    Q_OBJECT
+
+public:
+    /// Returns the instance for `session`, creating it on first use. The session owns it.
+    static GeneratedPasswords &of(PlanSession &session);
+    /// Sets the keyring to use. The keyring is not owned and must outlive the session.
+    void setKeyring(Keyring &keyring);
+
+    /// Gives the session a new random password called `name`, and starts saving it.
+    void generate(const QString &name);
+    /// Starts saving each password that has changed. Does nothing while the plan has no file.
+    void save();
+    /// Saves the passwords like save(), and then calls `onDone` with the result. The call is
+    /// immediate if the keyring is not involved. Fails if a password needs a plan file.
+    void saveThenCall(const std::function<void(const Result<> &)> &onDone);
+    /// Returns a sentence that says where the password `name` is saved, or why it is not.
+    QString storageText(const QString &name) const;
+
+signals:
+    /// Emitted when storageText() may have changed.
+    void changed();
+
+private:
+    struct SavedPassword {
+        QString password;
+        bool isInKeyring = false;
+    };
+
+    explicit GeneratedPasswords(PlanSession &session);
+    void followPlan();
+    void followFile();
+    void load(const QString &name, bool generatesIfAbsent);
+    void useSaved(const QString &name, const SavedPassword &saved);
+    QStringList unsavedNames() const;
+    /// Returns a callback that calls `onReply` unless another plan file has been opened since.
+    Keyring::ReplyCallback forThisPlan(const Keyring::ReplyCallback &onReply);
+
+    PlanSession &m_session;
+    Keyring *m_keyring = nullptr;
+    QString m_planId;    ///< The plan to which the following members refer.
+    QString m_planFile;  ///< The plan file for which the passwords in m_saved were saved.
+    QStringList m_names; ///< The names of the passwords that the plan needs.
+    QMap<QString, SavedPassword> m_saved;
+    QString m_errorText; ///< Why the secrets file could not be read or written, or empty.
+};
+
+} // namespace das
