@@ -22,6 +22,7 @@ struct FileEdits {
     DocumentKind kind = DocumentKind::Xml;
     bool optional = false;
     QList<EditOp> ops;
+    bool isCreatedIfMissing = false;
 };
 
 namespace {
@@ -34,8 +35,8 @@ QList<FileEdits> collectEditsPerFile(const ProductProfile &profile, const Facts 
             continue;
         const auto editsForSameFile = std::ranges::find(files, file.path, &FileEdits::path);
         if (editsForSameFile == files.end())
-            files.append(
-                {file.path, file.kind, file.optional, expandEdits(file, templateVariables)});
+            files.append({file.path, file.kind, file.optional, expandEdits(file, templateVariables),
+                          file.isCreatedIfMissing});
         else
             editsForSameFile->ops.append(expandEdits(file, templateVariables));
     }
@@ -344,8 +345,8 @@ Result<> NodeChangeCalculator::applyEditsToFile(const FileEdits &file,
     }
     if (editResult->bytes != cachedFile.originalFile.bytes)
         nodeChanges.files.append({file.path, cachedFile.originalFile.bytes, editResult->bytes,
-                                  permissionsAfterEdits(file, cachedFile.originalFile.mode), false,
-                                  false, editResult->changes});
+                                  permissionsAfterEdits(file, cachedFile.originalFile.mode),
+                                  cachedFile.isNew, false, editResult->changes});
     else if (nodeChanges.unchangedFiles)
         nodeChanges.unchangedFiles->append(
             {file.path, editResult->bytes, editResult->bytes, 0644, false, false, {}});
@@ -367,18 +368,20 @@ Result<NodeChangeCalculator::CachedFile *> NodeChangeCalculator::loadFile(const 
     if (!readResult)
         return tl::unexpected(readResult.error());
     const QString name = m_packReader.describe(file.path);
-    if (!readResult->has_value()) {
+    const bool isMissing = !readResult->has_value();
+    if (isMissing && !file.isCreatedIfMissing) {
         if (!file.optional)
             return fail(Text::tr("is missing; copy it from the original product pack"), name);
         return &*m_fileCacheByPath.insert(file.path, {});
     }
-    PackFile originalFile = **readResult;
+    PackFile originalFile = readResult->value_or(PackFile());
     const Result<SourceText> source = decodeDocument(file.kind, originalFile.bytes, name);
     if (!source)
         return tl::unexpected(source.error());
     if (!secretNamesIn(originalFile.bytes).isEmpty())
         originalFile.mode &= kOwnerOnlyMode;
-    return &*m_fileCacheByPath.insert(file.path, {originalFile, FileEditor(file.kind, *source)});
+    return &*m_fileCacheByPath.insert(file.path,
+                                      {originalFile, FileEditor(file.kind, *source), isMissing});
 }
 
 Result<NodeChanges> computeChanges(const ProductProfile &profile, const ClusterPlan &plan,

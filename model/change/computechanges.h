@@ -46,6 +46,7 @@ private:
     struct CachedFile {
         PackFile originalFile;
         std::optional<FileEditor> editor;
+        bool isNew = false; ///< True if the file is missing, and the edits create it.
     };
 
     Result<NodeChanges> applyEdits(const NodePlan &node);

@@ -142,7 +142,8 @@ void ImportState::addImportSummaryRows(const QString &settingName, const NodeVal
 {
     QSet<QString> valuesToSkip{defaultValue, {}};
     for (const NodeValue &nodeValue : nodeValues) {
-        if (valuesToSkip.contains(nodeValue.value.text))
+        const bool isUnsetNumber = !nodeValue.value.exists && nodeValue.value.text == "0"_L1;
+        if (isUnsetNumber || valuesToSkip.contains(nodeValue.value.text))
             continue;
         valuesToSkip.insert(nodeValue.value.text);
         const QStringList nodeIds = nodeIdsWithValue(nodeValue.value.text, nodeValues);

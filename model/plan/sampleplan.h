@@ -4,6 +4,9 @@
 
 namespace das {
 
+/// The failover time of new plans (facts: clustering, heartbeat).
+inline constexpr int kRecommendedFailoverSeconds = 30;
+
 /// Returns a complete plan with the given deployment pattern and product. The fully distributed
 /// plan has the seven nodes of WSO2's guide "DAS fully distributed".
 ///

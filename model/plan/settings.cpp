@@ -265,6 +265,15 @@ constexpr Setting kClusterSettings[]{
     {.key = "membership"_L1,
      .accessor = kKeywordAccessor<&ClusterSettings::membership, kMembershipKeywords>,
      .presence = OmittedIfDefault},
+    {.key = "failoverSeconds"_L1,
+     .accessor = kPlainFieldAccessor<&ClusterSettings::failoverSeconds>,
+     .presence = OmittedIfDefault,
+     .label = QT_TRANSLATE_NOOP("das", "&Failover time"),
+     .help = QT_TRANSLATE_NOOP(
+         "das", "Sets the heartbeat timeout in hazelcast.properties, in seconds. Choose more than "
+                "the longest pause of Java. With 0, DAS Setup sets no time."),
+     .minimum = 0,
+     .maximum = 3600},
     {.key = "secureVault"_L1,
      .accessor = kPlainFieldAccessor<&ClusterSettings::secureVault>,
      .presence = OmittedIfDefault,

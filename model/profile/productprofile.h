@@ -55,6 +55,8 @@ struct FileEditRules {
     /// True if the file may be missing from a product pack without causing an error.
     bool optional = false;
     QList<EditTemplate> edits = {};
+    /// True if the edits start from an empty file where this optional file is missing.
+    bool isCreatedIfMissing = false;
 };
 
 /// Describes files, such as JDBC drivers, that are copied from this computer to each node.

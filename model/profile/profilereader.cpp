@@ -240,7 +240,8 @@ private:
 
     void readFile(const QDomElement &element)
     {
-        m_xml.checkAttributes(element, {u"path"_s, u"kind"_s}, {u"when"_s, u"optional"_s});
+        m_xml.checkAttributes(element, {u"path"_s, u"kind"_s},
+                              {u"when"_s, u"optional"_s, u"create"_s});
         const QString documentKindName = element.attribute(u"kind"_s);
         const auto *kind = std::ranges::find(kDocumentKindKeywords, documentKindName,
                                              &Keyword<DocumentKind>::word);
@@ -249,6 +250,8 @@ private:
         FileEditRules file{withPathPlaceholdersFilled(element.attribute(u"path"_s)), kind->value,
                            readCondition(element, u"when"_s),
                            m_xml.readBoolAttribute(element, u"optional"_s)};
+        file.isCreatedIfMissing = m_xml.readBoolAttribute(element, u"create"_s);
+        file.optional = file.optional || file.isCreatedIfMissing;
         for (const QDomElement &edit : m_xml.children(element))
             readEdit(edit, file);
         m_profile.files.append(file);

@@ -45,6 +45,8 @@ const QList<Shape> &shapes()
 {
     static const QList<Shape> all{
         {"seven nodes", [](ClusterPlan &) {}, Pattern::FullyDistributed},
+        {"another failover time", [](ClusterPlan &plan) { plan.cluster.failoverSeconds = 45; }},
+        {"no failover time", [](ClusterPlan &plan) { plan.cluster.failoverSeconds = 0; }},
         {"PostgreSQL", [](ClusterPlan &plan) { moveTo(plan.connection(), "postgresql"_L1); }},
         {"SQL Server", [](ClusterPlan &plan) { moveTo(plan.connection(), "sqlserver"_L1); }},
         {"an instance of SQL Server",

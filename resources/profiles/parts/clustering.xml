@@ -32,4 +32,10 @@
 ]]>
         </set-children>
     </file>
+    <!-- No product pack contains this file (facts: clustering, heartbeat). The default 0 is how a
+         plan says that no time is set. -->
+    <file path="${product.configuration}/hazelcast.properties" kind="properties" when="cluster.failoverSeconds !cluster.isStandalone" create="true">
+        <uncomment id="clustering.failover" at="hazelcast.max.no.heartbeat.seconds" value="${cluster.failoverSeconds}" default="0"
+             why="The other nodes take over from a silent node after this time" trimmed="true" issue="import.failover" what="the failover time"/>
+    </file>
 </part>
