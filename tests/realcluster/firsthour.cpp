@@ -1,6 +1,7 @@
 #include "diagram/diagramview.h"
 #include "session/plansession.h"
 #include "support/keyboarduser.h"
+#include "widgets/elidedlabel.h"
 
 #include <QAbstractButton>
 #include <QLabel>
@@ -17,8 +18,9 @@ constexpr int kDeploying = 600'000; ///< ms, on a busy machine
 
 } // namespace
 
-/// Deploys a pair of real servers with the window alone, as a new user would. pair.py creates the
-/// hosts, and passes the values that the user types in environment variables.
+/// Deploys a pair of real servers and sends a test event with the window alone, as a new user
+/// would. pair.py creates the hosts, and passes the values that the user types in environment
+/// variables.
 class FirstHour : public QObject {
     Q_OBJECT
 
@@ -82,7 +84,6 @@ private slots:
     {
         m_typist.advanceToPage(u"cluster"_s);
         const auto *view = driver().find<DiagramView>(u"clusterView"_s);
-        // The cards also count errors about Spark, which this pack lacks.
         const auto hasNode = [view](QLatin1StringView duty) {
             return std::ranges::any_of(view->cards(), [duty](const DiagramBox &card) {
                 return card.label.contains("Running"_L1) && card.label.contains(duty);
@@ -91,6 +92,15 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(hasNode("Active"_L1) && hasNode("Standby"_L1),
                                  test::kBackgroundWorkTimeoutMs);
         QVERIFY(driver().find(u"openConsoleButton"_s)->isEnabled());
+    }
+
+    void test_event_is_stored_and_indexed()
+    {
+        m_typist.simulatedUser().click(u"sendTestEventButton"_s);
+        const auto *title = driver().find<ElidedLabel>(u"clusterDetailsTitle"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(title->text().startsWith("Test event at"_L1), kDeploying);
+        QVERIFY2(title->text().endsWith("was stored and indexed"_L1), qPrintable(title->text()));
+        QCOMPARE(m_typist.enteredValueCount(), kMaxTyped);
     }
 };
 

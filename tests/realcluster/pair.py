@@ -1,4 +1,6 @@
-"""Scenarios with two or three nodes. Their pack has neither event receivers nor Spark, so that the many restarts are quick."""
+"""Scenarios with two or three nodes. Except in FirstHour, their pack has neither event receivers nor Spark, so that the many
+restarts are quick.
+"""
 import contextlib
 import json
 import os
@@ -312,9 +314,10 @@ class ImportedPair(SmallCluster):
 
 
 class FirstHour(SmallCluster):
-    """A new user deploys a pair with the window. firsthour.cpp operates the window."""
+    """A new user deploys a pair with the window, and sends a test event. firsthour.cpp operates the window."""
 
     STEPS = ('deploy_with_the_window',)
+    NEEDS_EVENTS = True
 
     def deploy_with_the_window(self):
         self.use_new_database_user('wso2', 'first hour')
@@ -326,7 +329,7 @@ class FirstHour(SmallCluster):
                                      'QTEST_FUNCTION_TIMEOUT': '900000', 'DBUS_SESSION_BUS_ADDRESS': 'disabled:', 'DAS_PACK': str(self.pack),
                                      'DAS_DATABASE_HOST': GATEWAY, 'DAS_DATABASE_PASSWORD': self.password,
                                      'DAS_ADDRESSES': '\n'.join(host.address for host in self.pair)})
-        expect('four typed values lead to a running pair', result.returncode == 0, result.stdout)
+        expect('five typed values lead to a test event that is stored and indexed', result.returncode == 0, result.stdout)
         logs = [read_log(host.root / 'opt/wso2das-3.1.0/repository/logs/wso2carbon.log') for host in self.pair]
         expect('both servers have started', all(STARTED_MESSAGE in log for log in logs))
         expect('one server has seen the other one join', any('Member joined' in log for log in logs))
