@@ -124,6 +124,8 @@ QList<WindowText> truncatedTexts(QWidget &window)
         const bool isElided = (!text.isEmpty() && widget->toolTip() == text) ||
                               qobject_cast<const ElidedLabel *>(widget) != nullptr ||
                               qobject_cast<const ChevronButton *>(widget) != nullptr;
+        if (hasWordWrap(*widget) && widget->heightForWidth(widget->width()) > widget->height())
+            truncatedWidgetTexts.append({text, u"the last line is cut off"_s});
         if ((text.isEmpty() && tabs == nullptr) || isElided || hasWordWrap(*widget) ||
             isLineEditAction(*widget))
             continue;
