@@ -91,6 +91,9 @@ snapshot_print() {
     snapshot_servers | while read -r process folder; do
         # shellcheck disable=SC3013 # all current shells support -ef
         [ "$folder" -ef "$home" ] || continue
+        # A server in a container can have the same path for another folder.
+        # shellcheck disable=SC3013
+        [ ! -d "/proc/$process/root$folder" ] || [ "/proc/$process/root$folder" -ef "$home" ] || continue
         tr '\0' '\n' <"/proc/$process/cmdline" | grep -E -x -e '-Ddisable[A-Za-z]+=(true|false)' | sed 's/^/option /'
         echo "running yes"
     done

@@ -129,9 +129,14 @@ class TestWindowRollout : public QObject {
         QCOMPARE(remote.question(), RemoteImport::Question::None);
         auto cluster = remote.import(newSnapshotFolder(), {}, {});
         QVERIFY2(cluster, qPrintable(cluster ? QString() : cluster.error().text()));
-        for (NodePlan &node : cluster->plan.nodes) // The import has to guess some of the roles.
-            node.roles = plan.nodes[m_notes.addresses.indexOf(node.ip)].roles;
-        cluster->plan.spark.masterCount = plan.spark.masterCount; // It depends on those roles.
+        for (NodePlan &node : cluster->plan.nodes) {
+            // DAS 3.0.0 has no option for a dashboard node, so that server runs with all roles.
+            const Roles planned = plan.nodes[m_notes.addresses.indexOf(node.ip)].roles;
+            if (planned == Role::Dashboard)
+                node.roles = planned;
+            QCOMPARE(node.roles, planned);
+        }
+        QCOMPARE(cluster->plan.spark.masterCount, plan.spark.masterCount);
         driver().session().start(cluster->plan, true);
         driver().session().setSecrets({});
     }
