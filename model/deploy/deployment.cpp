@@ -390,21 +390,36 @@ Result<> renewSnapshots(DeploymentRun &run)
 }
 
 /// A step of deploy(). A node that fails ends the run through DeploymentRun::fail().
-using Phase = Result<> (*)(DeploymentRun &run);
+struct Phase {
+    const char *title;
+    Result<> (*run)(DeploymentRun &run);
+};
 
 /// These phases change nothing. A check and a dry run end after them.
-constexpr std::array<Phase, 4> kReviewPhases{inspectNodes, scheduleChanges, checkHosts,
-                                             reviewChanges};
-constexpr std::array<Phase, 7> kChangePhases{checkResumedNodes, createDatabases, runWaves,
-                                             diagnoseCluster,   checkCluster,    recordHistory,
-                                             renewSnapshots};
+constexpr Phase kReviewPhases[]{
+    {QT_TRANSLATE_NOOP("das", "Inspecting the nodes"), inspectNodes},
+    {QT_TRANSLATE_NOOP("das", "Comparing the files"), scheduleChanges},
+    {QT_TRANSLATE_NOOP("das", "Checking the hosts"), checkHosts},
+    {QT_TRANSLATE_NOOP("das", "Reviewing the changes"), reviewChanges},
+};
+constexpr Phase kChangePhases[]{
+    {QT_TRANSLATE_NOOP("das", "Checking the running servers"), checkResumedNodes},
+    {QT_TRANSLATE_NOOP("das", "Preparing the databases"), createDatabases},
+    {QT_TRANSLATE_NOOP("das", "Configuring the nodes"), runWaves},
+    {QT_TRANSLATE_NOOP("das", "Checking the cluster"), diagnoseCluster},
+    {QT_TRANSLATE_NOOP("das", "Checking the cluster"), checkCluster},
+    {QT_TRANSLATE_NOOP("das", "Recording the deployment"), recordHistory},
+    {QT_TRANSLATE_NOOP("das", "Updating the snapshots"), renewSnapshots},
+};
 
 Result<> runPhases(DeploymentRun &run, std::span<const Phase> phases)
 {
-    for (const Phase phase : phases) {
+    for (const Phase &phase : phases) {
         if (!run.canContinue())
             break;
-        if (Result<> finished = phase(run); !finished)
+        if (run.options.reportPhase)
+            run.options.reportPhase(Text::tr(phase.title));
+        if (Result<> finished = phase.run(run); !finished)
             return finished;
     }
     return {};

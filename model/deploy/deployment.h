@@ -57,6 +57,8 @@ struct DeploymentOptions {
     std::function<bool(const DeploymentReview &review)> confirmChanges = {};
     /// Receives the state of all nodes whenever it changes.
     std::function<void(const QList<NodeProgress> &nodes)> reportProgress = {};
+    /// Receives the translated title of each phase that begins, such as "Checking the hosts".
+    std::function<void(const QString &title)> reportPhase = {};
     /// Is polled several times a second. Unlike the other callbacks, it can be called in any
     /// thread.
     std::function<StopRequest()> stopRequest = {};

@@ -59,16 +59,24 @@ struct Page {
     {
         return std::ranges::find(view->diagram().arrows, id, &DiagramArrow::id)->colour;
     }
-    void saveScreenshot(const QString &name)
-    {
-        for (int pass = 0; pass < 3; ++pass) // Each pass updates one level of nested layouts.
-            QApplication::processEvents();
-        driver.saveScreenshot(name);
-    }
     bool hasGreenIcon() const
     {
         return std::ranges::count(view->diagram().icons, ColourRole::Passed, &DiagramIcon::colour) >
                0;
+    }
+    /// Waits for a password dialog and answers it. Returns its label, or nothing if none appears.
+    static QString enterPassword(const QString &password)
+    {
+        const auto prompt = [] {
+            return qobject_cast<QInputDialog *>(QApplication::activeModalWidget());
+        };
+        if (!QTest::qWaitFor([&] { return prompt() != nullptr; }, kCheckTimeoutMs) ||
+            prompt()->textEchoMode() != QLineEdit::Password)
+            return {};
+        const QString label = prompt()->labelText();
+        prompt()->setTextValue(password);
+        prompt()->accept();
+        return label;
     }
     bool waitForLabel(const QString &node, const QString &state) const
     {
@@ -138,7 +146,7 @@ private slots:
         QVERIFY(!page.hasGreenIcon());
         QVERIFY(!page.driver.find(u"sendTestEventButton"_s)->isEnabled());
         QVERIFY(!nodes.takeWasContacted());
-        page.saveScreenshot(u"cluster-not-checked"_s);
+        page.driver.saveScreenshot(u"cluster-not-checked"_s);
         page.driver.click(u"checkClusterButton"_s);
         QVERIFY(page.waitForLabel(u"node1"_s, u"Stopped"_s));
         QVERIFY(nodes.takeWasContacted());
@@ -166,6 +174,41 @@ private slots:
 
         page.driver.dialogs().shouldAcceptQuestions = true;
         page.driver.click(u"checkClusterButton"_s);
+        QVERIFY(page.waitForLabel(u"node2"_s, u"Stopped"_s));
+    }
+
+    void mistyped_password_is_asked_again_and_the_right_one_is_kept_data()
+    {
+        QTest::addColumn<QString>("program");
+        QTest::addColumn<QString>("denial");
+        QTest::newRow("SSH") << u"SSH"_s << u"Access denied"_s;
+        QTest::newRow("sudo") << u"sudo"_s << u"The password for sudo is wrong"_s;
+    }
+    void mistyped_password_is_asked_again_and_the_right_one_is_kept()
+    {
+        QFETCH(const QString, program);
+        QFETCH(const QString, denial);
+        const test::FakeNodes nodes;
+        ClusterPlan plan = remotePair();
+        plan.ssh.owner = u"wso2"_s;
+        if (program == "SSH"_L1)
+            nodes.setSshPassword(plan.nodes[1].ip, "right");
+        else
+            nodes.setSudoPassword(plan.nodes[1].ip, "right");
+        const QString question = u"Password for %1 on %2"_s.arg(program, plan.nodes[1].ip);
+        Page page(plan);
+        page.driver.click(u"checkClusterButton"_s);
+        QCOMPARE(Page::enterPassword(u"wrong"_s), question);
+        QVERIFY(page.waitForLabel(u"node2"_s, u"Unreachable"_s));
+        page.view->selectCard(u"node:node2"_s);
+        QVERIFY2(page.firstRow().contains(denial), qPrintable(page.firstRow()));
+
+        page.driver.click(u"checkClusterButton"_s);
+        QCOMPARE(Page::enterPassword(u"right"_s), question);
+        QVERIFY(page.waitForLabel(u"node2"_s, u"Stopped"_s));
+
+        page.driver.click(u"checkClusterButton"_s);
+        QCOMPARE(page.label(u"node2"_s), u"node2, Unknown"_s);
         QVERIFY(page.waitForLabel(u"node2"_s, u"Stopped"_s));
     }
 
@@ -200,7 +243,7 @@ private slots:
             writeFile(log, readFile(log)->replace("Started Spark CLIENT", "-"), kPublicFileMode));
         Page page(m_plan);
         QVERIFY(page.waitForLabel(u"receiver1"_s, u"Running"_s));
-        page.saveScreenshot(u"cluster"_s);
+        page.driver.saveScreenshot(u"cluster"_s);
         // packaging/pictures.sh copies this picture into the guide.
         QVERIFY(page.driver.wizard().currentPage()->grab().save(u"screenshots/cluster-page.png"_s));
         QCOMPARE(page.label(u"analyzer2"_s), u"analyzer2, Running, Spark standby"_s);
@@ -227,7 +270,7 @@ private slots:
         QCOMPARE(page.view->selectedCard().id, u"node:indexer2"_s);
         QCOMPARE(page.view->selectedCard().fill, ColourRole::ErrorTint);
         QVERIFY(page.status().state == StepState::Error);
-        page.saveScreenshot(u"cluster-node-stopped"_s);
+        page.driver.saveScreenshot(u"cluster-node-stopped"_s);
 
         page.driver.click(u"showLogButton"_s);
         const auto viewer = [&] {
@@ -279,7 +322,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(page.status().summary, u"0 of 7 running"_s, kCheckTimeoutMs);
         QVERIFY(!page.hasGreenIcon());
         QCOMPARE(page.driver.find<StateIcon>(u"clusterIcon"_s)->iconName(), u"error"_s);
-        page.saveScreenshot(u"cluster-dead"_s);
+        page.driver.saveScreenshot(u"cluster-dead"_s);
     }
 
     void test_event_marks_its_path_data()
@@ -312,15 +355,12 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(page.driver.find(u"sendTestEventButton"_s)->isEnabled(),
                                  kCheckTimeoutMs);
         page.driver.click(u"sendTestEventButton"_s);
-        const auto prompt = [] {
-            return qobject_cast<QInputDialog *>(QApplication::activeModalWidget());
-        };
-        QTRY_VERIFY_WITH_TIMEOUT(prompt() != nullptr, kCheckTimeoutMs);
-        prompt()->setTextValue(isPasswordRight ? u"other"_s : u"wrong"_s);
-        prompt()->accept();
+        QCOMPARE(Page::enterPassword(isPasswordRight ? u"other"_s : u"wrong"_s),
+                 u"Password of the DAS user admin"_s);
         const auto *title = page.driver.find<ElidedLabel>(u"clusterDetailsTitle"_s);
         QTRY_VERIFY_WITH_TIMEOUT(title->text().startsWith("Test event at"_L1), kCheckTimeoutMs);
-        page.saveScreenshot(isPasswordRight ? u"cluster-event"_s : u"cluster-event-denied"_s);
+        page.driver.saveScreenshot(isPasswordRight ? u"cluster-event"_s
+                                                   : u"cluster-event-denied"_s);
         QCOMPARE(page.arrowColour(kPublishFlow),
                  isPasswordRight ? ColourRole::Passed : ColourRole::Error);
         QCOMPARE(page.arrowColour(kIndexFlow),

@@ -20,6 +20,7 @@ echo "$*" >"$state.$1-arguments"
 case " $* " in
 *" --no-host-check "*) exit ;;
 esac
+while [ -e "$state.$1-held" ] && [ -d "$here" ]; do sleep 0.1; done
 if [ -e "$state.$1-failure" ]; then
     cat "$state.$1-failure"
     exit 2
@@ -33,7 +34,6 @@ status)
 check) printf 'system=Debian 12\njava=8\nfree_megabytes=42000\n' ;;
 install) touch "$state.installed" && echo changed=carbon.xml ;;
 start | restart)
-    while [ -e "$state.held" ] && [ -d "$here" ]; do sleep 0.1; done
     echo "server=$$" >"$state.server"
     cp "$state.endpoint" "$state.member"
     echo started_in=49
@@ -60,7 +60,28 @@ if [ -e "$here/$2.key" ] &&
     echo 'Host key verification failed.' >&2
     exit 255
 fi
+if [ -e "$here/$2.ssh-password" ] &&
+    [ "$("$SSH_ASKPASS" "Password:")" != "$(cat "$here/$2.ssh-password")" ]; then
+    echo 'Permission denied (publickey,password).' >&2
+    exit 255
+fi
+if [ -e "$here/$2.sudo-password" ]; then
+    # The user is not root, and sudo runs its command as this user once it has the password.
+    mkdir -p "$here/$2.bin"
+    printf '#!/bin/sh\necho 1000\n' >"$here/$2.bin/id"
+    chmod +x "$here/$2.bin/id"
+    ln -sf "$here/fake-sudo" "$here/$2.bin/sudo"
+    export PATH="$here/$2.bin:$PATH" PASSWORD_FILE="$here/$2.sudo-password"
+fi
 printf '%s\n' "$input" | sed "s|^das_main das_as_[a-z_]*|das_text='$here/node $2 \"\$@\"'; &|" | sh
+)sh";
+
+constexpr char kFakeNodeSudo[] = R"sh(#!/bin/sh
+[ "$1" = -S ] || { echo 'sudo: a password is required' >&2; exit 1; }
+read -r password
+[ "$password" = "$(cat "$PASSWORD_FILE")" ] || { echo 'Sorry, try again.' >&2; exit 1; }
+shift 3
+exec "$@"
 )sh";
 
 constexpr char kFakeNodeAnsible[] = R"py(#!/usr/bin/env python3
@@ -87,6 +108,7 @@ FakeNodes::FakeNodes() : m_originalPath(qgetenv("PATH"))
     };
     install(u"node"_s, kFakeNodeScript);
     install(u"ssh"_s, kFakeNodeSsh);
+    install(u"fake-sudo"_s, kFakeNodeSudo);
     install(u"ansible-playbook"_s, kFakeNodeAnsible);
     qputenv("PATH", m_folder.path().toUtf8() + ':' + m_originalPath);
 }
@@ -151,9 +173,19 @@ void FakeNodes::setUnknownKey(const QString &address, const QByteArray &fingerpr
     setState(address, u"key"_s, fingerprint);
 }
 
-void FakeNodes::setStartHeld(const QString &address, bool isHeld) const
+void FakeNodes::setSshPassword(const QString &address, const QByteArray &password) const
 {
-    setState(address, u"held"_s, isHeld ? "yes" : "");
+    setState(address, u"ssh-password"_s, password);
+}
+
+void FakeNodes::setSudoPassword(const QString &address, const QByteArray &password) const
+{
+    setState(address, u"sudo-password"_s, password);
+}
+
+void FakeNodes::setHeld(const QString &address, const QString &command, bool isHeld) const
+{
+    setState(address, command + u"-held"_s, isHeld ? "yes" : "");
 }
 
 QStringList FakeNodes::lastArguments(const QString &address, const QString &command) const

@@ -29,8 +29,12 @@ public:
     void setFailure(const QString &address, const QString &command, const QByteArray &output) const;
     void setSshError(const QString &address, const QByteArray &message) const;
     void setUnknownKey(const QString &address, const QByteArray &fingerprint) const;
-    /// Makes `node.sh start` wait for as long as `isHeld` is true.
-    void setStartHeld(const QString &address, bool isHeld) const;
+    /// Makes the host deny every sign-in that does not use `password`.
+    void setSshPassword(const QString &address, const QByteArray &password) const;
+    /// Makes sudo refuse every command that does not come with `password`.
+    void setSudoPassword(const QString &address, const QByteArray &password) const;
+    /// Makes a command of node.sh wait for as long as `isHeld` is true.
+    void setHeld(const QString &address, const QString &command, bool isHeld) const;
 
     /// Returns the words of the last call of a command of node.sh on that node.
     QStringList lastArguments(const QString &address, const QString &command) const;

@@ -208,6 +208,7 @@ private slots:
                                   test::kBackgroundWorkTimeoutMs);
         QVERIFY(!sample.page()->isComplete());
         QCOMPARE(sample.icon(4, RolloutModel::ReachedColumn), u"error"_s);
+        QTRY_COMPARE(sample.driver.find<QTableView>(u"rolloutTable"_s)->currentIndex().row(), 4);
         sample.driver.saveScreenshot(u"rollout-not-reached"_s);
         emit sample.driver.find<QTableView>(u"rolloutTable"_s)
             ->activated(sample.cell(4, RolloutModel::TextColumn));
@@ -216,6 +217,33 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"5 nodes are ready"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QCOMPARE(sample.page()->buttonText(QWizard::NextButton), u"&Deploy to 5 nodes"_s);
+    }
+
+    void wrong_ssh_user_is_named_in_the_headline()
+    {
+        WizardWithAnsible sample(false);
+        for (const NodePlan &node : sample.plan().nodes)
+            sample.nodes.setSshError(node.ip, "admin@host: Permission denied (publickey).");
+        sample.driver.fill(u"rolloutUserEdit"_s, u"admin"_s);
+        sample.driver.click(u"writeRemedyButton"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"Access denied for admin"_s,
+                                  test::kBackgroundWorkTimeoutMs);
+        QVERIFY2(sample.detail().contains("ssh-copy-id"_L1), qPrintable(sample.detail()));
+        sample.driver.saveScreenshot(u"rollout-denied"_s);
+    }
+
+    void progress_names_the_phase_before_any_file_changes()
+    {
+        WizardWithAnsible sample;
+        sample.givePasswords();
+        sample.seeAll();
+        sample.nodes.setHeld(sample.addressOf(u"analyzer1"_s), u"status"_s, true);
+        sample.page()->validatePage();
+        QTRY_COMPARE_WITH_TIMEOUT(sample.driver.find<QLabel>(u"writeProgressHeadline"_s)->text(),
+                                  u"Inspecting the nodes"_s, test::kBackgroundWorkTimeoutMs);
+        sample.nodes.setHeld(sample.addressOf(u"analyzer1"_s), u"status"_s, false);
+        QTRY_VERIFY_WITH_TIMEOUT(!sample.page()->blocksNavigation(),
+                                 test::kBackgroundWorkTimeoutMs);
     }
 
     void deploying_to_unready_nodes_needs_confirmation()
@@ -295,7 +323,7 @@ private slots:
         WizardWithAnsible sample;
         sample.givePasswords();
         sample.seeAll();
-        sample.nodes.setStartHeld(sample.addressOf(u"analyzer1"_s), true);
+        sample.nodes.setHeld(sample.addressOf(u"analyzer1"_s), u"start"_s, true);
         sample.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(sample.icon(2, RolloutModel::StartedColumn), u"running"_s,
                                   test::kBackgroundWorkTimeoutMs);
@@ -304,6 +332,7 @@ private slots:
         sample.driver.saveScreenshot(u"rollout-progress"_s);
         const auto *drawing = sample.driver.find<DiagramView>(u"rolloutView"_s);
         QVERIFY(drawing->isVisible());
+        QVERIFY(drawing->hasFocus());
         QCOMPARE(drawing->card(u"node:receiver1"_s).label, u"receiver1, Joined"_s);
         QCOMPARE(drawing->card(u"node:analyzer1"_s).label, u"analyzer1, In progress"_s);
         QCOMPARE(drawing->card(u"node:indexer1"_s).label, u"indexer1, Configured"_s);
@@ -311,7 +340,7 @@ private slots:
                           Qt::LeftButton);
         QCOMPARE(sample.driver.find<QLabel>(u"writeProgressHeadline"_s)->text(),
                  u"Stopping after the current step"_s);
-        sample.nodes.setStartHeld(sample.addressOf(u"analyzer1"_s), false);
+        sample.nodes.setHeld(sample.addressOf(u"analyzer1"_s), u"start"_s, false);
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"Stopped: 4 nodes are running"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QCOMPARE(sample.page()->buttonText(QWizard::NextButton), u"&Resume from indexer1"_s);

@@ -16,6 +16,7 @@
 #include "widgets/controls.h"
 #include "widgets/plantable.h"
 
+#include <QAbstractButton>
 #include <QDesktopServices>
 #include <QFileInfo>
 #include <QHBoxLayout>
@@ -269,6 +270,7 @@ void DeployPage::setDrawingShown(bool isShown)
     m_tables->setCurrentWidget(isShown ? drawing : m_target->table());
     m_fields->setVisible(!isShown && m_target->fields() != nullptr);
     m_passwords->setVisible(!isShown);
+    m_ways->setExplanationsVisible(!isShown);
 }
 
 void DeployPage::chooseAnew(DeployTarget *target)
@@ -371,6 +373,7 @@ void DeployPage::start()
     m_done = 0;
     m_progressDelay.start();
     setDrawingShown(m_target == m_rollout);
+    m_tables->currentWidget()->setFocus(); // The button that has the focus is about to be disabled.
     refresh();
     m_target->start();
 }
@@ -408,9 +411,11 @@ void DeployPage::finish(DeployPhase end, const DeployMessage &message)
         PlannedChanges::of(session()).request();
     }
     refresh();
-    if (end == DeployPhase::Written)
-        return showDelivery();
-    m_panel->showMessage(message);
+    if (end != DeployPhase::Written)
+        return m_panel->showMessage(message);
+    showDelivery();
+    if (m_tables->currentWidget()->hasFocus())
+        wizard()->button(QWizard::NextButton)->setFocus();
 }
 
 void DeployPage::showDelivery()

@@ -41,6 +41,12 @@ void DeployTargets::setChosen(DeployTarget *way)
     m_cards[m_ways.indexOf(way)]->setChosen(true);
 }
 
+void DeployTargets::setExplanationsVisible(bool areVisible)
+{
+    for (ChoiceCard *card : std::as_const(m_cards))
+        card->setExplanationVisible(areVisible);
+}
+
 void DeployTargets::choose(DeployTarget *way)
 {
     QSettings().setValue(kTargetKey, way->choice().id);

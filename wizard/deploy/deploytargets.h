@@ -20,6 +20,7 @@ public:
     void setChosen(DeployTarget *way);
     /// Chooses `way` as if the user had clicked its card.
     void choose(DeployTarget *way);
+    void setExplanationsVisible(bool areVisible);
 
 signals:
     void chosen(das::DeployTarget *way);

@@ -97,7 +97,7 @@ Result<QStringList> writeFolders(const QList<HomeReview> &folders, const Cluster
 HomesTarget::HomesTarget(PlanPage &page, PlanSession &session)
     : DeployTarget(page, session,
                    {u"homes"_s, tr("In&to DAS_HOME folders"),
-                    tr("Changes installation folders on this computer and keeps a backup.")}),
+                    tr("Changes installation folders on this computer.")}),
       m_restore(new HomeRestore(this)),
       m_model(new DeployModel(tr("Node"), folderColumns(), this)),
       m_fields(new QWidget),

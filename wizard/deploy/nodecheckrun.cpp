@@ -18,6 +18,21 @@ bool isNotReady(const NodeProgress &node)
     return node.hasFailed && node.step == DeploymentStep::Reached;
 }
 
+/// Names the cause and the remedy in `message` if all nodes that have failed share them. A wrong
+/// SSH user, for example, is denied by every host.
+DeployMessage withCommonCause(DeployMessage message, QList<NodeProgress> nodes)
+{
+    nodes.removeIf([](const NodeProgress &node) { return !node.hasFailed; });
+    const NodeProgress first = nodes.value(0);
+    if (std::ranges::count(nodes, first.message, &NodeProgress::message) < nodes.size())
+        return message;
+    message.headline = first.message;
+    message.detail = NodeCheckRun::tr("This affects %n nodes.", nullptr, int(nodes.size()));
+    if (!first.remedy.isEmpty())
+        message.detail += u' ' + first.remedy + u'.';
+    return message;
+}
+
 } // namespace
 
 NodeCheckRun::NodeCheckRun(QObject *parent) : QObject(parent)
@@ -83,7 +98,7 @@ QString NodeCheckRun::reasonNotReady() const
         return tr("The nodes could not be checked");
     if (hasNewKeys())
         return tr("Compare and trust the host keys");
-    return countNotReached() > 0 ? tr("%n nodes cannot be reached", nullptr, countNotReached())
+    return countNotReached() > 0 ? tr("Cannot sign in to %n nodes", nullptr, countNotReached())
                                  : QString();
 }
 
@@ -114,9 +129,11 @@ DeployMessage NodeCheckRun::message() const
                    int(std::ranges::count_if(m_nodes, &NodeProgress::hasNewHostKey))),
                 tr("Compare the fingerprints in the table with those of the hosts."), tr("Tr&ust")};
     if (const int count = countNotReached(); count > 0)
-        return {u"error"_s, tr("%n nodes cannot be reached", nullptr, count),
-                tr("Select a node and press Enter for details."), tr("Chec&k again"),
-                count < m_nodes.size() ? tr("Skip th&ose nodes") : QString()};
+        return withCommonCause({u"error"_s, tr("%n nodes cannot be reached", nullptr, count),
+                                tr("Select a node and press Enter for details."),
+                                tr("Chec&k again"),
+                                count < m_nodes.size() ? tr("Skip th&ose nodes") : QString()},
+                               m_nodes);
     if (const int count = countNotReady(); count > 0)
         return {u"warning"_s, tr("%n nodes have issues", nullptr, count),
                 tr("Select a node and press Enter for details."), tr("Chec&k again")};

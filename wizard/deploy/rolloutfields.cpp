@@ -39,7 +39,7 @@ struct RolloutFields::Field {
 RolloutFields::RolloutFields(PlanSession &session) : m_session(session)
 {
     QGridLayout *grid = DeployTarget::newFieldGrid(this);
-    grid->setColumnStretch(1, 3);
+    grid->setColumnStretch(1, 4);
     grid->setColumnStretch(3, 2);
     addSignInFields();
     addRouteFields();

@@ -49,10 +49,9 @@ QStringList filesBeyond(const QSet<QString> &agreed, const DeploymentReview &rev
 } // namespace
 
 RolloutTarget::RolloutTarget(PlanPage &page, PlanSession &session)
-    : DeployTarget(page, session,
-                   {u"rollout"_s, tr("Over SSH"),
-                    tr("Copies the files, starts the servers in order, and waits until they join "
-                       "the cluster.")}),
+    : DeployTarget(
+          page, session,
+          {u"rollout"_s, tr("Over SSH"), tr("Configures the nodes and starts their servers.")}),
       m_model(new RolloutModel(this)),
       m_hostCheck(new NodeCheckRun(this)),
       m_fields(new RolloutFields(session)),
@@ -70,6 +69,11 @@ RolloutTarget::RolloutTarget(PlanPage &page, PlanSession &session)
             show(now->nodes);
     });
     connect(&m_watcher, &QFutureWatcherBase::finished, this, &RolloutTarget::finish);
+    // These calls are queued, because the page has to fill and show the table first.
+    connect(m_hostCheck, &NodeCheckRun::changed, this, &RolloutTarget::scrollToFailedNode,
+            Qt::QueuedConnection);
+    connect(this, &DeployTarget::finished, this, &RolloutTarget::scrollToFailedNode,
+            Qt::QueuedConnection);
 }
 
 RolloutTarget::~RolloutTarget()
@@ -157,6 +161,16 @@ void RolloutTarget::showLog(int row)
     const NodeProgress &node = m_model->rows()[row];
     if (const QString details = RolloutModel::detailsOf(node); !details.isEmpty())
         page().dialogs().showText(node.node, details);
+}
+
+void RolloutTarget::scrollToFailedNode()
+{
+    const auto failed = std::ranges::find_if(m_model->rows(), &NodeProgress::hasFailed);
+    if (failed == m_model->rows().end())
+        return;
+    const QModelIndex index = m_model->index(int(failed - m_model->rows().begin()), 0);
+    m_table->setCurrentIndex(index);
+    m_table->scrollTo(index, QAbstractItemView::PositionAtTop);
 }
 
 void RolloutTarget::confirm(const std::function<void(bool)> &answer)
@@ -248,6 +262,12 @@ DeploymentOptions RolloutTarget::takeOptions()
             m_openQuestions.review = review;
         return isAgreed;
     };
+    options.reportPhase = [this](const QString &title) {
+        QMetaObject::invokeMethod(this, [this, title] {
+            m_phaseTitle = title;
+            show(m_model->rows());
+        });
+    };
     options.stopRequest = [isStopped = newStopCheck()] {
         return isStopped() ? StopRequest::AfterStep : StopRequest::None;
     };
@@ -258,6 +278,7 @@ void RolloutTarget::start()
 {
     m_drawing->setDiagram(
         layoutTopology(plan(), session().profile(), progressTopologyState(plan(), {})));
+    m_phaseTitle = tr("Starting the deployment");
     m_fields->setEnabled(false);
     m_underWay.begin(session().filePath());
     ClusterWork work = m_kind == DeploymentKind::Undo ? workOf(session()) : changes().bundleWork();
@@ -292,12 +313,14 @@ QString RolloutTarget::showProgress(int /*done*/)
     };
     const auto starting = std::ranges::find_if(nodes, isStarting);
     if (starting == nodes.end())
-        return tr("Configuring the nodes");
+        return m_phaseTitle;
     if (isRunningCluster())
         return tr("Changing %1: %2 of %3")
             .arg(starting->node)
             .arg(starting->group)
             .arg(nodes.last().group);
+    if (nodes.last().group == 1)
+        return tr("Starting the servers");
     return tr("Starting group %1 of %2").arg(starting->group).arg(nodes.last().group);
 }
 

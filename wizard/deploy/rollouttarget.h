@@ -62,6 +62,7 @@ private:
     void askToPutBack();
     DeployMessage reviewMessage() const;
     void showLog(int row);
+    void scrollToFailedNode();
     bool canCheckHosts() const;
     DeployMessage takeOverMessage(const QString &holder) const;
     DeployMessage rolledOut() const;
@@ -90,6 +91,7 @@ private:
     QStringList m_unreviewedFiles;
     int m_removedNodeCount = 0; ///< Nodes that the next run removes from the cluster.
     QString m_resumeNode;       ///< the node that an earlier run ended at
+    QString m_phaseTitle;       ///< The title of the phase that the present run has reached.
     RolloutMarker m_underWay;
     QFutureWatcher<Result<DeploymentResult>> m_watcher;
 };

@@ -16,7 +16,8 @@ namespace das {
 ChoiceCard::ChoiceCard(const QString &title, const QString &explanation, const QString &objectName,
                        QWidget *picture, QWidget *parent)
     : Panel(parent, Background::ThemeDependent),
-      m_radioButton(new QRadioButton(title))
+      m_radioButton(new QRadioButton(title)),
+      m_explanation(new SecondaryLabel(explanation))
 {
     const Grid grid(this);
     m_radioButton->setObjectName(objectName);
@@ -30,13 +31,12 @@ ChoiceCard::ChoiceCard(const QString &title, const QString &explanation, const Q
         layout->addSpacing(grid.lines(3.0 / 5));
     }
     layout->addWidget(m_radioButton);
-    auto *explanationLabel = new SecondaryLabel(explanation);
     const QStyle *widgetStyle = style();
     const int explanationIndent = widgetStyle->pixelMetric(QStyle::PM_ExclusiveIndicatorWidth) +
                                   widgetStyle->pixelMetric(QStyle::PM_RadioButtonLabelSpacing);
-    explanationLabel->setContentsMargins(marginsMirroredForRtl(explanationIndent, 0, 0, 0));
-    explanationLabel->setAlignment(Qt::AlignTop | Qt::AlignLeft);
-    layout->addWidget(explanationLabel);
+    m_explanation->setContentsMargins(marginsMirroredForRtl(explanationIndent, 0, 0, 0));
+    m_explanation->setAlignment(Qt::AlignTop | Qt::AlignLeft);
+    layout->addWidget(m_explanation);
     layout->addStretch();
     connect(m_radioButton, &QRadioButton::clicked, this, &ChoiceCard::chosen);
     connect(m_radioButton, &QRadioButton::toggled, this,
@@ -62,6 +62,11 @@ bool ChoiceCard::isChosen() const
 void ChoiceCard::setChosen(bool checked)
 {
     m_radioButton->setChecked(checked);
+}
+
+void ChoiceCard::setExplanationVisible(bool isVisible)
+{
+    m_explanation->setVisible(isVisible);
 }
 
 void ChoiceCard::mousePressEvent(QMouseEvent *event)

@@ -2,6 +2,7 @@
 
 #include "widgets/panel.h"
 
+class QLabel;
 class QRadioButton;
 
 namespace das {
@@ -21,6 +22,7 @@ public:
 
     bool isChosen() const;
     void setChosen(bool checked);
+    void setExplanationVisible(bool isVisible);
     QRadioButton *button() const { return m_radioButton; }
 
 signals:
@@ -32,6 +34,7 @@ protected:
 
 private:
     QRadioButton *m_radioButton;
+    QLabel *m_explanation;
 };
 
 } // namespace das
