@@ -23,7 +23,7 @@ constexpr CardMetrics kFullCard{18, 35, 172, 290, 62, {13, true}};
 constexpr CardMetrics kCompactCard{15, 26, 84, 190, 27, {12}};
 constexpr qreal kCardRightMargin = 7;
 constexpr qreal kCardLineHeight = 16;
-constexpr TextStyle kCardDetailStyle{11, false, ColourRole::Secondary};
+constexpr TextStyle kCardDetailStyle{12, false, ColourRole::Secondary};
 
 const CardMetrics &metricsOf(CardStyle style)
 {
@@ -73,16 +73,16 @@ DiagramBox cardBox(const Card &card, const QRectF &rect)
 /// Adds the badges from right to left on the top edge of the card, as far as they fit.
 void addBadges(TopologyDiagram &diagram, const Card &card, const QRectF &cardRect)
 {
-    constexpr qreal kHeight = 14;
+    constexpr qreal kHeight = 16;
     constexpr qreal kPadding = 5;
-    constexpr qreal kFontSize = 10;
+    constexpr qreal kFontSize = 11;
     qreal right = cardRect.right() - kCardRightMargin;
     for (const Badge &badge : card.state.badges) {
         const qreal room = right - cardRect.left() - 3 * kPadding;
         const qreal width = std::min(textWidth(drawable(badge.text), kFontSize), room);
         if (room < 3 * kFontSize)
             return;
-        const QRectF rect(right - width - 2 * kPadding, cardRect.top() - kHeight / 2 - 2,
+        const QRectF rect(right - width - 2 * kPadding, cardRect.top() - kHeight / 2 - 3,
                           width + 2 * kPadding, kHeight);
         const QString id = u"badge:%1"_s.arg(diagram.boxes.size());
         diagram.boxes.append({id, BoxKind::Badge, rect, kHeight / 2,

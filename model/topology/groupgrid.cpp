@@ -39,7 +39,7 @@ GroupGrid::GroupGrid(const CardGroup &group, qsizetype maxColumns)
 {
     // The cards of a pair have room for two badges.
     if (group.isPair)
-        m_cardSize.setWidth(std::max<qreal>(m_cardSize.width(), 186));
+        m_cardSize.setWidth(std::max<qreal>(m_cardSize.width(), 208));
 }
 
 GroupGrid GroupGrid::band(const CardGroup &group, qreal titleWidth, qreal width)
@@ -96,9 +96,9 @@ QSizeF GroupGrid::gap() const
 QMarginsF GroupGrid::margins() const
 {
     if (m_sideTitleWidth > 0)
-        return {m_sideTitleWidth + kGroupPadding, kGroupPadding + 4, kGroupPadding, kGroupPadding};
+        return {m_sideTitleWidth + kGroupPadding, kGroupPadding + 5, kGroupPadding, kGroupPadding};
     // A caption must stay clear of the badges on the first row of cards.
-    return {kGroupPadding, kGroupTitleHeight + (m_group->isPair ? 4 : 0), kGroupPadding,
+    return {kGroupPadding, kGroupTitleHeight + (m_group->isPair ? 6 : 0), kGroupPadding,
             kGroupPadding + (m_group->isPair ? kPairNoteHeight : 0)};
 }
 

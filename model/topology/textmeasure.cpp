@@ -11,9 +11,7 @@ namespace das {
 
 namespace {
 
-constexpr qreal kEms = 0.62;
-constexpr qreal kBoldEms = 0.66;
-constexpr qreal kTamilEms = 1.4; // a letter with its vowel signs, which stand beside it
+constexpr qreal kBoldFactor = 1.12;
 constexpr char16_t kFirstCombining = 0x0300;
 constexpr char16_t kFirstWide = 0x1100; // Hangul, then the other scripts of full width
 
@@ -36,6 +34,18 @@ bool isIsolate(QChar character)
     return character.unicode() == 0x2068 || character.unicode() == 0x2069;
 }
 
+/// Returns the width of a character of an alphabet in the regular weight of DejaVu Sans.
+qreal emsOfLetter(QChar character)
+{
+    if ("ijlI .,:;'/"_L1.contains(character))
+        return 0.31;
+    if ("frt-()[]"_L1.contains(character))
+        return 0.4;
+    if (QStringView(u"mwMW@%…").contains(character))
+        return 0.95;
+    return character.isUpper() ? 0.71 : 0.62;
+}
+
 qreal emsOf(QStringView grapheme, bool bold)
 {
     if (isIsolate(grapheme.front()))
@@ -43,11 +53,9 @@ qreal emsOf(QStringView grapheme, bool bold)
     const char16_t first = grapheme.front().unicode();
     const bool isPunctuation = first >= 0x2000 && first < 0x2100;
     const bool isIndic = first >= 0x0900 && first < 0x0e00;
-    if (first >= 0x0b80 && first < 0x0c00)
-        return kTamilEms;
     if ((first >= kFirstWide && !isPunctuation) || isIndic)
         return 1;
-    return bold ? kBoldEms : kEms;
+    return emsOfLetter(grapheme.front()) * (bold ? kBoldFactor : 1);
 }
 
 bool isUndrawable(QChar character)
@@ -60,12 +68,15 @@ bool isUndrawable(QChar character)
 
 qreal textWidth(const QString &text, qreal pixelSize, bool bold)
 {
-    // Nearly all texts: below the combining marks, each unit is a character.
-    if (std::ranges::all_of(text, [](QChar c) { return c.unicode() < kFirstCombining; }))
-        return static_cast<qreal>(text.size()) * (bold ? kBoldEms : kEms) * pixelSize;
     qreal ems = 0;
-    for (const QStringView grapheme : graphemes(text))
-        ems += emsOf(grapheme, bold);
+    // Nearly all texts have no combining marks, and do not need the slow search for graphemes.
+    if (std::ranges::all_of(text, [](QChar c) { return c.unicode() < kFirstCombining; })) {
+        for (const QChar &character : text)
+            ems += emsOf({&character, 1}, bold);
+    } else {
+        for (const QStringView grapheme : graphemes(text))
+            ems += emsOf(grapheme, bold);
+    }
     return ems * pixelSize;
 }
 
@@ -74,7 +85,7 @@ QString elidedMiddle(const QString &text, qreal width, qreal pixelSize, bool bol
     if (textWidth(text, pixelSize, bold) <= width)
         return text;
     const QList<QStringView> parts = graphemes(text);
-    qreal left = width / pixelSize - (bold ? kBoldEms : kEms);
+    qreal left = width / pixelSize - emsOf(u"…", bold);
     if (left < 0)
         return {};
     QString head;

@@ -5,7 +5,7 @@
 namespace das {
 
 /// Estimates the width of `text` without a font, so that a file and the screen get the same layout.
-/// A character takes 0.62 em, or 0.66 em in bold, which suits DejaVu Sans, the widest common font.
+/// The estimate suits DejaVu Sans, the widest common font.
 /// East Asian characters and pictographs take 1 em.
 qreal textWidth(const QString &text, qreal pixelSize, bool bold = false);
 

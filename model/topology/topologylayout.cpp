@@ -88,14 +88,16 @@ void addClient(TopologyDiagram &diagram, const QString &id, const QString &icon,
                const QString &text, QPointF centre)
 {
     constexpr TextStyle kStyle{12, true};
-    constexpr qreal kIconRoom = 34;
+    constexpr qreal kIconRoom = 31;
     const qreal room = textWidth(text, kStyle.pixelSize, kStyle.bold);
-    QRectF rect(0, 0, kIconRoom + room + 8, kClientHeight);
+    QRectF rect(0, 0, kIconRoom + room + 10, kClientHeight);
     rect.moveCenter(centre);
     diagram.boxes.append(
         {id, BoxKind::Client, rect, kClientHeight / 2, ColourRole::Canvas, ColourRole::Edge});
     addIcon(diagram, id, icon, {rect.left() + 20, centre.y()}, 16, ColourRole::Secondary);
-    addText(diagram, id, text, {{rect.left() + kIconRoom, centre.y()}, room + 1}, kStyle);
+    addText(diagram, id, text,
+            {{rect.left() + kIconRoom + room / 2, centre.y()}, room + 1, TextAnchor::Middle},
+            kStyle);
 }
 
 /// Writes a protocol and a port to the right of the vertical arrow `line`, unless `port` is 0.

@@ -382,6 +382,13 @@ private slots:
         QCOMPARE(brokenRule(layout(plan), plan), QString());
     }
 
+    void width_of_a_text_depends_on_its_letters()
+    {
+        // DejaVu Sans needs 93 and 27 pixels.
+        QVERIFY(textWidth(u"mmmmmmmm"_s, 12) > 90);
+        QVERIFY(textWidth(u"iiiiiiii"_s, 12) < 32);
+    }
+
     void elided_text_keeps_beginning_and_end()
     {
         const QString text = u"a-database-server.example.com"_s;
