@@ -47,6 +47,18 @@ private:
     BidiIsolation m_argumentIsolation;
 };
 
+/// Returns a locale of the same language that writes the digits 0 to 9. Addresses, ports and the
+/// counts in translated texts have these digits, and one page must not mix two kinds.
+QLocale withWesternDigits(const QLocale &locale)
+{
+    if (locale.zeroDigit() == u'0')
+        return locale;
+    const QList<QLocale> others =
+        QLocale::matchingLocales(locale.language(), locale.script(), QLocale::AnyTerritory);
+    const auto found = std::ranges::find(others, QStringLiteral("0"), &QLocale::zeroDigit);
+    return found == others.end() ? locale : *found;
+}
+
 /// Removes the installed translator named `name`, and installs `translator` in its place if it has
 /// loaded its translation file.
 void replaceTranslator(const QString &name, QTranslator *translator, bool hasLoadedTranslationFile)
@@ -102,7 +114,8 @@ void useLanguage(const QString &code, BidiIsolation argumentIsolation)
     initTranslations();
     const QLocale locale(code);
     const QLocale systemLocale = QLocale::system();
-    QLocale::setDefault(localeMatchScore(locale, systemLocale) > 0 ? systemLocale : locale);
+    QLocale::setDefault(
+        withWesternDigits(localeMatchScore(locale, systemLocale) > 0 ? systemLocale : locale));
 
     QCoreApplication *application = QCoreApplication::instance();
     auto *qtTranslator = new QTranslator(application);

@@ -200,6 +200,15 @@ private slots:
         QTEST(bestSupportedLanguage(wanted), "code");
     }
 
+    void arabic_writes_numbers_with_the_digits_of_addresses()
+    {
+        useLanguage(u"ar"_s);
+        const QLocale locale;
+        useLanguage(u"en"_s);
+        QCOMPARE(locale.toString(306), u"306"_s);
+        QCOMPARE(locale.textDirection(), Qt::RightToLeft);
+    }
+
     void arguments_are_isolated_in_right_to_left_languages()
     {
         const char *source = "%1 and %2 have the same host name, %3";
