@@ -181,6 +181,7 @@ set(sources
     deploy/deployment.cpp
     deploy/deploymentrecords.cpp
     deploy/deploymentrun.cpp
+    deploy/indexowners.cpp
     deploy/nodeprogress.cpp
     deploy/pendingchanges.cpp
     deploy/progressmarks.cpp

@@ -87,9 +87,24 @@ bool confirmTakeOver(const QString &holder, CommandContext &context)
     return false;
 }
 
+bool confirmClosingEventPorts(DeploymentKind kind, const CommandContext &context)
+{
+    if (context.hasFlag(u"--close-event-ports"_s))
+        return true;
+    if (kind != DeploymentKind::DryRun && !context.hasFlag(u"--yes"_s) &&
+        context.askYesNo(Text::tr("A restarting receiver loses events. Close its event ports with "
+                                  "a temporary firewall rule until it stores events again?")))
+        return true;
+    context.printMessage(Text::tr(
+        "The event ports stay open during restarts. To close them, use --close-event-ports."));
+    return false;
+}
+
 bool confirmChanges(const DeploymentReview &review, DeploymentKind kind, CommandContext &context)
 {
     const bool isUndo = kind == DeploymentKind::Undo;
+    if (!review.risks.isEmpty())
+        context.printMessage(review.risks);
     if (context.hasFlag(u"--yes"_s) || (!isUndo && review.removedNodeCount == 0))
         return true;
     for (const NodeProgress &node : review.nodes) {
@@ -181,6 +196,7 @@ void runDeployment(DeploymentKind kind, CommandContext &context)
                                                                   : databasePreparationStep(*work),
          .signIn = signInQuestionsOf(context),
          .confirmTakeOver = [&](const QString &holder) { return confirmTakeOver(holder, context); },
+         .confirmClosingEventPorts = [&] { return confirmClosingEventPorts(kind, context); },
          .confirmChanges =
              [&](const DeploymentReview &review) { return confirmChanges(review, kind, context); },
          .reportProgress = progressPrinter(context),
@@ -206,7 +222,8 @@ bool rejectOptions(const QStringList &options, const QString &other, CommandCont
 void runDeploy(CommandContext &context)
 {
     if (context.hasFlag(u"--local"_s)) {
-        if (rejectOptions({u"--dry-run"_s, u"--user"_s, u"--owner"_s, u"--fetch-jars"_s},
+        if (rejectOptions({u"--dry-run"_s, u"--user"_s, u"--owner"_s, u"--fetch-jars"_s,
+                           u"--close-event-ports"_s},
                           u"--local"_s, context))
             return;
         if (!context.hasFlag(u"--check"_s))
@@ -262,6 +279,9 @@ QList<CommandOption> sshOptions()
     const QList<CommandOption> options{
         {u"--take-over"_s, OptionKind::Flag,
          Text::tr("Takes over the nodes from another deployment that has not finished")},
+        {u"--close-event-ports"_s, OptionKind::Flag,
+         Text::tr("Keeps clients away from each restarting receiver with a temporary firewall "
+                  "rule. This needs root on the hosts")},
         {u"--no-databases"_s, OptionKind::Flag, Text::tr("Does not create databases and tables")}};
     return options + signInOptions();
 }

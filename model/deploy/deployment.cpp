@@ -249,13 +249,71 @@ QString otherLockHolder(const DeploymentRun &run)
     return {};
 }
 
+/// Returns the receivers for which the schedule has an action of that type.
+template <typename Action>
+QStringList receiversWith(const DeploymentRun &run)
+{
+    QStringList receivers;
+    for (const Wave &wave : run.schedule.waves) {
+        for (const auto &[node, action] : wave) {
+            if (std::holds_alternative<Action>(action) &&
+                run.inspector.node(node).roles.testFlag(Role::Receiver))
+                receivers.append(node);
+        }
+    }
+    return receivers;
+}
+
+/// Asks for the temporary firewall rule if a receiver restarts, and checks that the hosts allow it.
+Result<> offerClosingEventPorts(DeploymentRun &run)
+{
+    const std::function<bool()> &confirm = run.options.confirmClosingEventPorts;
+    run.closesEventPorts = !receiversWith<RestartServer>(run).isEmpty() && confirm && confirm();
+    if (!run.closesEventPorts)
+        return {};
+    QList<NodeCommandLine> checks;
+    for (const NodePlan &node : run.work.plan.nodesWith(Role::Receiver)) {
+        if (run.state.find(node.id) != nullptr)
+            checks.append({node.id, {u"standby"_s, u"--check"_s}});
+    }
+    const QList<NodeOutput> outputs = run.inspector.run(checks);
+    for (qsizetype i = 0; i < checks.size(); ++i) {
+        if (const std::optional<NodeFailure> &failure = outputs[i].failure)
+            run.fail(checks[i].node, *failure);
+    }
+    return {};
+}
+
+/// Says what may be lost while the schedule stops servers (facts: event processing, lost events).
+QString describeRisks(const DeploymentRun &run)
+{
+    if (!run.schedule.stopsServers)
+        return {};
+    QStringList risks;
+    if (run.closesEventPorts)
+        risks.append(Text::tr("A temporary firewall rule keeps Thrift and binary clients away from "
+                              "each restarting receiver. Events can still be lost if a client's "
+                              "queue fills up, or if they arrive in another way."));
+    else if (!receiversWith<RestartServer>(run).isEmpty())
+        risks.append(Text::tr("While a receiver restarts, the events of up to a minute can be lost "
+                              "without an error. Closing the event ports prevents most of that."));
+    else if (!receiversWith<StopServer>(run).isEmpty())
+        risks.append(Text::tr("Events can be lost until the receivers run again. Stop the clients "
+                              "first if every event counts."));
+    risks.append(Text::tr("Searches can miss events for a while, and a running Spark script can "
+                          "fail."));
+    return risks.join(u' ');
+}
+
 Result<> reviewChanges(DeploymentRun &run)
 {
     applyAnnouncements(run.result.nodes, run.schedule.announcements);
     run.reviewedState = run.state;
     run.showActivity({}, {});
-    if (run.work.isPreview && !run.isUndo())
+    if (run.work.isPreview && !run.isUndo()) {
+        run.result.warning = describeRisks(run);
         return {};
+    }
     const DeploymentOptions &options = run.options;
     if (const QString holder = otherLockHolder(run);
         !holder.isEmpty() && !(options.confirmTakeOver && options.confirmTakeOver(holder))) {
@@ -263,6 +321,7 @@ Result<> reviewChanges(DeploymentRun &run)
         return {};
     }
     DeploymentReview review{run.result.nodes, 0, run.schedule.stopsServers};
+    review.risks = describeRisks(run);
     for (const PendingChanges &pending : std::as_const(run.pending)) {
         for (const PendingFileChange &file : pending.files)
             review.files[pending.bundle.nodeId].append(file.path);
@@ -400,6 +459,7 @@ constexpr Phase kReviewPhases[]{
     {QT_TRANSLATE_NOOP("das", "Inspecting the nodes"), inspectNodes},
     {QT_TRANSLATE_NOOP("das", "Comparing the files"), scheduleChanges},
     {QT_TRANSLATE_NOOP("das", "Checking the hosts"), checkHosts},
+    {QT_TRANSLATE_NOOP("das", "Checking the hosts"), offerClosingEventPorts},
     {QT_TRANSLATE_NOOP("das", "Reviewing the changes"), reviewChanges},
 };
 constexpr Phase kChangePhases[]{

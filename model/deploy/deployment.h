@@ -34,6 +34,7 @@ struct DeploymentReview {
     bool stopsServers = false; ///< True if a running server stops, even for a restart.
     /// The paths of the files that will change, by node ID. Empty for an undo.
     QMap<QString, QStringList> files = {};
+    QString risks = {}; ///< Says what may be lost while servers stop. Empty if none stops.
 };
 
 /// Creates the databases from this computer, and returns a summary for the user. It must return
@@ -53,6 +54,9 @@ struct DeploymentOptions {
     SignInQuestions signIn = {};
     /// Asks whether to take over from the unfinished run of `holder`. An empty function declines.
     std::function<bool(const QString &holder)> confirmTakeOver = {};
+    /// Asks whether a temporary firewall rule may close the event ports of each receiver while it
+    /// restarts. It is only called if one restarts. An empty function declines.
+    std::function<bool()> confirmClosingEventPorts = {};
     /// Asks before the first change. An empty function agrees.
     std::function<bool(const DeploymentReview &review)> confirmChanges = {};
     /// Receives the state of all nodes whenever it changes.
@@ -74,7 +78,7 @@ struct DeploymentResult {
 
     Outcome outcome = Outcome::Done;
     QList<NodeProgress> nodes = {};
-    QString warning = {}; ///< A problem that did not make the run fail.
+    QString warning = {}; ///< A problem that did not make the run fail, or a dry run's risks.
     /// The diagnosis at the end of a deployment. It has no nodes if the run has ended earlier.
     ClusterDiagnosis diagnosis = {};
 };

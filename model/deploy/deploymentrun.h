@@ -31,7 +31,8 @@ struct DeploymentRun {
     QStringList lockedNodes; ///< The nodes on which this run has tried to take the lock.
     QStringList unreachableNodes;
     bool hasReleasedLocks = false;
-    int waveCount = 0; ///< Makes the ID of each job on a host unique.
+    bool closesEventPorts = false; ///< True if the user allows the temporary firewall rule.
+    int waveCount = 0;             ///< Makes the ID of each job on a host unique.
     DeploymentResult result;
 
     bool isUndo() const { return options.kind == DeploymentKind::Undo; }

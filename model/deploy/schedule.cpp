@@ -1,5 +1,6 @@
 #include "deploy/schedule.h"
 
+#include "deploy/indexowners.h"
 #include "profile/startline.h"
 #include "support/text.h"
 
@@ -17,7 +18,8 @@ public:
     ScheduleBuilder(const ClusterPlan &plan, const ClusterState &state)
         : m_plan(plan),
           m_state(state),
-          m_startGroups(startOrder(plan))
+          m_startGroups(startOrder(plan)),
+          m_indexOwners(plan, state)
     {
         for (const QList<NodePlan> &group : std::as_const(m_startGroups)) {
             for (const NodePlan &node : group) {
@@ -33,6 +35,18 @@ public:
     const QStringList &order() const { return m_order; }
     const NodeState &stateOf(const QString &node) const { return *m_state.find(node); }
     bool isAnyRunning() const { return !m_running.isEmpty(); }
+    IndexOwners &indexOwners() { return m_indexOwners; }
+
+    /// Returns `nodes`, which are in start order, in the order of their restarts.
+    QStringList restartOrder(QStringList nodes) const
+    {
+        std::ranges::reverse(nodes);
+        std::stable_partition(nodes.begin(), nodes.end(), [this](const QString &node) {
+            const Result<LogFacts> &log = stateOf(node).log;
+            return !log || log->haRole.value != "Active"_L1;
+        });
+        return nodes;
+    }
 
     void announce(const QStringList &nodes, const QString &text)
     {
@@ -58,7 +72,7 @@ public:
     void start(const QStringList &nodes)
     {
         const auto startServer = [this](const QString &node) {
-            return StartServer{.indexId = inheritedIndexId(node)};
+            return StartServer{.indexId = m_indexOwners.inheritedId(node)};
         };
         for (const QList<NodePlan> &group : std::as_const(m_startGroups)) {
             QStringList starting;
@@ -68,7 +82,8 @@ public:
             }
             if (!starting.isEmpty() && m_running.isEmpty() && nodes.size() > 1)
                 m_schedule.waves.append(
-                    {{starting.first(), StartServer{true, inheritedIndexId(starting.first())}}});
+                    {{starting.first(),
+                      StartServer{true, m_indexOwners.inheritedId(starting.first())}}});
             for (qsizetype i = 0; i < starting.size(); i += kMaxParallelStarts)
                 addWave(starting.mid(i, kMaxParallelStarts), startServer);
             m_running += starting;
@@ -102,11 +117,21 @@ public:
         m_schedule.stopsServers = true;
     }
 
-    void remove(const QList<KnownNode> &nodes, const QString &reason)
+    /// Indexers hand their shards back one at a time, because each of them starts once more for it.
+    void remove(const QList<KnownNode> &nodes, const QString &reason, bool canStart = true)
     {
         QStringList names;
-        for (const KnownNode &node : nodes)
-            names.append(node.displayName());
+        for (const KnownNode &node : nodes) {
+            const QString name = node.displayName();
+            if (!canStart || !m_indexOwners.mustReleaseShards(name)) {
+                names.append(name);
+                continue;
+            }
+            announce({name}, Text::tr("%1: it hands its index shards to the other indexers and "
+                                      "stops, and its original files are restored")
+                                 .arg(reason));
+            m_schedule.waves.append({{name, RemoveNode{u"-"_s, true, true}}});
+        }
         announce(names,
                  Text::tr("%1: its server stops, and its original files are restored").arg(reason));
         addWave(names, [](const QString &) { return RemoveNode{u"-"_s, true}; });
@@ -131,20 +156,10 @@ public:
     }
 
 private:
-    /// A node that is set up anew continues with the shards of its predecessor
-    /// (facts: event store, node id).
-    QString inheritedIndexId(const QString &node) const
-    {
-        for (const NodeState &other : m_state.nodes) {
-            if (stateOf(node).indexId.isEmpty() && other.history.indexIds.contains(node))
-                return other.history.indexIds[node];
-        }
-        return {};
-    }
-
     const ClusterPlan &m_plan;
     const ClusterState &m_state;
     QList<QList<NodePlan>> m_startGroups;
+    IndexOwners m_indexOwners;
     QStringList m_order;
     QStringList m_running;
     Schedule m_schedule;
@@ -262,7 +277,8 @@ void scheduleFullRestart(ScheduleBuilder &builder, const NodesByNeed &nodes,
     builder.announce(running, Text::tr("restarts together with all others, because the database "
                                        "password changes"));
     install(builder, builder.order(), nodes);
-    builder.remove(leaving, Text::tr("is no longer in the plan"));
+    // A former node has the previous password, so it cannot start to hand its shards back.
+    builder.remove(leaving, Text::tr("is no longer in the plan"), false);
     builder.stop(running);
     builder.announce(nodes.starting, Text::tr("starts"));
     builder.start(builder.order());
@@ -277,23 +293,30 @@ void scheduleRollingChange(ScheduleBuilder &builder, const NodesByNeed &nodes,
     const bool stopsAnyNode = !leaving.isEmpty() || !nodes.restarting.isEmpty();
     QStringList startingLast;
     for (const QString &node : nodes.starting) {
-        const auto replaced = std::ranges::find(leaving, node, &KnownNode::id);
-        if (replaced != leaving.end()) {
-            builder.remove({*replaced}, Text::tr("is replaced"));
-            leaving.erase(replaced);
+        const QString indexId = builder.indexOwners().inheritedId(node);
+        for (const KnownNode &former : QList(leaving)) {
+            if (former.id != node &&
+                (indexId.isEmpty() || builder.stateOf(former.displayName()).indexId != indexId))
+                continue;
+            builder.remove({former}, Text::tr("is replaced"));
+            leaving.removeAll(former);
         }
         if (!stopsAnyNode || !builder.isAnyRunning() ||
             (node == plan.deploymentSync.autoCommitNode && !nodes.restarting.isEmpty())) {
             startingLast.append(node);
             continue;
         }
-        builder.announce({node}, Text::tr("starts"));
+        builder.announce({node},
+                         indexId.isEmpty() || !plan.node(node)->roles.testFlag(Role::Indexer)
+                             ? Text::tr("starts")
+                             : Text::tr("starts, and rebuilds the index shards of its "
+                                        "predecessor"));
         install(builder, {node}, nodes);
         builder.start({node});
     }
     builder.remove(leaving, Text::tr("is no longer in the plan"));
-    for (qsizetype i = nodes.restarting.size() - 1; i >= 0; --i)
-        builder.restart(nodes.restarting[i], restartReason(nodes.pending[nodes.restarting[i]]));
+    for (const QString &node : builder.restartOrder(nodes.restarting))
+        builder.restart(node, restartReason(nodes.pending[node]));
     if (stopsAnyNode || builder.isAnyRunning())
         builder.announce(startingLast, Text::tr("starts"));
     install(builder, nodes.updating + startingLast, nodes);
@@ -386,6 +409,8 @@ void announceRemovedNodes(ScheduleBuilder &builder, const ClusterState &state)
 struct UndoneNodes {
     QHash<QString, QString> restoreTo;
     QStringList stopping = {};
+    /// The stopping nodes that the deployment has added to the indexers of a running cluster.
+    QStringList stoppingIndexers = {};
     QStringList restarting = {};
     QStringList restoring = {}; ///< These nodes get their previous files, and keep running.
     bool restoresPassword = false;
@@ -407,6 +432,8 @@ UndoneNodes sortForUndo(ScheduleBuilder &builder, const ClusterState &state)
             all.size() > backups.size() ? all[all.size() - backups.size() - 1].name : u"-"_s;
         if (backups.first().previousServer.isEmpty()) {
             nodes.stopping.append(node);
+            if (nodes.restoreTo[node] == "-"_L1 && builder.indexOwners().mustReleaseShards(node))
+                nodes.stoppingIndexers.append(node);
         } else if (!nodeState.isRunning() ||
                    std::ranges::any_of(backups, &AppliedBackup::needsRestart)) {
             nodes.restarting.append(node);
@@ -417,6 +444,8 @@ UndoneNodes sortForUndo(ScheduleBuilder &builder, const ClusterState &state)
             builder.announceWithoutTurn(node, Text::tr("keeps running with its previous files"));
         }
     }
+    if (nodes.stopping.size() == builder.order().size())
+        nodes.stoppingIndexers.clear();
     return nodes;
 }
 
@@ -442,6 +471,9 @@ Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
     if (!nodes)
         return tl::unexpected(nodes.error());
     const QList<KnownNode> leaving = findLeavingNodes(builder, input.formerNodes, state);
+    if (const Result<> assigned = builder.indexOwners().assignIds(nodes->starting, leaving);
+        !assigned)
+        return tl::unexpected(assigned.error());
     if (input.testsPasswords && nodes->replacesPassword) {
         scheduleFullRestart(builder, *nodes, leaving);
     } else {
@@ -474,13 +506,16 @@ Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool m
         builder.stop(nodes.restarting);
         builder.addWave(nodes.restarting, restoreFiles);
     }
-    for (qsizetype i = nodes.restarting.size() - 1; i >= 0 && !restartsTogether; --i)
-        builder.restart(nodes.restarting[i], Text::tr("restarts with its previous files"),
-                        nodes.restoreTo[nodes.restarting[i]]);
+    for (const QString &node :
+         restartsTogether ? QStringList() : builder.restartOrder(nodes.restarting))
+        builder.restart(node, Text::tr("restarts with its previous files"), nodes.restoreTo[node]);
     builder.addWave(nodes.restoring, restoreFiles);
     builder.announce(nodes.stopping, Text::tr("stops, and its previous files are restored"));
-    builder.addWave(nodes.stopping,
-                    [&nodes](const QString &node) { return RemoveNode{nodes.restoreTo[node]}; });
+    builder.addWave(nodes.stopping, [&](const QString &node) {
+        return RemoveNode{.restoreTo = nodes.restoreTo[node],
+                          .releasesShards =
+                              !restartsTogether && nodes.stoppingIndexers.contains(node)};
+    });
     if (restartsTogether)
         builder.start(nodes.restarting);
     Schedule result = builder.take();

@@ -41,10 +41,15 @@ struct RestoreFiles {
 struct RemoveNode {
     QString restoreTo;
     bool keepsFolder = false; ///< False to remove a folder that a deployment has unpacked.
+    /// True to start the server once more first, so that it hands its index shards to the others.
+    bool releasesShards = false;
 };
+/// Makes the clients of a standby receiver wait until it has taken over. No schedule contains this
+/// action; a deployment that may close the event ports runs it while the other receiver restarts.
+struct AwaitTakeover {};
 
 using NodeAction = std::variant<LockNode, InstallFiles, StartServer, StopServer, RestartServer,
-                                RejoinIndexer, RestoreFiles, RemoveNode>;
+                                RejoinIndexer, RestoreFiles, RemoveNode, AwaitTakeover>;
 
 /// Returns the last backup that stays if `action` restores files, and otherwise an empty string.
 QString restoreTargetOf(const NodeAction &action);
@@ -87,7 +92,8 @@ struct ScheduleInput {
 /// Returns the steps that make the cluster match the plan. Nodes that `state` lacks are skipped.
 ///
 /// New nodes start first, then former nodes stop, and then the changed nodes restart one at a time.
-/// The node that started first restarts last, so that the leader changes only once. If a database
+/// The active receiver restarts last, and before it the node that started first, so that each
+/// leader changes only once. A new indexer inherits the shards of a former one. If a database
 /// password is replaced, all servers restart together, because those with the old password would
 /// block the others (facts: databases, a changed password).
 ///

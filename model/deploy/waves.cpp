@@ -78,8 +78,14 @@ struct DescribeAction {
         QStringList arguments{u"stop"_s, u"--undo"_s, u"--to"_s, action.restoreTo};
         if (action.keepsFolder)
             arguments.append(u"--keep-folder"_s);
+        if (action.releasesShards)
+            arguments.append(u"--release-shards"_s);
         return {arguments, Text::tr("stops, and its previous files are restored"),
                 action.keepsFolder ? DeploymentStep::Removed : DeploymentStep::Restored};
+    }
+    ActionDetails operator()(const AwaitTakeover & /*action*/) const
+    {
+        return {{u"standby"_s}, {}};
     }
 };
 
@@ -156,12 +162,33 @@ Result<QList<NodeOutput>> performSteps(DeploymentRun &run, const QList<AnsibleSt
     return run.ansible.run(steps, [&run] { return run.stopRequest() == StopRequest::Now; });
 }
 
+/// Returns the running receiver that forms a pair with `node`, or an empty string.
+QString partnerOf(const DeploymentRun &run, const QString &node)
+{
+    const ClusterPlan &plan = run.work.plan;
+    if (!isHaWorker(plan, *plan.node(node)))
+        return {};
+    for (const NodePlan &other : plan.nodesWith(Role::Receiver)) {
+        const NodeState *state = run.state.find(other.id);
+        if (other.id != node && isHaWorker(plan, other) && state != nullptr && state->isRunning())
+            return other.id;
+    }
+    return {};
+}
+
+/// Runs the steps of `wave`, and returns their outputs in the same order. The output of an added
+/// AwaitTakeover follows them. Its failure only costs some events, so it does not stop the run.
 Result<QList<NodeOutput>> performWave(DeploymentRun &run, const Wave &wave)
 {
     run.showActivity(nodesOfWave(wave), detailsOf(wave.first()).activity);
     QList<AnsibleStep> steps;
     for (const NodeStep &step : wave)
         steps.append(ansibleStepOf(run, step.node, detailsOf(step)));
+    if (run.closesEventPorts && steps.first().arguments.first() == "restart"_L1) {
+        steps.first().arguments.insert(1, u"--close-event-ports"_s);
+        if (const QString partner = partnerOf(run, wave.first().node); !partner.isEmpty())
+            steps.append(ansibleStepOf(run, partner, detailsOf({partner, AwaitTakeover{}})));
+    }
     return performSteps(run, steps);
 }
 
@@ -218,6 +245,10 @@ void recordOutput(DeploymentRun &run, const NodeStep &step, const NodeOutput &ou
     if (const QString kept = porcelainValues(lines, "kept_folder"_L1).value(0); !kept.isEmpty())
         progress.message =
             Text::tr("its folder is now %1: delete it once nobody needs it").arg(kept);
+    if (porcelainValues(lines, "released_shards"_L1).contains("no"_L1))
+        appendSentence(progress.message,
+                       Text::tr("its server did not start to hand its index shards back: the next "
+                                "indexer that you add takes them over"));
     NodeState state = *run.state.find(step.node);
     state.isInstalled = state.isInstalled || details.installsFiles;
     if (details.stepAfterwards == DeploymentStep::Starting || details.startsServer)

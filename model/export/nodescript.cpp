@@ -31,7 +31,7 @@ const QString kScriptStart =
 /// The parts that even the short script has.
 const QString kCommonParts =
     u"output owner common server links hosts backups history pack check undo service job "
-    "keystore observe status stream"_s;
+    "events keystore observe status stream"_s;
 
 /// A node that starts for the first time waits until one of this many earlier nodes responds.
 constexpr qsizetype kEarlierMemberCount = 3;
@@ -221,6 +221,11 @@ QString NodeScripts::nodeVariables(const NodePlan &node, const NodeChanges &chan
         if (other.id != node.id && node.id != m_firstNodes.first().id)
             earlierMembers.append(other.ip + u' ' + QString::number(other.port));
     }
+    QStringList eventPorts;
+    for (const EffectivePort &port : m_ports.portsOf(node)) {
+        if (port.peerKind == "clients"_L1)
+            eventPorts.append(QString::number(port.number));
+    }
     const QString &heapSize = node.heapSize.isEmpty() ? m_profile.traits.heapSize : node.heapSize;
     return assignment("node"_L1, node.id) + assignment("address"_L1, node.ip) +
            assignment("plan_home"_L1, node.home) +
@@ -229,6 +234,8 @@ QString NodeScripts::nodeVariables(const NodePlan &node, const NodeChanges &chan
            assignment("service"_L1, serviceName(node)) +
            assignment("start_command"_L1,
                       startCommandLine(m_profile, node, changes.launcherHasRoleFlags)) +
+           assignment("roleless_command"_L1, startCommandLine(m_profile, NodePlan(), false)) +
+           assignment("event_ports"_L1, eventPorts.join(u',')) +
            assignment("earlier_members"_L1,
                       earlierMembers.mid(0, kEarlierMemberCount).join(u'\n')) +
            flagAssignment("runs_spark"_L1, runsSparkWorker(m_plan, node)) +

@@ -20,6 +20,12 @@ print_new_log() {
     as_owner tail -c "+$((mark + 1))" "$log_file" 2>/dev/null
 }
 
+mark_log_end() {
+    mark=$(as_owner wc -c "$log_file" 2>/dev/null)
+    mark=${mark%% *}
+    mark=${mark:-0}
+}
+
 show_log_end() {
     print_new_log | grep -a -v '^[[:space:]]*at ' | tail -n 60 | cut -c 1-500 | sed "s/^/${porcelain:+log=}/"
 }
@@ -59,15 +65,13 @@ launch() { # COMMAND
 }
 
 start_server() {
-    current_command=$(call_as_owner current_start_command)
+    current_command=${temporary_command:-$(call_as_owner current_start_command)}
     if [ -n "$(server_process)" ]; then
         # shellcheck disable=SC2016 # The text is for awk.
         mark=$(as_owner awk '/Starting WSO2 Carbon/ { at = sum + 0 } { sum += length($0) + 1 } END { print at }' "$log_file" 2>/dev/null)
         [ -n "$mark" ] || return 0 # The server has been running since before the log was rotated.
     else
-        mark=$(as_owner wc -c "$log_file" 2>/dev/null)
-        mark=${mark%% *}
-        mark=${mark:-0}
+        mark_log_end
         as_owner rm -f -- "$server_home/wso2carbon.pid" # The launcher starts nothing while any process has the number in this file.
         launch "$current_command" || return 1
         report changed yes
@@ -131,6 +135,17 @@ watch_start() {
     done
 }
 
+# An indexer hands its shards to the others when it starts without indexing (facts: event store, removed indexer). This start has no
+# role at all. If it fails, the node is removed nevertheless.
+release_shards() {
+    if (temporary_command=$roleless_command && require_startable && start_server) >/dev/null; then
+        report released_shards yes
+    else
+        report released_shards no
+    fi
+    stop_server
+}
+
 # Deletes the reserve file, so that the previous files and the result can be written even on a full disk.
 free_reserve() {
     as_owner rm -f -- "$backups/job/reserve"
@@ -147,8 +162,9 @@ recover() {
     fi
     [ -z "$wants_service" ] || ensure_service
     find_java
-    (require_startable) && start_server >/dev/null && exit 1 # The command "stop" has not checked this.
-    exit 3
+    (require_startable) && start_server >/dev/null || exit 3 # The command "stop" has not checked this.
+    wait_until_events_are_stored
+    exit 1
 }
 
 print_last_applied() {
@@ -171,6 +187,7 @@ remove_from_host() {
 
 end_job() {
     code=$?
+    open_event_ports
     free_reserve
     say "ended=$code"
 }
@@ -184,6 +201,11 @@ $$
 PROCESS
     for step; do
         case $step in
+        close)
+            close_event_ports reject
+            sleep 3 # Clients turn to the other receiver, and the server stores the events that it has accepted.
+            ;;
+        release) release_shards || exit 3 ;;
         stop)
             stopped_server=$(server_instance)
             [ -z "$stopped_server" ] || was_stopped=1
@@ -196,7 +218,10 @@ PROCESS
         undo) undo_files || recover ;;
         hosts) update_hosts_file || recover ;;
         service) [ -z "$wants_service" ] || ensure_service || recover ;;
-        start) start_server || { show_log_end && recover; } ;;
+        start)
+            start_server || { show_log_end && recover; }
+            [ -z "$mark" ] || wait_until_events_are_stored || { show_log_end && exit 3; }
+            ;;
         esac
     done
 }
@@ -319,7 +344,7 @@ run_stop() {
     locate_home
     [ -z "$is_missing" ] || [ -z "$is_for_deployment" ] || exit 0
     find_home
-    run_job stop ${file_action:+"$file_action"}
+    run_job stop ${releases_shards:+release} ${file_action:+"$file_action"}
     [ "$file_action" != undo ] || remove_from_host || exit 3
     [ -n "$porcelain" ] || say "$node is stopped."
 }
@@ -328,6 +353,6 @@ run_restart() {
     find_home
     require_startable
     use_existing_service
-    run_job stop ${file_action:+"$file_action"} hosts service start
+    run_job ${closes_event_ports:+close} stop ${file_action:+"$file_action"} hosts service start
     [ -n "$porcelain" ] || say "$node is running."
 }

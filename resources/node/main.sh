@@ -21,6 +21,8 @@ Options:
   --check          With install, undo or service: only reports whether there is something to do.
   --yes            Does not ask for confirmation.
   --no-host-check  With check or install: checks only Java and the installation folder.
+  --close-event-ports
+                   With restart: a firewall rule keeps clients away until the receiver stores events. Only root can do this.
   --force          With undo: also restores files that were edited, and keeps a copy of them.
   --print          With service: prints the unit instead of installing it.
   --remove         With service: removes the unit.
@@ -31,7 +33,7 @@ Exit codes: 0 done, 1 something is left to do, 2 refused without a change, 3 fai
 HELP
 }
 
-# These options are for deployments with Ansible. resources/node/README.md describes them and the commands lock, unlock, log and stream.
+# These options are for deployments with Ansible. resources/node/README.md describes them and the commands that only they use.
 # The function sets `word_count` to the number of words that it has used, or fails for an unknown option.
 read_deployment_option() {
     word_count=1
@@ -40,6 +42,7 @@ read_deployment_option() {
     --undo) file_action=undo ;;
     --service) wants_service=1 ;;
     --keep-folder) keeps_folder=1 ;;
+    --release-shards) releases_shards=1 ;;
     --acquire) acquires_lock=1 ;;
     --finished) is_finished=1 ;;
     --no-restart) needs_restart=no ;;
@@ -87,6 +90,7 @@ read_options() {
         eval "$variable="
     done
     timeout=600 needs_restart=yes service_action=install is_confirmed='' is_finished='' only_folder='' folder_argument=''
+    closes_event_ports='' releases_shards=''
     while [ $# -gt 0 ]; do
         word_count=1
         case $1 in
@@ -95,6 +99,7 @@ read_options() {
         --check) only_checks=1 ;;
         --yes) is_confirmed=1 ;;
         --no-host-check) skips_host_check=1 ;;
+        --close-event-ports) closes_event_ports=${event_ports:+1} ;;
         --force) is_forced=1 ;;
         --print | --remove) service_action=${1#--} ;;
         -*) read_deployment_option "$@" || refuse "$1 is not an option, or its value is missing. See: sh $0 --help" ;;
@@ -115,7 +120,7 @@ main() {
     case $command in
     help | -h | --help) print_help ;;
     snapshot) run_snapshot "$@" ;;
-    check | install | start | stop | restart | status | undo | service | lock | unlock | log | stream)
+    check | install | start | stop | restart | status | undo | service | lock | unlock | log | stream | standby)
         das_script=${das_script:-$(cat -- "$0")}
         read_options "$@"
         "run_$command"

@@ -66,6 +66,19 @@ class TestSchedule : public QObject {
         return former;
     }
 
+    /// Gives the node an ID that owns a shard. An empty address means that it is not a member.
+    void addShardOwner(qsizetype node, const QString &id, const QString &address = u"member"_s)
+    {
+        if (node >= 0)
+            m_state.nodes[node].indexId = id;
+        m_state.nodes[0].log->shards.append(QList<ShardOwner>{{id, address}});
+    }
+
+    QString inheritedId() const
+    {
+        return std::get<StartServer>(scheduled().waves.last()[0].action).indexId;
+    }
+
     Schedule scheduled() const { return schedule(m_plan, m_state, m_input).value(); }
 
 private slots:
@@ -121,6 +134,70 @@ private slots:
         QCOMPARE(wavesOf(scheduled()),
                  u"lock r1 r2 i1, remove i1 (192.0.2.99), install i1, start i1"_s);
         QCOMPARE(std::get<StartServer>(scheduled().waves.last()[0].action).indexId, u"abc"_s);
+    }
+
+    void active_receiver_restarts_last()
+    {
+        changeAll({u"carbon.xml"_s});
+        m_state.nodes[1].log->haRole.value = u"Active"_s;
+        QCOMPARE(wavesOf(scheduled()), u"lock r1 r2 i1, restart i1, restart r1, restart r2"_s);
+    }
+
+    void added_indexer_inherits_from_a_removed_one_of_another_name()
+    {
+        addFormerNode(u"old"_s);
+        addShardOwner(3, u"abc"_s);
+        addNode(u"i2"_s, Role::Indexer, u"192.0.2.14"_s);
+        QCOMPARE(wavesOf(scheduled()),
+                 u"lock r1 r2 i1 i2, remove old (192.0.2.99), install i2, start i2"_s);
+        QVERIFY(!std::get<RemoveNode>(scheduled().waves[1][0].action).releasesShards);
+        QCOMPARE(inheritedId(), u"abc"_s);
+    }
+
+    void added_indexer_inherits_only_an_id_that_no_server_uses()
+    {
+        addNode(u"i2"_s, Role::Indexer, u"192.0.2.14"_s);
+        addShardOwner(2, u"dropped-out"_s, {});
+        addShardOwner(-1, u"unknown-member"_s);
+        QCOMPARE(inheritedId(), QString());
+        addShardOwner(-1, u"lost"_s, {});
+        QCOMPARE(inheritedId(), u"lost"_s);
+        m_state.nodes.removeAt(2); // A skipped node could have any of the IDs.
+        QCOMPARE(inheritedId(), QString());
+    }
+
+    void removed_node_hands_its_shards_back_if_it_has_any()
+    {
+        addFormerNode(u"old"_s);
+        m_state.nodes[3].indexId = u"abc"_s;
+        QVERIFY(!std::get<RemoveNode>(scheduled().waves[1][0].action).releasesShards);
+        addShardOwner(3, u"abc"_s);
+        QVERIFY(std::get<RemoveNode>(scheduled().waves[1][0].action).releasesShards);
+    }
+
+    void inherited_id_is_never_used_twice()
+    {
+        addShardOwner(2, u"abc"_s);
+        addNode(u"old"_s, Role::Indexer, u"192.0.2.99"_s);
+        m_state.nodes[0].history.indexIds = {{u"old"_s, u"abc"_s}};
+        m_state.nodes[0].history.removedNodes[kFirst] = {
+            {u"old"_s, u"192.0.2.99"_s, u"/opt/das"_s}};
+        QCOMPARE(inheritedId(), QString());
+        m_state.nodes[3].indexId = u"abc"_s;
+        QVERIFY(!schedule(m_plan, m_state, m_input));
+    }
+
+    void undo_hands_shards_back_unless_it_removes_the_whole_cluster()
+    {
+        const auto releasesShards = [this] {
+            const Schedule undo = scheduleUndo(m_plan, m_state, true);
+            return std::get<RemoveNode>(undo.waves.last().last().action).releasesShards;
+        };
+        addShardOwner(2, u"abc"_s);
+        QVERIFY(!releasesShards());
+        m_state.nodes[2].history.backups.clear();
+        addSecondBackup(2, {});
+        QVERIFY(releasesShards());
     }
 
     void former_node_of_another_cluster_is_left_alone()

@@ -122,14 +122,14 @@ class DeployedPair(SmallCluster):
         start_count = sum(host.start_count() for host in self.pair)
         deployment = threading.Thread(target=self.deploy, kwargs={'exit_code': -signal.SIGKILL})
         deployment.start()
-        wait_for('a server stops', lambda: len(self.servers()) < len(PAIR))
+        other, = wait_for('a server stops', self.servers, lambda servers: len(servers) < len(PAIR))
         run('pkill', '-KILL', '^(das-setup|ansible.*|ssh)$')  # This process namespace contains only the test's processes.
         deployment.join()
         wait_for('the host starts the server again', lambda: sum(host.start_count() for host in self.pair) > start_count)
         self.expect_running(*PAIR)
         with self.record_restarts() as restarts:
             self.deploy()
-        expect('the same command restarts only the other node', restarts.restarted_one_by_one('node1'), restarts)
+        expect('the same command restarts only the other node', restarts.restarted_one_by_one(other), restarts)
         self.expect_running(*PAIR)
 
     def add_node(self):
@@ -183,7 +183,8 @@ class DeployedPair(SmallCluster):
         self.use_new_database_user('das4', 'fourth')
         with self.record_restarts() as restarts:
             self.deploy()
-        expect('the waiting node restarted twice while the other one ran', restarts.restarted_one_by_one('node2', 'node2', 'node1'), restarts)
+        first = restarts.events[0][0]
+        expect('the waiting node restarted twice while the other one ran', restarts.restarted_one_by_one(first, *PAIR), restarts)
         self.expect_running(*PAIR)
 
     def undo_all_deployments(self):

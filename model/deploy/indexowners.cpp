@@ -1,0 +1,123 @@
+#include "deploy/indexowners.h"
+
+#include "support/text.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// Returns the owners of each shard from the newest log. The logs of running servers come first.
+QList<QList<ShardOwner>> newestShardTable(const ClusterState &state)
+{
+    const auto recencyOf = [](const NodeState &node) {
+        return std::pair(node.isRunning(), node.log->shardMapping.time);
+    };
+    const NodeState *newest = nullptr;
+    for (const NodeState &node : state.nodes) {
+        if (node.log && !node.log->shards.isEmpty() &&
+            (newest == nullptr || recencyOf(node) > recencyOf(*newest)))
+            newest = &node;
+    }
+    return newest == nullptr ? QList<QList<ShardOwner>>() : newest->log->shards;
+}
+
+bool wasRemoved(const NodePlan &node, const ClusterState &state)
+{
+    const auto isThisNode = [&node](const KnownNode &known) {
+        return known.isAt(node.ip, node.home);
+    };
+    return std::ranges::any_of(state.nodes, [&](const NodeState &other) {
+        return std::ranges::any_of(other.history.removedNodes, [&](const QList<KnownNode> &nodes) {
+            return std::ranges::any_of(nodes, isThisNode);
+        });
+    });
+}
+
+} // namespace
+
+IndexOwners::IndexOwners(const ClusterPlan &plan, const ClusterState &state)
+    : m_plan(plan),
+      m_state(state)
+{
+    for (const QList<ShardOwner> &owners : newestShardTable(state)) {
+        for (const ShardOwner &owner : owners)
+            m_ownerAddresses.insert(owner.indexId, owner.address);
+    }
+}
+
+Result<> IndexOwners::assignIds(const QStringList &starting, const QList<KnownNode> &leaving)
+{
+    QStringList newIndexers;
+    for (const QString &node : starting) {
+        const QString ownId = m_state.find(node)->indexId;
+        if (!ownId.isEmpty()) {
+            if (!wasRemoved(*m_plan.node(node), m_state))
+                continue;
+            if (const QString holder = otherHolderOf(ownId, node); !holder.isEmpty())
+                return fail(Text::tr("%1 cannot return with its old index node ID, which %2 uses "
+                                     "now. Move its installation folder away, then deploy again")
+                                .arg(node, holder));
+        } else if (const QString id = recordedId(node);
+                   !id.isEmpty() && otherHolderOf(id, node).isEmpty()) {
+            m_inheritedIds.insert(node, id);
+        } else if (m_plan.node(node)->roles.testFlag(Role::Indexer)) {
+            newIndexers.append(node);
+        }
+    }
+    const QStringList ids = newIndexers.isEmpty() ? QStringList() : vacantIds(leaving);
+    for (qsizetype i = 0; i < std::min(ids.size(), newIndexers.size()); ++i)
+        m_inheritedIds.insert(newIndexers[i], ids[i]);
+    return {};
+}
+
+bool IndexOwners::mustReleaseShards(const QString &node) const
+{
+    const QString id = m_state.find(node)->indexId;
+    return m_ownerAddresses.contains(id) && otherHolderOf(id, node).isEmpty();
+}
+
+/// Returns the ID that the history records for a node of that name, or an empty string.
+QString IndexOwners::recordedId(const QString &node) const
+{
+    for (const NodeState &other : m_state.nodes) {
+        if (other.history.indexIds.contains(node))
+            return other.history.indexIds[node];
+    }
+    return {};
+}
+
+/// Returns a node of the plan, other than `node`, that has or inherits `id`, or an empty string.
+QString IndexOwners::otherHolderOf(const QString &id, const QString &node) const
+{
+    for (const NodePlan &other : m_plan.nodes) {
+        const NodeState *state = m_state.find(other.id);
+        const QString otherId = state == nullptr ? recordedId(other.id) : state->indexId;
+        if (other.id != node && (otherId == id || inheritedId(other.id) == id))
+            return other.id;
+    }
+    return {};
+}
+
+/// Returns the owners of shards that no node of the plan is, and that no server will be using.
+QStringList IndexOwners::vacantIds(const QList<KnownNode> &leaving) const
+{
+    // An absent owner could be a skipped node whose ID is unknown.
+    const bool areAllIdsKnown = std::ranges::all_of(m_plan.nodes, [this](const NodePlan &node) {
+        return m_state.find(node.id) != nullptr || !recordedId(node.id).isEmpty();
+    });
+    QStringList ids;
+    for (const KnownNode &node : leaving) {
+        if (const QString id = m_state.find(node.displayName())->indexId;
+            m_ownerAddresses.contains(id))
+            ids.append(id);
+    }
+    if (areAllIdsKnown)
+        ids += m_ownerAddresses.keys(QString());
+    ids.removeDuplicates();
+    ids.removeIf([this](const QString &id) { return !otherHolderOf(id, {}).isEmpty(); });
+    return ids;
+}
+
+} // namespace das

@@ -1,0 +1,37 @@
+#pragma once
+
+#include "cluster/clusterstate.h"
+
+namespace das {
+
+/// Decides what becomes of the index shards of nodes that leave the cluster. The product keeps them
+/// for the node's ID forever, so a new indexer must reuse that ID, or the node must hand them back
+/// (facts: event store, removed indexer). The constructor's arguments must outlive the object.
+class IndexOwners {
+public:
+    IndexOwners(const ClusterPlan &plan, const ClusterState &state);
+
+    /// Chooses the IDs that the nodes in `starting` inherit. A node gets the ID that it had before.
+    /// Another new indexer gets that of an indexer in `leaving`, or of one that is gone.
+    ///
+    /// Fails if a removed node returns with an ID that another node has inherited since.
+    Result<> assignIds(const QStringList &starting, const QList<KnownNode> &leaving);
+
+    /// Returns the ID that assignIds() has chosen for `node`, or an empty string.
+    QString inheritedId(const QString &node) const { return m_inheritedIds.value(node); }
+    /// Returns true if the inspected `node` owns shards that no other node inherits.
+    bool mustReleaseShards(const QString &node) const;
+
+private:
+    QString recordedId(const QString &node) const;
+    QString otherHolderOf(const QString &id, const QString &node) const;
+    QStringList vacantIds(const QList<KnownNode> &leaving) const;
+
+    const ClusterPlan &m_plan;
+    const ClusterState &m_state;
+    /// The cluster address of each owner of a shard by its ID. It is empty for an absent owner.
+    QMap<QString, QString> m_ownerAddresses;
+    QHash<QString, QString> m_inheritedIds; ///< By node ID.
+};
+
+} // namespace das

@@ -1,0 +1,145 @@
+# Keeps clients away from a receiver while it would acknowledge their events and then drop them (facts: event processing, lost events).
+#
+# With --close-event-ports, a firewall rule closes the event ports. Three things keep that rule from being left behind. A guard process
+# removes it when its job ends for any reason. The kernel ignores it a minute after the guard has last renewed it. It is never saved, so
+# a reboot removes it too.
+
+rule_seconds=60
+rule_name=das_setup_${event_ports%%,*}
+
+# Sets `firewall` to the program that can add the rule, or refuses.
+require_firewall() {
+    [ "$user" = 0 ] || refuse "only root can close the event ports: enter the user who runs the servers, so that sudo is used, or leave the ports open"
+    PATH=$PATH:/usr/sbin:/sbin
+    if print_nft_rule reject | nft -c -f - >/dev/null 2>&1; then
+        firewall=nft
+    elif iptables -n -L INPUT >/dev/null 2>&1; then
+        firewall=iptables
+    else
+        refuse "the event ports cannot be closed, because neither nft nor iptables works on this host: install one, or leave the ports open"
+    fi
+}
+
+# The first two lines make the text replace an earlier rule in one step.
+print_nft_rule() { # VERDICT
+    [ "$1" = drop ] && verdict=drop || verdict='reject with tcp reset'
+    cat <<RULE
+add table ip $rule_name
+delete table ip $rule_name
+table ip $rule_name {
+    set ports { type inet_service; timeout ${rule_seconds}s; elements = { $event_ports }; }
+    chain input { type filter hook input priority -10; tcp dport @ports $verdict; }
+}
+RULE
+}
+
+# Adds the rule, or renews it. With the verdict "reject", clients turn to another receiver. With "drop", they wait.
+write_rule() { # VERDICT
+    if [ "$firewall" = nft ]; then
+        print_nft_rule "$1" | nft -f -
+        return
+    fi
+    [ "$1" = drop ] && verdict=DROP || verdict='REJECT --reject-with tcp-reset'
+    expiry=$(date -u -d "@$(($(date +%s) + rule_seconds))" +%Y-%m-%dT%H:%M:%S)
+    {
+        printf '%s\n' '*filter' ":$rule_name - [0:0]" "-A $rule_name -p tcp -m multiport --dports $event_ports -m time --datestop $expiry -j $verdict"
+        iptables -S INPUT | grep -q -e "-j $rule_name\$" || say "-I INPUT -j $rule_name"
+        say COMMIT
+    } | TZ=UTC iptables-restore --noflush
+}
+
+remove_rule() {
+    if [ "$firewall" = nft ]; then
+        nft delete table ip "$rule_name"
+    else
+        printf '%s\n' '*filter' "-D INPUT -j $rule_name" "-F $rule_name" "-X $rule_name" COMMIT | iptables-restore --noflush
+    fi
+}
+
+guard_rule() { # VERDICT PROCESS
+    trap '' HUP INT
+    trap 'is_wanted=' TERM
+    is_wanted=1 ticks=0
+    while [ -n "$is_wanted" ] && read -r process_state <"/proc/$2/stat"; do
+        case ${process_state##*) } in
+        Z*) break ;;
+        esac
+        ticks=$((ticks + 1))
+        [ $((ticks % 15)) != 0 ] || write_rule "$1"
+        sleep 1
+    done
+    remove_rule || { sleep 1 && remove_rule; } # Another program can hold the lock of iptables.
+}
+
+# Closes the event ports until open_event_ports is called or the calling process ends.
+close_event_ports() { # VERDICT
+    require_firewall
+    rule_errors=$(write_rule "$1" 2>&1) || refuse "the event ports could not be closed: $(say "$rule_errors" | sed -n 1p)"
+    read -r guarded_process _ </proc/self/stat # In a subshell, $$ is the ID of its parent.
+    guard_rule "$1" "$guarded_process" </dev/null >/dev/null 2>&1 3<&- &
+    rule_guard=$!
+}
+
+open_event_ports() {
+    [ -n "${rule_guard:-}" ] || return 0
+    kill "$rule_guard" 2>/dev/null
+    wait "$rule_guard" || remove_rule 2>/dev/null # The guard may have been killed.
+    rule_guard=
+}
+
+print_role_in_pair() {
+    search_log 'Became CEP HA [A-Za-z]+ Member' | sed -n '$s/.*Became CEP HA \([A-Za-z]*\) Member.*/\1/p'
+}
+
+# The command "standby", which runs on one receiver while the other one restarts. A standby drops its events until it has noticed that
+# the active receiver is gone, so this command makes its clients wait until then. It gives up before they do, which is after 30 s.
+run_standby() {
+    require_firewall
+    [ -z "$only_checks" ] || return 0
+    find_home
+    require_run
+    [ "$(call_as_owner print_role_in_pair)" = Passive ] || return 0
+    mark_log_end
+    close_event_ports drop
+    deadline=$(($(date +%s) + 22))
+    until print_new_log | grep -q -a 'Became CEP HA Active Member' || [ "$(date +%s)" -ge "$deadline" ]; do
+        sleep 1
+    done
+    open_event_ports
+}
+
+# Prints the number of files that define event stores or can contain some.
+count_artifacts() { # PATTERN
+    as_owner find "$server_home/repository/deployment/server/${1%/*}" -name "${1#*/}" 2>/dev/null | grep -c ''
+}
+
+# Succeeds if the lines of the log in `signs` show that the server has dealt with all its event stores, and that Thrift's start delay
+# is over (facts: event processing, start delay).
+is_storing_events() {
+    begun_count=$(say "$signs" | grep -c '^Deploying')
+    ended_count=$(say "$signs" | grep -c -E '^(Deployed|Unable|Error)')
+    [ "$begun_count" -ge "$store_count" ] && [ "$ended_count" -ge "$begun_count" ] &&
+        { [ -z "$has_start_delay" ] || say "$signs" | grep -q '^Thrift'; }
+}
+
+# Waits until a receiver that has started also stores events. It deploys its event stores one by one after its start, including those
+# in applications, whose number is unknown. So the log must also stay without news for a moment (facts: logs, lost events).
+wait_until_events_are_stored() {
+    [ -n "$event_ports" ] && [ "$start_goal" != cluster ] || return 0
+    store_count=$(count_artifacts 'eventsink/*.xml')
+    has_start_delay=$(as_owner grep -s -E '^[[:space:]]*<config name="waitingTimeInMilliSeconds">[1-9]' "$home/$configuration/data-bridge/data-bridge-config.xml")
+    [ -z "$has_start_delay" ] || print_new_log | grep -q -a 'Thrift port : ' || has_start_delay=
+    [ "$store_count$(count_artifacts 'carbonapps/*.car')$has_start_delay" != 00 ] || return 0
+    last_signs='' last_progress=$(date +%s)
+    while sleep 1; do
+        signs=$(print_new_log | grep -a -E -o '(Deploying|Deployed successfully) analytics event store|Unable to deploy the event store|Error while deploying file|Thrift receiver started')
+        now=$(date +%s)
+        [ "$signs" = "$last_signs" ] || last_signs=$signs last_progress=$now
+        if is_storing_events; then
+            [ $((now - last_progress)) -lt 3 ] || return 0
+        elif [ $((now - last_progress)) -gt $((timeout < 180 ? timeout : 180)) ] || [ -z "$(server_process)" ]; then
+            complain "the server has started, but its log does not show that it stores events: check its event stores, then deploy again"
+            return 1
+        fi
+    done
+}
