@@ -15,6 +15,7 @@ add_library(das_cli STATIC
     cli/help.cpp
     cli/importcommand.cpp
     cli/interruption.cpp
+    cli/keyscommand.cpp
     cli/probecommand.cpp
     cli/productscommand.cpp
     cli/restorecommand.cpp

@@ -56,6 +56,8 @@ set(sources
     pack/cachingpack.cpp
     pack/packsource.cpp
     pack/keystore.cpp
+    pack/keystoresurvey.cpp
+    pack/keytool.cpp
     pack/packsurvey.cpp
     pack/snapshot.cpp
     pack/packfiles.cpp
@@ -64,6 +66,7 @@ set(sources
     pack/zippack.cpp
     home/home.cpp
     change/cipheraliases.cpp
+    change/clusterkey.cpp
     change/computechanges.cpp
     change/fileeditor.cpp
     change/leftbehind.cpp
@@ -82,10 +85,12 @@ set(sources
     work/clusterwork.cpp
     work/jobrun.cpp
     work/keptsnapshots.cpp
+    work/keypair.cpp
     work/nodepasswords.cpp
     validate/clusterrules.cpp
     validate/databaserules.cpp
     validate/jarrules.cpp
+    validate/keystorerules.cpp
     validate/mysqlrules.cpp
     validate/noderules.cpp
     validate/packrules.cpp

@@ -1,5 +1,6 @@
 #include "cli/commands.h"
 
+#include "cli/secretsource.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -22,8 +23,11 @@ Issue missingPackIssue(const QString &path)
 
 void runCheck(CommandContext &context)
 {
-    const std::optional<ClusterWork> work = loadPlan(context.planFile(), context);
+    std::optional<ClusterWork> work = loadPlan(context.planFile(), context);
     if (!work)
+        return;
+    const bool hasKeystore = hasKeystoreFile(work->plan);
+    if (hasKeystore && !loadSecrets(*work, {}, context, {kKeystorePasswordName}))
         return;
     const QString &packPath = work->source;
     JarSearchPaths jarSearchPaths{{}, packPath, {}};
@@ -31,10 +35,13 @@ void runCheck(CommandContext &context)
         jarSearchPaths.installationFolders.append(node.snapshotOrHomePath());
     for (const QString &jar : jarPathsOf(work->plan))
         jarSearchPaths.localPathByPlanPath.insert(jar, jar);
-    const PackSurveys packs{
+    PackSurveys packs{
         surveyPackAt(packPath, work->plan.product),
         surveyInstallationFolders(jarSearchPaths.installationFolders, work->plan.product),
         scanForJars(jarSearchPaths)};
+    if (hasKeystore)
+        packs.keystore = surveyKeystoreFile(work->plan.security.keystore,
+                                            work->secrets.value(kKeystorePasswordName));
     QList<Issue> issues = validate(work->plan, work->profile, packs);
     const qsizetype errorCount = std::ranges::count(issues, Severity::Error, &Issue::severity);
     const bool isPackMissing = !packs.source && !packPath.isEmpty();
@@ -61,13 +68,14 @@ void runCheck(CommandContext &context)
 
 Command checkCommand()
 {
-    return {u"check"_s,
-            Text::tr("Checks the plan, the product pack and the installation folders"),
-            Text::tr("Prints one line for each issue: severity, rule, key, message, fix. Exit code "
-                     "1: an error was found."),
-            {u"das-setup check orders.dasplan"_s},
-            {planOption(), jsonOption(u"rule, severity, where, message, fix"_s)},
-            runCheck};
+    return {
+        u"check"_s,
+        Text::tr("Checks the plan, the product pack, the keystore and the installation folders"),
+        Text::tr("Prints one line for each issue: severity, rule, key, message, fix. Exit code "
+                 "1: an error was found."),
+        {u"das-setup check orders.dasplan"_s},
+        {planOption(), secretsOption(), jsonOption(u"rule, severity, where, message, fix"_s)},
+        runCheck};
 }
 
 } // namespace das

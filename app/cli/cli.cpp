@@ -127,12 +127,12 @@ QString usageErrorMessage(const CLI::App *rootParser, const CLI::Error &error)
 
 QList<Command> commands()
 {
-    return {sandboxCommand(),   sampleCommand(),  productsCommand(), checkCommand(),
-            explainCommand(),   testCommand(),    diffCommand(),     deployCommand(),
-            undoCommand(),      applyCommand(),   restoreCommand(),  bundleCommand(),
-            ansibleCommand(),   rolloutCommand(), diagramCommand(),  reportCommand(),
-            databasesCommand(), statusCommand(),  verifyCommand(),   importCommand(),
-            snapshotCommand(),  probeCommand()};
+    return {sandboxCommand(), sampleCommand(),    productsCommand(), checkCommand(),
+            keysCommand(),    explainCommand(),   testCommand(),     diffCommand(),
+            deployCommand(),  undoCommand(),      applyCommand(),    restoreCommand(),
+            bundleCommand(),  ansibleCommand(),   rolloutCommand(),  diagramCommand(),
+            reportCommand(),  databasesCommand(), statusCommand(),   verifyCommand(),
+            importCommand(),  snapshotCommand(),  probeCommand()};
 }
 
 QList<Command> visibleCommands()

@@ -9,6 +9,7 @@
 #include "support/shellquote.h"
 #include "support/text.h"
 #include "validate/validate.h"
+#include "work/keypair.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -134,6 +135,7 @@ std::optional<ClusterWork> loadPlan(const QString &file, CommandContext &context
         node.snapshot = toAbsolutePath(node.snapshot);
         node.localFolder = toAbsolutePath(node.localFolder);
     }
+    resolveKeystorePath(*plan, folder);
     QString &keyFile = plan->ssh.keyFile;
     keyFile = toAbsolutePath(keyFile.startsWith("~/"_L1) ? QDir::homePath() + keyFile.sliced(1)
                                                          : keyFile);

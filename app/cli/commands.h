@@ -17,6 +17,7 @@ Command sandboxCommand();
 Command sampleCommand();
 Command productsCommand();
 Command checkCommand();
+Command keysCommand();
 Command explainCommand();
 Command testCommand();
 Command probeCommand(); ///< The former name of `test`, as a hidden command.

@@ -1,6 +1,7 @@
 #include "apply/homechanges.h"
 
 #include "apply/writtenfiles.h"
+#include "pack/packfiles.h"
 
 #include <QFileInfo>
 
@@ -92,8 +93,13 @@ Result<NodeChanges> changesOfHome(NodeChangeCalculator &changeBuilder, const Nod
     Result<QList<DeployedFile>> deployedFiles = readDeployedFiles(node.folderOnThisComputer());
     if (!deployedFiles)
         return tl::unexpected(deployedFiles.error());
-    deployedFiles->removeIf([](const DeployedFile &file) {
-        return file.isEdited || (file.isNew && file.path.endsWith(u".jar"_s));
+    // Once ciphertool.sh has encrypted the passwords with the deployed key, the original keystore
+    // must not come back (facts: vault, new key).
+    PackFiles currentFiles(home, changeBuilder.profile());
+    const bool keepsKey = isVaultEncrypted(changeBuilder.profile(), currentFiles);
+    deployedFiles->removeIf([keepsKey](const DeployedFile &file) {
+        return file.isEdited || (file.isNew && file.path.endsWith(u".jar"_s)) ||
+               (keepsKey && file.path.endsWith(u".jks"_s));
     });
     const OriginalFilesView originalFiles(home, *deployedFiles);
     changeBuilder.setPack(originalFiles);

@@ -5,6 +5,7 @@
 #include "change/peerfiles.h"
 #include "document/secretvalues.h"
 #include "home/home.h"
+#include "pack/packfiles.h"
 #include "pack/packsurvey.h"
 #include "pack/snapshot.h"
 #include "plan/databases.h"
@@ -240,6 +241,8 @@ void NodeChangeCalculator::setPack(const PackSource &pack)
     m_installedSettings.reset();
     m_fileCacheByPath.clear();
     m_jarsToCopy.reset();
+    m_keyChanges.reset();
+    m_appliesByKeyEditId.clear();
 }
 
 Result<NodeChanges> NodeChangeCalculator::changesFor(const NodePlan &node)
@@ -276,11 +279,13 @@ Result<NodeChanges> NodeChangeCalculator::applyEdits(const NodePlan &node)
         m_installedSettings = home.names;
         m_nodeFactsBuilder.emplace(m_profile, m_plan, m_secrets, *m_installedSettings);
     }
-    const Facts templateVariables = m_nodeFactsBuilder->forNode(node);
+    Facts templateVariables = m_nodeFactsBuilder->forNode(node);
     if (const Result<> validationResult =
-            checkDatabasePasswords(templateVariables, *m_installedSettings).and_then([&] {
-                return checkSharedDatasourcesAgree(templateVariables, *m_installedSettings);
-            });
+            checkDatabasePasswords(templateVariables, *m_installedSettings)
+                .and_then([&] {
+                    return checkSharedDatasourcesAgree(templateVariables, *m_installedSettings);
+                })
+                .and_then([&] { return prepareKeyEdits(templateVariables); });
         !validationResult)
         return tl::unexpected(validationResult.error());
     const QStringList roleProperties = startFlags(m_profile, node.roles);
@@ -288,7 +293,7 @@ Result<NodeChanges> NodeChangeCalculator::applyEdits(const NodePlan &node)
     changes.nodeId = node.id;
     if (dynamic_cast<const Snapshot *>(&m_packReader.pack()) != nullptr)
         changes.unchangedFiles.emplace();
-    for (const FileEdits &file : collectEditsPerFile(m_profile, templateVariables)) {
+    for (const FileEdits &file : applicableEdits(templateVariables)) {
         if (const Result<> applyResult = applyEditsToFile(file, roleProperties, changes);
             !applyResult)
             return tl::unexpected(applyResult.error());
@@ -303,6 +308,8 @@ Result<NodeChanges> NodeChangeCalculator::applyEdits(const NodePlan &node)
         m_jarsToCopy = std::move(*jarChanges);
     }
     changes.files.append(*m_jarsToCopy);
+    if (const Result<> added = addKeyFiles(changes); !added)
+        return tl::unexpected(added.error());
     if (m_plan.cluster.secureVault && m_installedSettings->hasCipherToolRun) {
         addPlainTextSecretsNote(m_profile, m_packReader, changes);
     } else if (m_plan.cluster.secureVault) {
@@ -317,6 +324,64 @@ Result<NodeChanges> NodeChangeCalculator::applyEdits(const NodePlan &node)
     if (changes.unchangedFiles)
         refuseNewSecretPlaceholders(changes);
     return changes;
+}
+
+/// Reads the plan's keystore, if it has one, and turns on the edits that refer to it.
+Result<> NodeChangeCalculator::prepareKeyEdits(Facts &templateVariables)
+{
+    if (!hasKeystoreFile(m_plan))
+        return {};
+    if (!m_clusterKey) {
+        Result<ClusterKey> key = readClusterKey(m_plan, m_secrets);
+        if (!key)
+            return tl::unexpected(key.error());
+        m_clusterKey = std::move(*key);
+    }
+    templateVariables.flags[u"keystore.isPlanned"_s] = m_clusterKey->survey.certificate.has_value();
+    templateVariables.texts[u"keystore.location"_s] = kKeystoreLocation;
+    templateVariables.texts[u"keystore.alias"_s] = m_clusterKey->survey.alias;
+    return {};
+}
+
+/// Returns the edits for a node, without those for keystore settings that its files lack.
+QList<FileEdits> NodeChangeCalculator::applicableEdits(const Facts &templateVariables)
+{
+    PackFiles installedFiles(m_packReader, m_profile);
+    QList<FileEdits> applicable;
+    for (FileEdits &file : collectEditsPerFile(m_profile, templateVariables)) {
+        const qsizetype removedCount = file.ops.removeIf([&](const EditOp &op) {
+            if (!op.id.startsWith("keys."_L1))
+                return false;
+            if (!m_appliesByKeyEditId.contains(op.id))
+                m_appliesByKeyEditId.insert(
+                    op.id, isKeyEditApplicable(op, file.path, file.kind, installedFiles));
+            return !m_appliesByKeyEditId.value(op.id);
+        });
+        if (removedCount == 0 || !file.ops.isEmpty())
+            applicable.append(std::move(file));
+    }
+    return applicable;
+}
+
+Result<> NodeChangeCalculator::addKeyFiles(NodeChanges &changes)
+{
+    if (m_plan.security.keystore == kNewKeystore)
+        changes.refusalReason = Text::tr("The cluster's key pair is not created yet");
+    if (!m_clusterKey)
+        return {};
+    if (!m_keyChanges) {
+        NodeChanges keyChanges;
+        if (Result<> added =
+                addKeystoreFiles(m_profile, m_packReader, *m_clusterKey, m_secrets, keyChanges);
+            !added)
+            return added;
+        m_keyChanges = std::move(keyChanges);
+    }
+    changes.files += m_keyChanges->files;
+    changes.notes += m_keyChanges->notes;
+    changes.refusalReason = m_keyChanges->refusalReason;
+    changes.certificatePem = m_keyChanges->certificatePem;
+    return {};
 }
 
 /// Applies the edits to one configuration file, and records the new contents and any notes for the
@@ -418,6 +483,8 @@ QStringList missingSecrets(const ClusterPlan &plan, const Secrets &secrets)
         missingPasswordNames.append(kDatabasePasswordName);
     if (plan.deploymentSync.kind == SyncKind::Svn && !secrets.contains(kSvnPasswordName))
         missingPasswordNames.append(kSvnPasswordName);
+    if (hasKeystoreFile(plan) && !secrets.contains(kKeystorePasswordName))
+        missingPasswordNames.append(kKeystorePasswordName);
     return missingPasswordNames;
 }
 

@@ -5,6 +5,7 @@
 ///
 /// This component writes no files. model/apply, model/export and model/deploy deploy the changes,
 /// and the `diff` command and the review page display them.
+#include "change/clusterkey.h"
 #include "change/fileeditor.h"
 #include "change/nodechanges.h"
 #include "pack/cachingpack.h"
@@ -29,6 +30,8 @@ public:
                          const Secrets &secrets);
     Q_DISABLE_COPY_MOVE(NodeChangeCalculator)
 
+    const ProductProfile &profile() const { return m_profile; }
+
     /// Sets the zip file or installation folder from which changesFor() reads the current files.
     /// `pack` must stay alive while changesFor() is used.
     void setPack(const PackSource &pack);
@@ -37,7 +40,8 @@ public:
     /// the files that change.
     ///
     /// Fails if a required file is missing or unreadable, if an edit cannot be applied, if a
-    /// password is missing or unsupported, or if the Secure Vault configuration is inconsistent.
+    /// password is missing or unsupported, if the plan's keystore is unusable, or if the Secure
+    /// Vault configuration is inconsistent.
     Result<NodeChanges> changesFor(const NodePlan &node);
 
 private:
@@ -50,6 +54,9 @@ private:
     };
 
     Result<NodeChanges> applyEdits(const NodePlan &node);
+    Result<> prepareKeyEdits(Facts &templateVariables);
+    QList<FileEdits> applicableEdits(const Facts &templateVariables);
+    Result<> addKeyFiles(NodeChanges &changes);
     Result<> applyEditsToFile(const FileEdits &file, const QStringList &roleProperties,
                               NodeChanges &nodeChanges);
     Result<CachedFile *> loadFile(const FileEdits &file);
@@ -64,6 +71,11 @@ private:
     QMap<QString, CachedFile> m_fileCacheByPath;
     /// The jars to copy. They are read only once, because every node gets the same jars.
     std::optional<QList<FileChange>> m_jarsToCopy;
+    std::optional<ClusterKey> m_clusterKey; ///< The plan's keystore, once it has been read.
+    /// The keystore and truststore of the current pack with their notes, which all nodes share.
+    std::optional<NodeChanges> m_keyChanges;
+    /// Whether each edit for the keystore applies to the current pack, by the ID of its rule.
+    QMap<QString, bool> m_appliesByKeyEditId;
 };
 
 /// Returns the changes for a single node. Fails in the same cases as

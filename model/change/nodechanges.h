@@ -52,6 +52,8 @@ struct NodeChanges {
     std::optional<QList<FileChange>> unchangedFiles = {};
     /// The reason why the changes may be previewed but not deployed, or empty if there is none.
     QString refusalReason = {};
+    /// The certificate of the plan's keystore in the PEM format, or empty if the plan has none.
+    QByteArray certificatePem = {};
 };
 
 } // namespace das

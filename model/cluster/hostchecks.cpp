@@ -2,6 +2,7 @@
 
 #include "profile/ports.h"
 #include "support/text.h"
+#include "work/keypair.h"
 
 #include <algorithm>
 
@@ -71,8 +72,10 @@ void checkFreeSpace(qint64 megabytes, QList<Issue> &issues)
              .fix = {Text::tr("Free at least 2 GB for logs, indexes and Spark")}});
 }
 
-void checkCertificate(const QDateTime &expiryTime, const QDateTime &now, QList<Issue> &issues)
+void checkCertificate(const ServerCertificate &certificate, const QDateTime &now,
+                      QList<Issue> &issues)
 {
+    const QDateTime &expiryTime = certificate.expiryTime;
     if (expiryTime > now.addDays(kExpiryWarningDays))
         return;
     const QString message = expiryTime <= now ? Text::tr("The server's certificate expired on %1")
@@ -80,8 +83,7 @@ void checkCertificate(const QDateTime &expiryTime, const QDateTime &now, QList<I
     issues.append({.id = u"host.certificate"_s,
                    .severity = Severity::Warning,
                    .message = message.arg(expiryTime.date().toString(Qt::ISODate)),
-                   .fix = {Text::tr("Renew the certificate with the same key, as described in "
-                                    "section 8 of RUNBOOK.md")}});
+                   .fix = {renewalInstruction(certificate)}});
 }
 
 void checkEditedFiles(const NodeState &state, QList<Issue> &issues)
@@ -125,7 +127,7 @@ QList<Issue> checkHostObservations(const ProductProfile &profile, const ClusterP
     if (state.freeMegabytes)
         checkFreeSpace(*state.freeMegabytes, issues);
     if (state.certificate)
-        checkCertificate(state.certificate->expiryTime, state.observedAt, issues);
+        checkCertificate(*state.certificate, state.observedAt, issues);
     checkEditedFiles(state, issues);
     return issues;
 }

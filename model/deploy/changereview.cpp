@@ -143,10 +143,13 @@ NodeChanges ChangeReview::pendingPartOf(const NodeChanges &changes, qsizetype in
     const NodeStart &source = m_sources[index];
     NodeChanges pending = changes;
     if (baseline(index) == Baseline::LastDeployment) {
-        const ClusterWork previous =
-            workOfEarlierPlan(lastDeploymentOf(source.node)->plan, m_work, m_previousSecrets);
-        const Result<NodeChanges> deployed =
+        const DeploymentRecord &record = *lastDeploymentOf(source.node);
+        const ClusterWork previous = workOfEarlierPlan(record.plan, m_work, m_previousSecrets);
+        Result<NodeChanges> deployed =
             WorkChanges(previous).of({*previous.plan.node(source.node.id), source.path});
+        if (deployed && record.keystoreHash != keystoreHashOf(record.plan))
+            deployed->files.removeIf(
+                [](const FileChange &file) { return file.path.endsWith(".jks"_L1); });
         if (deployed) // Otherwise, all files count as pending.
             pending.files = filesSince(deployed->files, changes.files);
     } else if (baseline(index) == Baseline::Folder && !changes.files.isEmpty() &&

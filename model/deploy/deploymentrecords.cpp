@@ -2,6 +2,7 @@
 
 #include "plan/planjson.h"
 #include "support/fileio.h"
+#include "support/sha256.h"
 
 #include <QDir>
 #include <QFile>
@@ -29,7 +30,8 @@ void saveRecord(const DeploymentRecord &record)
     const QJsonObject object{{u"time"_s, record.time.toString(Qt::ISODate)},
                              {u"plan"_s, QString::fromUtf8(planToJson(record.plan))},
                              {u"nodes"_s, QJsonArray::fromStringList(record.nodes)},
-                             {u"isRunning"_s, record.isRunning}};
+                             {u"isRunning"_s, record.isRunning},
+                             {u"keystoreHash"_s, record.keystoreHash}};
     QDir().mkpath(recordFolder());
     const Result<> written = writeFile(
         record.file, QJsonDocument(object).toJson(QJsonDocument::Compact), kPrivateFileMode);
@@ -44,9 +46,12 @@ std::optional<DeploymentRecord> readRecord(const QString &file)
     const Result<ClusterPlan> plan = planFromJson(object[u"plan"_s].toString().toUtf8(), file);
     if (!plan)
         return std::nullopt;
-    return DeploymentRecord{QDateTime::fromString(object[u"time"_s].toString(), Qt::ISODate), *plan,
+    return DeploymentRecord{QDateTime::fromString(object[u"time"_s].toString(), Qt::ISODate),
+                            *plan,
                             object[u"nodes"_s].toVariant().toStringList(),
-                            object[u"isRunning"_s].toBool(), file};
+                            object[u"isRunning"_s].toBool(),
+                            file,
+                            object[u"keystoreHash"_s].toString()};
 }
 
 bool shareHome(const ClusterPlan &a, const ClusterPlan &b)
@@ -64,6 +69,13 @@ bool hasJoined(const NodeProgress &node)
 }
 
 } // namespace
+
+QString keystoreHashOf(const ClusterPlan &plan)
+{
+    if (!hasKeystoreFile(plan))
+        return {};
+    return readRegularFile(plan.security.keystore).map(sha256Of).value_or(QString());
+}
 
 QList<DeploymentRecord> deploymentRecords(const ClusterPlan &plan)
 {
@@ -104,7 +116,8 @@ void recordDeployment(const ClusterPlan &plan, DeploymentKind kind,
     if (!isUndo && !written.isEmpty()) {
         const QDateTime now = QDateTime::currentDateTimeUtc();
         records.prepend({now, plan, written, false,
-                         recordFolder() + now.toString(u"/yyyyMMdd'T'HHmmsszzz'Z.json'"_s)});
+                         recordFolder() + now.toString(u"/yyyyMMdd'T'HHmmsszzz'Z.json'"_s),
+                         keystoreHashOf(plan)});
     }
     // A run that changed no files, such as a resumed start, belongs to the previous deployment.
     const bool isRunning = !isUndo && std::ranges::all_of(nodes, hasJoined);

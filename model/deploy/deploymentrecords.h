@@ -14,7 +14,12 @@ struct DeploymentRecord {
     QStringList nodes;      ///< The nodes that it has changed and that were not restored since.
     bool isRunning = false; ///< True if all nodes had joined when it ended.
     QString file;           ///< The path of the record.
+    /// The SHA-256 hash of the plan's keystore at that time. A renewal changes the file in place.
+    QString keystoreHash = {};
 };
+
+/// Returns the hash of the plan's keystore, or an empty string if it has no readable one.
+QString keystoreHashOf(const ClusterPlan &plan);
 
 /// Returns the records of the clusters that share an installation folder with `plan`, newest first.
 QList<DeploymentRecord> deploymentRecords(const ClusterPlan &plan);

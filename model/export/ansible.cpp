@@ -52,7 +52,7 @@ QStringList playbookFiles()
 }
 
 // resources/ansible/action_plugins/das_node.py replaces the placeholders.
-const QString kPlaceholder = u"@das-setup:%1:\"@"_s;
+const QString kPlaceholder = kPasswordPlaceholderStart + u"%1:\"@"_s;
 constexpr QByteArrayView kPlaceholderStart = "@das-setup:";
 
 QByteArray hashPlaceholder(const QString &path)

@@ -1,8 +1,10 @@
 #include "export/clientsteps.h"
 
+#include "pack/keystoresurvey.h"
 #include "plan/databases.h"
 #include "profile/ports.h"
 #include "support/text.h"
+#include "work/keypair.h"
 
 #include <algorithm>
 #include <array>
@@ -253,6 +255,19 @@ QString pageOfFirst(const QList<NodePlan> &nodes, const ProductProfile &profile,
                : "https://"_L1 + endpointOf(profile, plan, nodes.first(), "https"_L1) + path;
 }
 
+RunbookStep trustCertificateStep(const ClusterPlan &plan)
+{
+    return {RunbookTopic::Clients,
+            Text::tr("Trust the cluster's certificate"),
+            Text::tr("Publishers sign in over TLS, so they send no events until they trust this "
+                     "certificate. Copy %1 to each publisher, run this command in the folder of "
+                     "its truststore, and restart it. In WSO2's products, the folder is "
+                     "repository/resources/security, and the password is originally wso2carbon.")
+                .arg(kCertificateFileName),
+            {},
+            certificateImportCommand(plan, kCertificateFileName)};
+}
+
 } // namespace
 
 QList<RunbookStep> clientSteps(const ProductProfile &profile, const ClusterPlan &plan)
@@ -260,6 +275,8 @@ QList<RunbookStep> clientSteps(const ProductProfile &profile, const ClusterPlan 
     QList<RunbookStep> steps;
     if (plan.nodesWith(Role::Receiver).isEmpty())
         return steps;
+    if (hasKeystoreFile(plan))
+        steps.append(trustCertificateStep(plan));
     for (const ClientRow &row : kClients) {
         if (!profile.id.startsWith(row.products))
             continue;

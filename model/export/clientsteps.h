@@ -4,6 +4,9 @@
 
 namespace das {
 
+/// The file in the cluster's folder that has the certificate for publishers.
+inline constexpr QLatin1StringView kCertificateFileName{"certificate.pem"};
+
 /// What those have to be told that send events here, ready to paste (facts: clients, products).
 QList<RunbookStep> clientSteps(const ProductProfile &profile, const ClusterPlan &plan);
 

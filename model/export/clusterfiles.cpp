@@ -1,4 +1,5 @@
 #include "export/bundle.h"
+#include "export/clientsteps.h"
 #include "export/connections.h"
 #include "export/databasescript.h"
 #include "export/databasesql.h"
@@ -128,6 +129,10 @@ QList<BundleFile> clusterFolder(const ProductProfile &profile, const ClusterPlan
     files.append({kDatabasesScript, databasesScript(profile, plan).toUtf8()});
     if (const QString clients = clientNotes(profile, plan); !clients.isEmpty())
         files.append({u"clients.md"_s, clients.toUtf8()});
+    const auto withCertificate = std::ranges::find_if(
+        changes, [](const NodeChanges &node) { return !node.certificatePem.isEmpty(); });
+    if (withCertificate != changes.end())
+        files.append({kCertificateFileName, withCertificate->certificatePem});
     files.append({{u"ports.csv"_s, portsCsv(profile, plan)},
                   {u"topology.svg"_s, drawing(profile, plan, state)},
                   {u"report.html"_s, clusterReport(&profile, plan, {{}, {}, {}, state})}});

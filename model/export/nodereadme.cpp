@@ -237,11 +237,11 @@ QString vaultStep(const ProductProfile &profile, const ClusterPlan &plan, const 
     if (!plan.cluster.secureVault)
         return {};
     return u'\n' +
-           wrapMarkdown(u"**Secure Vault:** before `start`, install the cluster's own keystores, "
-                        "because a new key cannot decrypt the passwords. Then encrypt them as "
-                        "below. Each start needs the keystore password in the file `password-tmp` "
-                        "in that folder, which the server deletes. A service needs it in "
-                        "`password-persist`. Afterwards, `undo` needs `--force`."_s) +
+           wrapMarkdown(
+               u"**Secure Vault:** after `install` and before `start`, encrypt the passwords as "
+               "below. Each start needs the keystore password in the file `password-tmp` "
+               "in that folder, which the server deletes. A service needs it in "
+               "`password-persist`. Afterwards, `undo` needs `--force`."_s) +
            u"\n```sh\n(%1)\n```\n"_s.arg(cipherToolCommand(profile, shellHome(node)));
 }
 

@@ -1,5 +1,6 @@
 #include "export/nodescript.h"
 
+#include "change/clusterkey.h"
 #include "export/nodefiles.h"
 #include "export/snapshotscript.h"
 #include "pack/jars.h"
@@ -132,6 +133,8 @@ QStringList statusPaths(const ProductProfile &profile, const ClusterPlan &plan)
     QStringList paths;
     for (const FileEditRules &file : profile.files)
         paths.append(file.path);
+    if (hasKeystoreFile(plan))
+        paths += deployedKeystorePaths(profile);
     for (const QString &jar : jarPathsOf(plan)) {
         if (jar.isEmpty())
             continue;

@@ -5,6 +5,8 @@
 #include "export/nodefiles.h"
 #include "export/runbooksteps.h"
 #include "export/vaultsteps.h"
+#include "pack/keystoresurvey.h"
+#include "pack/keytool.h"
 #include "plan/databaseservers.h"
 #include "profile/startline.h"
 #include "support/languages.h"
@@ -112,7 +114,7 @@ QString prerequisites(const ProductProfile &profile, const ClusterPlan &plan)
            "- The host names in the bundle's `das-setup/hosts`, in DNS or `/etc/hosts`.\n"
            "%3- %4 in `%2`. The bundle contains it if the plan contains the jar.\n"
            "- Open ports, as in `ports.csv`.\n"
-           "- The same new keystores and administrator password on all nodes: section 4.\n\n"
+           "- The same new key pair and administrator password on all nodes: section 4.\n\n"
            "To find out what is missing, run `sh das-setup/node.sh check` from each bundle "
            "on its node.\n\n"
            "Other servers:\n\n"_s.arg(
@@ -359,37 +361,21 @@ QString undoSection(const ClusterPlan &plan)
     return text + commandBlocks(plan, restoreCommands(plan));
 }
 
-/// Returns keytool's option value with the names and addresses of a certificate for all nodes.
-/// A server also calls itself as localhost (facts: vault, certificate names).
-QString namesOfNodes(const ClusterPlan &plan)
+/// Returns the paragraph about the cluster's key pair.
+QString keyPairText(const ClusterPlan &plan)
 {
-    QStringList names;
-    for (const NodePlan &node : plan.nodes) {
-        names += {u"dns:"_s + node.hostName, u"dns:"_s + node.managementHostName,
-                  (isIpv4(node.ip) ? u"ip:"_s : u"dns:"_s) + node.ip};
-    }
-    names.append(u"dns:localhost"_s);
-    names.removeAll(u"dns:"_s);
-    names.removeDuplicates();
-    return shellQuoted(u"san="_s + names.join(u','));
-}
-
-/// Returns the folder of the keystores, relative to the installation folder.
-QString keystoreFolder(const ProductProfile &profile)
-{
-    const QString folder = profile.analyticsFolder();
-    return (folder.isEmpty() ? QString() : folder + u'/') + u"repository/resources/security"_s;
-}
-
-/// Returns the commands that replace the server's certificate in the truststore. `options` is
-/// appended to each command.
-QString trustCommands(const QString &options)
-{
-    return u"keytool -exportcert -alias wso2carbon -file wso2carbon.cer \\\n"
-           "  -keystore wso2carbon.jks%1\n"
-           "keytool -delete -alias wso2carbon -keystore client-truststore.jks%1\n"
-           "keytool -importcert -noprompt -alias wso2carbon -file wso2carbon.cer \\\n"
-           "  -keystore client-truststore.jks%1\n"_s.arg(options);
+    if (hasKeystoreFile(plan))
+        return u"The bundles install the cluster's keystore, and add its certificate to the "
+               "truststore. Publishers must import that certificate, as `clients.md` describes.\n"_s;
+    return u"This plan has no keystore, so each node keeps its key. Every product pack has the "
+           u"same "
+           "one. To give the cluster its own key pair, run this command. Then create the bundles "
+           "again, and install them.\n\n"
+           "```sh\ndas-setup keys PLAN\n```\n"_s +
+           (plan.cluster.secureVault
+                ? u"\nDo this before you encrypt the passwords, because a new key cannot decrypt "
+                  "them.\n"_s
+                : QString());
 }
 
 /// Returns the section that replaces the pack's password and keys. It ends with Secure Vault,
@@ -397,56 +383,29 @@ QString trustCommands(const QString &options)
 QString replaceDefaults(const ProductProfile &profile, const ClusterPlan &plan,
                         const QList<RunbookStep> &steps)
 {
-    QString text =
+    const QString text =
         u"\n## 4. Replace password and keys\n\n"
-        "Every pack has the same administrator password and the same keys. Replace them before "
-        "the first start.\n\n"
-        "- Password: change `AdminUser` in `%1/user-mgt.xml`, the same on every node. After "
-        "the first start, change it in the management console instead.\n"
-        "- Keys: run these commands once, in `%2` of one node. "
-        "Then copy both `.jks` files to that folder on every node. Import the certificate into "
-        "the `client-truststore.jks` of all clients that send events.\n\n"
-        "```sh\n"
-        "keytool -delete -alias wso2carbon -keystore wso2carbon.jks -storepass wso2carbon\n"
-        "keytool -genkeypair -alias wso2carbon -keyalg RSA -keysize 2048 -validity 825 \\\n"
-        "  -dname CN=%3 -ext %4 \\\n"
-        "  -keystore wso2carbon.jks -storepass wso2carbon -keypass wso2carbon\n"
-        "%5```\n\n"
-        "- Keystore password: replace `wso2carbon` with `keytool -keypasswd -alias wso2carbon "
-        "-keystore wso2carbon.jks`, then with `keytool -storepasswd -keystore` for both files. "
-        "On every node, enter the new password for the keystore, the key and the truststore in "
-        "the files that this command lists in the installation folder:\n\n"
-        "```sh\ngrep -rlE '(wso2carbon|client-truststore)[.]jks|\\[wso2carbon]' %1\n```\n"_s.arg(
-            profile.configuration, keystoreFolder(profile), shellQuoted(plan.cluster.domain),
-            namesOfNodes(plan), trustCommands(u" -storepass wso2carbon"_s));
-    if (plan.cluster.secureVault)
-        text +=
-            u"\nSecure Vault takes all passwords from `%1/security/cipher-text.properties`, "
-            "so enter the new administrator password there too. Finish these steps before you "
-            "encrypt: a new key cannot decrypt the passwords. If they are encrypted already, enter "
-            "them there as plain text in square brackets, and encrypt them again.\n"_s.arg(
-                profile.configuration);
+        "Every pack has the same administrator password. Before the first start, change "
+        "`AdminUser` in `%1/user-mgt.xml`, the same on every node. After the first start, change "
+        "it in the management console instead.\n\n"_s.arg(profile.configuration) +
+        keyPairText(plan);
     return text + sections(plan, steps, {RunbookTopic::Passwords}) + vaultHint(profile, plan);
 }
 
 /// Returns the section that renews the certificate without changing the key (facts: vault, new
 /// key).
-QString renewCertificate(const ProductProfile &profile, const ClusterPlan &plan)
+QString renewCertificate()
 {
     return u"\n## 8. Renew the certificate\n\n"
-           "The certificate of section 4 expires after 825 days. Renew it with the same key, "
-           "because Secure Vault cannot decrypt its passwords with a new one. If the server still "
-           "has the key of the product pack, follow section 4 instead. If an authority issued the "
-           "certificate, request a new one for the same key with `keytool -certreq`.\n\n"
-           "Run these commands one by one, in `%1` of one node. Each asks for the keystore "
-           "password.\n\n"
-           "```sh\n"
-           "keytool -selfcert -alias wso2carbon -validity 825 -ext %2 \\\n"
-           "  -keystore wso2carbon.jks\n"
-           "%3```\n\n"
-           "Import the new certificate into the `client-truststore.jks` of all clients that send "
-           "events. Then copy both `.jks` files to every node, and restart the servers one after "
-           "another.\n"_s.arg(keystoreFolder(profile), namesOfNodes(plan), trustCommands({}));
+           "A certificate from `das-setup keys` expires after %1 days, and `das-setup status` "
+           "warns "
+           "%2 days before. Run this command, then create the bundles again, install them, and "
+           "restart the servers one after another.\n\n"
+           "```sh\ndas-setup keys PLAN --renew\n```\n\n"
+           "The key stays the same, so Secure Vault and WSO2's publishers keep working. If an "
+           "authority has issued the certificate, request a new one for the same key with "
+           "`keytool -certreq` instead.\n"_s.arg(QString::number(kCertificateValidityDays),
+                                                 QString::number(kExpiryWarningDays));
 }
 
 } // namespace
@@ -459,7 +418,7 @@ QString runbook(const ProductProfile &profile, const ClusterPlan &plan,
     return nodesTable(profile, plan) + prerequisites(profile, plan) +
            databases(profile, plan, steps) + configuration(plan, steps) +
            replaceDefaults(profile, plan, steps) + start(profile, plan, steps, changes) +
-           goodLog(profile, plan) + undoSection(plan) + renewCertificate(profile, plan);
+           goodLog(profile, plan) + undoSection(plan) + renewCertificate();
 }
 
 QString clientNotes(const ProductProfile &profile, const ClusterPlan &plan)

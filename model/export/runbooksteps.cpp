@@ -121,8 +121,8 @@ RunbookStep encryptPasswords(const ProductProfile &profile, const ClusterPlan &p
 {
     return {
         RunbookTopic::Passwords, Text::tr("Encrypt the passwords"),
-        Text::tr("First replace the default key, as described in section 4 of the runbook. The "
-                 "command asks for the keystore password."),
+        Text::tr("Install the bundles with the cluster's key pair first. The command asks for the "
+                 "keystore password."),
         onEach(plan.cluster.secureVault ? plan.nodes : QList<NodePlan>(),
                [&](const NodePlan &node) { return cipherToolCommand(profile, shellHome(node)); })};
 }

@@ -17,9 +17,12 @@ QString vaultHint(const ProductProfile &profile, const ClusterPlan &plan)
         return {};
     QString text =
         u"\nRun this before the first start. `ciphertool.sh` asks for the keystore password "
-        "(originally `wso2carbon`) and encrypts the passwords in "
+        "(%2) and encrypts the passwords in "
         "`%1/security/cipher-text.properties`. To change a password later, run "
-        "`sh bin/ciphertool.sh -Dchange`.\n"_s.arg(profile.configuration);
+        "`sh bin/ciphertool.sh -Dchange`.\n"_s.arg(profile.configuration,
+                                                   plan.security.keystore.isEmpty()
+                                                       ? u"originally `wso2carbon`"_s
+                                                       : u"the secret `keystore.password`"_s);
     const QStringList files = filesWithPlainPasswords(profile, plan);
     if (!files.isEmpty())
         text += u"\nOn analyzers, the passwords in `%1` stay plain text: Spark cannot read Secure "

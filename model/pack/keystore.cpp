@@ -2,11 +2,21 @@
 
 #include "support/literals.h"
 
+#include <QCryptographicHash>
 #include <QtEndian>
+
+#include <algorithm>
 
 namespace das {
 
 namespace {
+
+constexpr quint32 kJksMagicNumber = 0xFEEDFEED;
+constexpr quint32 kJksVersion = 2;
+constexpr quint32 kJksPrivateKeyEntry = 1;
+constexpr quint32 kJksCertificateEntry = 2;
+constexpr qsizetype kJksHeaderSize = 12;
+constexpr qsizetype kJksChecksumSize = 20;
 
 /// Reads big-endian binary data sequentially. Reads past the end return empty data or 0.
 class BinaryReader {
@@ -15,13 +25,21 @@ public:
 
     QByteArrayView readBytes(quint64 size)
     {
-        const QByteArrayView requestedBytes = size <= quint64(m_unreadBytes.size())
-                                                  ? m_unreadBytes.first(qsizetype(size))
-                                                  : QByteArrayView();
-        m_unreadBytes = requestedBytes.isEmpty() && size != 0
-                            ? QByteArrayView()
-                            : m_unreadBytes.sliced(requestedBytes.size());
+        if (size > quint64(m_unreadBytes.size())) {
+            m_hasFailed = true;
+            m_unreadBytes = {};
+            return {};
+        }
+        const QByteArrayView requestedBytes = m_unreadBytes.first(qsizetype(size));
+        m_unreadBytes = m_unreadBytes.sliced(requestedBytes.size());
         return requestedBytes;
+    }
+
+    /// Reads a size of the type `Number`, and then that many bytes.
+    template <typename Number>
+    QByteArrayView readSizedBytes()
+    {
+        return readBytes(readNumber<Number>());
     }
 
     template <typename Number>
@@ -32,9 +50,12 @@ public:
     }
 
     bool isAtEnd() const { return m_unreadBytes.isEmpty(); }
+    bool hasFailed() const { return m_hasFailed; }
+    QByteArrayView unreadBytes() const { return m_unreadBytes; }
 
 private:
     QByteArrayView m_unreadBytes;
+    bool m_hasFailed = false;
 };
 
 /// An ASN.1 value in DER encoding.
@@ -64,65 +85,237 @@ QDateTime parseDerTime(const DerValue &value)
     QString text = QString::fromLatin1(value.content);
     if (value.tag == kUtcTimeTag)
         text.prepend(text < "50"_L1 ? u"20"_s : u"19"_s);
-    QDateTime time = QDateTime::fromString(text, u"yyyyMMddHHmmss'Z'"_s);
-    time.setTimeSpec(Qt::UTC);
-    return time;
+    return {QDate::fromString(text.left(8), u"yyyyMMdd"_s),
+            QTime::fromString(text.mid(8), u"HHmmss'Z'"_s), Qt::UTC};
+}
+
+/// Returns the host names and IPv4 addresses in a list of GeneralName values (RFC 5280, 4.2.1.6).
+QStringList parseAlternativeNames(QByteArrayView list)
+{
+    constexpr quint8 kDnsNameTag = 0x82;
+    constexpr quint8 kIpAddressTag = 0x87;
+    QStringList names;
+    for (BinaryReader reader(list); !reader.isAtEnd();) {
+        const DerValue name = readDerValue(reader);
+        if (name.tag == kDnsNameTag) {
+            names.append(QString::fromLatin1(name.content).toLower());
+        } else if (name.tag == kIpAddressTag && name.content.size() == 4) {
+            QStringList numbers;
+            for (const char byte : name.content)
+                numbers.append(QString::number(quint8(byte)));
+            names.append(numbers.join(u'.'));
+        }
+    }
+    return names;
+}
+
+void parseCertificateExtension(QByteArrayView extension, ServerCertificate &certificate)
+{
+    constexpr quint8 kBooleanTag = 0x01;
+    constexpr quint8 kDataEnciphermentBit = 0x10;
+    BinaryReader fields(extension);
+    const QByteArray id = readDerValue(fields).content.toByteArray().toHex();
+    DerValue field = readDerValue(fields);
+    const bool isCritical = field.tag == kBooleanTag && field.content.startsWith('\xFF');
+    if (field.tag == kBooleanTag)
+        field = readDerValue(fields);
+    BinaryReader value(field.content);
+    const QByteArrayView content = readDerValue(value).content;
+    if (id == "551d11") // 2.5.29.17, subjectAltName
+        certificate.names = parseAlternativeNames(content);
+    else if (id == "551d0f" && isCritical && content.size() > 1) // 2.5.29.15, keyUsage
+        certificate.allowsEncryption = (quint8(content[1]) & kDataEnciphermentBit) != 0;
 }
 
 std::optional<ServerCertificate> parseDerCertificate(QByteArrayView der)
 {
-    constexpr quint8 kX509VersionFieldTag = 0xA0;
+    constexpr quint8 kVersionTag = 0xA0;
+    constexpr quint8 kExtensionsTag = 0xA3;
+    static const QByteArray rsaAlgorithmId = QByteArray::fromHex("06092a864886f70d010101");
     BinaryReader file(der);
-    BinaryReader certificate(readDerValue(file).content);
-    BinaryReader certificateFields(readDerValue(certificate).content);
-    if (readDerValue(certificateFields).tag == kX509VersionFieldTag)
-        readDerValue(certificateFields); // Skip the serial number.
-    readDerValue(certificateFields);     // Skip the signature algorithm.
-    readDerValue(certificateFields);     // Skip the issuer.
-    BinaryReader validityPeriod(readDerValue(certificateFields).content);
+    BinaryReader signedCertificate(readDerValue(file).content);
+    BinaryReader fields(readDerValue(signedCertificate).content);
+    if (readDerValue(fields).tag == kVersionTag)
+        readDerValue(fields); // Skip the serial number.
+    readDerValue(fields);     // Skip the signature algorithm.
+    ServerCertificate certificate;
+    certificate.der = der.toByteArray();
+    certificate.issuer = readDerValue(fields).content.toByteArray();
+    BinaryReader validityPeriod(readDerValue(fields).content);
     readDerValue(validityPeriod); // Skip the start of the validity period.
-    const QDateTime expiryTime = parseDerTime(readDerValue(validityPeriod));
-    const QByteArrayView subject = readDerValue(certificateFields).content;
-    if (!expiryTime.isValid())
+    certificate.expiryTime = parseDerTime(readDerValue(validityPeriod));
+    certificate.subject = readDerValue(fields).content.toByteArray();
+    certificate.isWso2Default =
+        certificate.subject.contains("WSO2") && certificate.subject.contains("localhost");
+    certificate.publicKey = readDerValue(fields).content.toByteArray();
+    BinaryReader publicKey(certificate.publicKey);
+    certificate.hasRsaKey = readDerValue(publicKey).content.startsWith(rsaAlgorithmId);
+    while (!fields.isAtEnd()) {
+        const DerValue field = readDerValue(fields);
+        if (field.tag != kExtensionsTag)
+            continue;
+        BinaryReader list(field.content);
+        for (BinaryReader extensions(readDerValue(list).content); !extensions.isAtEnd();)
+            parseCertificateExtension(readDerValue(extensions).content, certificate);
+    }
+    return certificate.expiryTime.isValid() ? std::optional(certificate) : std::nullopt;
+}
+
+/// The parts of a JKS file.
+struct JksContents {
+    QList<KeystoreEntry> entries;
+    bool isPublicPartOnly = false;
+};
+
+/// Reads the next entry into `contents`. Returns false if it is damaged.
+bool readJksEntry(BinaryReader &reader, JksContents &contents)
+{
+    const QByteArrayView start = reader.unreadBytes();
+    const auto type = reader.readNumber<quint32>();
+    KeystoreEntry entry{QString::fromUtf8(reader.readSizedBytes<quint16>()),
+                        type == kJksPrivateKeyEntry};
+    reader.readNumber<quint64>(); // Skip the creation time.
+    if (entry.isPrivateKey && reader.readSizedBytes<quint32>().isEmpty())
+        contents.isPublicPartOnly = true;
+    const quint32 chainLength = entry.isPrivateKey ? reader.readNumber<quint32>() : 1;
+    for (quint32 i = 0; i < chainLength && !reader.hasFailed(); ++i) {
+        reader.readSizedBytes<quint16>(); // Skip the certificate type.
+        const QByteArrayView certificate = reader.readSizedBytes<quint32>();
+        if (i == 0) // The other certificates of the chain are those of the authorities.
+            entry.certificate = parseDerCertificate(certificate);
+    }
+    entry.bytes = start.chopped(reader.unreadBytes().size()).toByteArray();
+    contents.entries.append(entry);
+    return !reader.hasFailed() && (entry.isPrivateKey || type == kJksCertificateEntry);
+}
+
+std::optional<JksContents> readJksContents(const QByteArray &keystore)
+{
+    BinaryReader reader(keystore);
+    if (reader.readNumber<quint32>() != kJksMagicNumber ||
+        reader.readNumber<quint32>() != kJksVersion)
         return std::nullopt;
-    return ServerCertificate{expiryTime, subject.contains("WSO2") && subject.contains("localhost"),
-                             der.toByteArray()};
+    JksContents contents;
+    for (auto entriesLeft = reader.readNumber<quint32>(); entriesLeft > 0; --entriesLeft) {
+        if (!readJksEntry(reader, contents))
+            return std::nullopt;
+    }
+    const bool hasKey = std::ranges::any_of(contents.entries, &KeystoreEntry::isPrivateKey);
+    contents.isPublicPartOnly = contents.isPublicPartOnly || (!hasKey && reader.isAtEnd());
+    return reader.hasFailed() ? std::nullopt : std::optional(contents);
+}
+
+template <typename Number>
+QByteArray bigEndianBytes(Number number)
+{
+    QByteArray bytes(sizeof(Number), '\0');
+    qToBigEndian(number, bytes.data());
+    return bytes;
+}
+
+template <typename Number>
+QByteArray sizedBytes(const QByteArray &bytes)
+{
+    return bigEndianBytes(Number(bytes.size())) + bytes;
+}
+
+/// Returns the checksum with which a JKS file ends (facts: vault, keystore format).
+QByteArray jksChecksum(const QByteArray &content, const QString &password)
+{
+    QByteArray prefix;
+    for (const QChar character : password)
+        prefix += bigEndianBytes(quint16(character.unicode()));
+    return QCryptographicHash::hash(QByteArray(prefix + "Mighty Aphrodite" + content),
+                                    QCryptographicHash::Sha1);
 }
 
 } // namespace
 
+bool ServerCertificate::isValidFor(const QString &name) const
+{
+    return names.contains(name, Qt::CaseInsensitive) ||
+           names.contains(u"*."_s + name.section(u'.', 1), Qt::CaseInsensitive);
+}
+
+QByteArray ServerCertificate::toPem() const
+{
+    constexpr qsizetype kLineLength = 64;
+    const QByteArray encoded = der.toBase64();
+    QByteArray pem = "-----BEGIN CERTIFICATE-----\n";
+    for (qsizetype start = 0; start < encoded.size(); start += kLineLength)
+        pem += encoded.mid(start, kLineLength) + '\n';
+    return pem + "-----END CERTIFICATE-----\n";
+}
+
+std::optional<QList<KeystoreEntry>> readJksEntries(const QByteArray &keystore)
+{
+    const std::optional<JksContents> contents = readJksContents(keystore);
+    return contents ? std::optional(contents->entries) : std::nullopt;
+}
+
 std::optional<ServerCertificate> serverCertificate(const QByteArray &keystore, const QString &alias)
 {
-    constexpr quint32 kJksMagicNumber = 0xFEEDFEED;
-    constexpr quint32 kJksPrivateKeyEntryType = 1;
-    BinaryReader reader(keystore);
-    if (reader.readNumber<quint32>() != kJksMagicNumber)
-        return std::nullopt;
-    const auto version = reader.readNumber<quint32>();
-    const auto readString = [&reader] { return reader.readBytes(reader.readNumber<quint16>()); };
-    for (auto entriesLeft = reader.readNumber<quint32>(); entriesLeft > 0 && !reader.isAtEnd();
-         --entriesLeft) {
-        const bool isPrivateKeyEntry = reader.readNumber<quint32>() == kJksPrivateKeyEntryType;
-        const bool isRequestedKey =
-            isPrivateKeyEntry &&
-            QString::fromUtf8(readString()).compare(alias, Qt::CaseInsensitive) == 0;
-        if (!isPrivateKeyEntry)
-            readString();
-        reader.readNumber<quint64>(); // Skip the creation time.
-        if (isPrivateKeyEntry)
-            reader.readBytes(reader.readNumber<quint32>());
-        for (quint32 certificatesLeft = isPrivateKeyEntry ? reader.readNumber<quint32>() : 1;
-             certificatesLeft > 0 && !reader.isAtEnd(); --certificatesLeft) {
-            if (version > 1)
-                readString(); // Skip the certificate type.
-            const QByteArrayView certificate = reader.readBytes(reader.readNumber<quint32>());
-            // Return the first certificate of the chain, because it is the server's own
-            // certificate.
-            if (isRequestedKey)
-                return parseDerCertificate(certificate);
-        }
+    for (const KeystoreEntry &entry : readJksEntries(keystore).value_or(QList<KeystoreEntry>())) {
+        if (entry.isPrivateKey && entry.alias.compare(alias, Qt::CaseInsensitive) == 0)
+            return entry.certificate;
     }
     return std::nullopt;
+}
+
+bool isPkcs12(const QByteArray &keystore)
+{
+    // The file is an ASN.1 sequence that is too long for the short form of the length.
+    return keystore.size() > 1 && keystore[0] == '\x30' && quint8(keystore[1]) >= 0x80;
+}
+
+bool isPublicPartOnly(const QByteArray &keystore)
+{
+    if (isPkcs12(keystore))
+        return keystore.size() == 2 + kJksChecksumSize;
+    return readJksContents(keystore).value_or(JksContents()).isPublicPartOnly;
+}
+
+bool isSameKeystore(const QByteArray &first, const QByteArray &second)
+{
+    // The last bytes are a checksum in JKS, and contain a random salt in PKCS #12.
+    return first.size() > kJksChecksumSize &&
+           first.right(kJksChecksumSize) == second.right(kJksChecksumSize) &&
+           (first == second || isPublicPartOnly(first) || isPublicPartOnly(second));
+}
+
+bool hasJksPassword(const QByteArray &keystore, const QString &password)
+{
+    return keystore.size() >= kJksHeaderSize + kJksChecksumSize &&
+           keystore.endsWith(jksChecksum(keystore.chopped(kJksChecksumSize), password));
+}
+
+bool isTrustedBy(const ServerCertificate &certificate, const QList<KeystoreEntry> &truststore)
+{
+    return std::ranges::any_of(truststore, [&certificate](const KeystoreEntry &entry) {
+        if (!entry.certificate)
+            return false;
+        return entry.certificate->subject == certificate.subject
+                   ? entry.certificate->publicKey == certificate.publicKey
+                   : entry.certificate->subject == certificate.issuer;
+    });
+}
+
+QByteArray truststoreWith(QList<KeystoreEntry> entries, const ServerCertificate &certificate,
+                          const QString &password)
+{
+    entries.removeIf([](const KeystoreEntry &entry) {
+        return entry.alias == kDefaultKeyAlias ||
+               (entry.certificate && entry.certificate->isWso2Default);
+    });
+    QByteArray bytes = bigEndianBytes(kJksMagicNumber) + bigEndianBytes(kJksVersion) +
+                       bigEndianBytes(quint32(entries.size() + 1));
+    for (const KeystoreEntry &entry : std::as_const(entries))
+        bytes += entry.bytes;
+    const quint64 creationTime = 0;
+    bytes += bigEndianBytes(kJksCertificateEntry) + sizedBytes<quint16>(kDefaultKeyAlias.data()) +
+             bigEndianBytes(creationTime) + sizedBytes<quint16>("X.509") +
+             sizedBytes<quint32>(certificate.der);
+    return bytes + jksChecksum(bytes, password);
 }
 
 } // namespace das

@@ -109,20 +109,13 @@ QString mailSenderAndHost(PackFiles &files)
     return isDefaultSender ? QString() : senderAddress + u", "_s + files.value(u"mail.host"_s).text;
 }
 
-/// Records whether the default passwords are still in use, and reads the server certificate.
+/// Records whether the default passwords are still in use, and inspects the keystore.
 void inspectCredentials(const PackSource &pack, const ProductProfile &profile, PackFiles &files,
                         PackSurvey &survey)
 {
     survey.hasDefaultAdminPassword = files.value(u"admin.password"_s).text == "admin"_L1;
     survey.hasDefaultKeystorePassword = files.value(u"keystore.password"_s).text == "wso2carbon"_L1;
-    const QString carbonHomePrefix = u"${carbon.home}/"_s;
-    if (const QString keystore = files.value(u"keystore.location"_s).text;
-        keystore.startsWith(carbonHomePrefix))
-        survey.certificate = serverCertificate(
-            readPackFile(pack,
-                         pathInServerFolder(profile, keystore.sliced(carbonHomePrefix.size())))
-                .value_or(QByteArray()),
-            files.value(u"keystore.alias"_s).text);
+    survey.keystore = surveyInstalledKeystore(pack, profile, files);
 }
 
 /// Returns the process ID in wso2carbon.pid, 0 if it is not a number, or std::nullopt if the file

@@ -5,7 +5,7 @@
 /// edited files, a running server or default passwords. The validation rules report the results.
 
 #include "pack/jars.h"
-#include "pack/keystore.h"
+#include "pack/keystoresurvey.h"
 #include "pack/packsource.h"
 #include "profile/productprofile.h"
 
@@ -78,7 +78,7 @@ struct PackSurvey {
     bool hasDefaultAdminPassword = false;
     /// True if the keystore still has the default password.
     bool hasDefaultKeystorePassword = false;
-    std::optional<ServerCertificate> certificate;
+    InstalledKeystore keystore;
     /// The file names of the JDBC drivers in the driver folder, keyed by DatabaseType::name.
     QMap<QString, QString> driverJarByDatabaseType;
     /// The file names of the jars in the server's folder for JDBC drivers, plus WSO2's SVNKit OSGi
@@ -95,6 +95,8 @@ struct PackSurveys {
     /// The inspection results for the nodes' installation folders and snapshots, keyed by path.
     QHash<QString, PackSurvey> homes;
     JarInventory jars{}; ///< The jars on this computer.
+    /// The keystore that the plan names, if it was inspected.
+    std::optional<KeystoreSurvey> keystore = {};
 
     bool operator==(const PackSurveys &) const = default;
 };

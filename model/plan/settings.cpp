@@ -329,7 +329,10 @@ constexpr Setting kSecuritySettings[]{
                                       "product pack, that is admin.")},
     {.key = "keystore"_L1,
      .accessor = kPlainFieldAccessor<&SecurityPlan::keystore>,
-     .presence = OmittedIfDefault},
+     .presence = OmittedIfDefault,
+     .label = QT_TRANSLATE_NOOP("das", "&Keystore"),
+     .help = QT_TRANSLATE_NOOP("das", "The file with the cluster's private key. It replaces "
+                                      "wso2carbon.jks on all nodes.")},
 };
 
 constexpr Setting kSshSettings[]{

@@ -137,6 +137,16 @@ void addDeploymentSyncVariables(Facts &facts, const ClusterPlan &plan, const Sec
     facts.flags[u"svn.isInVault"_s] = isSvnPasswordInVault;
 }
 
+/// Adds the variables for the cluster's keystore. NodeChangeCalculator sets "keystore.isPlanned",
+/// "keystore.location" and "keystore.alias" once it has read the file.
+void addKeystoreVariables(Facts &facts, const Secrets &secrets)
+{
+    facts.flags[u"keystore.isPlanned"_s] = false;
+    facts.texts[u"keystore.location"_s] = facts.texts[u"keystore.alias"_s] = QString();
+    facts.flags[u"keystore.hasPassword"_s] = secrets.contains(kKeystorePasswordName);
+    facts.texts[u"keystore.password"_s] = secrets.value(kKeystorePasswordName);
+}
+
 } // namespace
 
 bool Facts::satisfies(const QString &condition) const
@@ -199,6 +209,7 @@ NodeFactsBuilder::NodeFactsBuilder(const ProductProfile &profile, const ClusterP
     addPlanSettingVariables(m_clusterWideFacts, "security"_L1, plan.security);
     addInstallationVariables(m_clusterWideFacts, installedSettings, taskServerCount(plan));
     addJarListVariables(m_clusterWideFacts, plan);
+    addKeystoreVariables(m_clusterWideFacts, secrets);
     addDeploymentSyncVariables(m_clusterWideFacts, plan, secrets, installedSettings);
     // cipher-tool.properties needs the configuration folder without the prefix "wso2/analytics/"
     // that it has in Enterprise Integrator.

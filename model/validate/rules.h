@@ -91,8 +91,10 @@ std::span<const Rule> sparkRules();
 std::span<const Rule> sshRules();
 /// Returns the rules about the contents of the product pack and the installation folders.
 std::span<const Rule> packRules();
-/// Returns the rules about default passwords, default keys and expiring certificates.
+/// Returns the rules about the administrator's default password.
 std::span<const Rule> insecureDefaultsRules();
+/// Returns the rules about the keystore of the plan and those of the installation folders.
+std::span<const Rule> keystoreRules();
 /// Returns the rules about characters and patterns that are not allowed in any text value.
 std::span<const Rule> textRules();
 

@@ -39,66 +39,8 @@ void checkDefaultAdminPassword(const RuleInput &input, Issues &issues)
                  "later, also in the console"));
 }
 
-QString keyReplacementInstruction()
-{
-    return Text::tr("Create your own key, as described in RUNBOOK.md");
-}
-
-void checkDefaultPrivateKey(const RuleInput &input, Issues &issues)
-{
-    addIssueForAffectedNodes(
-        input, issues,
-        [](const PackSurvey &home) { return home.certificate && home.certificate->isWso2Default; },
-        Text::tr("The server still has the default private key: %1"),
-        Text::tr("Anyone with a product pack could decrypt its traffic or impersonate it."),
-        keyReplacementInstruction());
-}
-
-void checkDefaultKeystorePassword(const RuleInput &input, Issues &issues)
-{
-    addIssueForAffectedNodes(
-        input, issues,
-        [](const PackSurvey &home) {
-            const bool hasStockCertificate = home.certificate && home.certificate->isWso2Default;
-            return home.hasDefaultKeystorePassword && !hasStockCertificate;
-        },
-        Text::tr("The default keystore password, wso2carbon, is still used on %1"),
-        Text::tr("Only the file permissions protect the key."), keyReplacementInstruction());
-}
-
-void checkCertificateExpiry(const RuleInput &input, Issues &issues)
-{
-    const QDateTime now = QDateTime::currentDateTimeUtc();
-    // The renewed certificate must use the same private key. Secure Vault has encrypted the stored
-    // passwords for that key and could not decrypt them with a new one (facts: vault, new key).
-    const QString renewalInstruction = Text::tr(
-        "Renew the certificate with the same key, as described in section 8 of RUNBOOK.md");
-    const auto hasExpiredCertificate = [&now](const PackSurvey &home) {
-        return home.certificate && home.certificate->expiryTime <= now;
-    };
-    addIssueForAffectedNodes(
-        input, issues, hasExpiredCertificate,
-        Text::tr("The certificate of the server has expired: %1"),
-        Text::tr("Browsers show a warning. Clients that trust only its issuer cannot send events."),
-        renewalInstruction);
-    addIssueForAffectedNodes(
-        input, issues,
-        [&](const PackSurvey &home) {
-            return home.certificate && !hasExpiredCertificate(home) &&
-                   home.certificate->expiryTime <= now.addDays(kExpiryWarningDays);
-        },
-        Text::tr("The certificate of the server expires within %1 days: %2")
-            .arg(QString::number(kExpiryWarningDays), u"%1"_s),
-        Text::tr("Then browsers show a warning, and clients that trust only its issuer cannot send "
-                 "events."),
-        renewalInstruction);
-}
-
 constexpr Rule kInsecureDefaultsRules[] = {
     {"pack.administrator", Severity::Hint, checkDefaultAdminPassword, "registry, administrator"},
-    {"pack.key", Severity::Hint, checkDefaultPrivateKey, "vault, keystore"},
-    {"pack.key-password", Severity::Hint, checkDefaultKeystorePassword, "vault, keystore"},
-    {"pack.certificate", Severity::Warning, checkCertificateExpiry, "vault, keystore"},
 };
 
 } // namespace

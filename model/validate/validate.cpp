@@ -17,11 +17,11 @@ namespace das {
 namespace {
 
 /// Returns the rule tables of all topics, in the order in which they run.
-std::array<std::span<const Rule>, 13> ruleTables()
+std::array<std::span<const Rule>, 14> ruleTables()
 {
     return {clusterRules(),          nodeRules(),       portRules(), connectionRules(), jarRules(),
             databaseRules(),         eventStoreRules(), syncRules(), sparkRules(),      packRules(),
-            insecureDefaultsRules(), sshRules(),        textRules()};
+            insecureDefaultsRules(), keystoreRules(),   sshRules(),  textRules()};
 }
 
 /// Returns the position of each setting in the plan file, for sorting issues. The keys are paths

@@ -12,7 +12,7 @@ namespace das {
 
 namespace {
 
-const QString kMissingPasswordPlaceholder = u"password-not-given-yet"_s;
+const QString kMissingPasswordPlaceholder = kPasswordPlaceholderStart + u"not-given-yet"_s;
 
 /// The values that installation folders have for each password name. An empty value stands for a
 /// password that cannot be read, such as one in Secure Vault.

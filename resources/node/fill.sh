@@ -6,10 +6,17 @@ refuse_outdated_snapshot() { # PATH
     refuse "nothing was changed in $home"
 }
 
+print_as_in_snapshot() { # PATH
+    case $1 in
+    *.jks) print_public_part "$home/$1" ;;
+    *) with_secrets hide "$1" ;;
+    esac
+}
+
 # Succeeds if the file is as it was in the snapshot. Sets `current_hash`.
 matches_snapshot() { # BEFORE PATH
     current_hash=$(as_owner cat -- "$home/$2" | hash_of_input)
-    [ "$current_hash" = "$1" ] || [ "$(with_secrets hide "$2" | hash_of_input)" = "$1" ]
+    [ "$current_hash" = "$1" ] || [ "$(print_as_in_snapshot "$2" | hash_of_input)" = "$1" ]
 }
 
 # Appends the filled file to file descriptor 4. Its content is only ever in a variable and in the nameless file.
@@ -24,6 +31,11 @@ fill_file() { # MODE BEFORE AFTER PATH
         refuse "$template is missing, damaged or lacks its passwords: unzip the bundle again"
     elif [ "$2" = - ] || [ "${4%.jar}" != "$4" ]; then
         filled_table="$filled_table$*$newline"
+        hold_file "$template"
+        return
+    elif [ "${4%.jks}" != "$4" ]; then
+        matches_snapshot "$2" "$4" || [ "$current_hash" = "$3" ] || refuse_outdated_snapshot "$4"
+        filled_table="$filled_table$1 $current_hash $3 $4$newline"
         hold_file "$template"
         return
     elif matches_snapshot "$2" "$4"; then

@@ -126,7 +126,7 @@ function mask_allowed(text,    before, after, plain) {
 # shellcheck disable=SC2016
 masking_xml_program='
 # Emits a start tag without its "<". `place` is the path of the element. Sets `tag_key` to its name or key attribute.
-function emit_tag(tag, place,    start, name, value) {
+function emit_tag(tag, place,    start, name, value, count) {
     tag_key = ""
     while (match(tag, /"[^"]*"|\047[^\047]*\047/)) {
         name = start = substr(tag, 1, RSTART)
@@ -136,10 +136,13 @@ function emit_tag(tag, place,    start, name, value) {
         sub(/^.*[ \t\r\n]/, "", name)
         if (name == "name" || name == "key")
             tag_key = tag_key value
+        count = secret_count
         if (name == "name" || name ~ /:secretAlias$/ || ("xml " place "/@" name) in rules)
             value = mask_allowed(value)
         else
             value = mask_value(value)
+        if (secret_count > count && ("password " place "/@" name) in rules)
+            is_password[secret_count] = 1
         emit(start value substr(start, length(start)))
     }
     emit(tag)

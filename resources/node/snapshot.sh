@@ -58,7 +58,7 @@ snapshot_aliased_files() {
 # `digest_salt` and the password. Both only pass through pipes and built-in commands, so `ps` does not show them.
 snapshot_print_digests() { # PATH
     case $1 in
-    *-datasources.xml | */carbon.xml | */cipher-text.properties) ;;
+    *-datasources.xml | */carbon.xml | */axis2.xml | */catalina-server.xml | */data-bridge-config.xml | */identity.xml | */cipher-text.properties) ;;
     *) return 0 ;;
     esac
     with_secrets passwords "$1" | while IFS= read -r entry; do
@@ -101,7 +101,7 @@ snapshot_print() {
     printf '%s\n' "$sent" | sort -u | grep -v '/patch0000/\|patches/\.' | while IFS= read -r path; do
         snapshot_print_file "$path" </dev/null || exit
     done || exit
-    [ "$secrets" = sent ] || snapshot_paths "$snapshot_keystores" | grep -v -i truststore | while IFS= read -r path; do
+    [ "$secrets" = sent ] || snapshot_paths "$snapshot_keystores" | while IFS= read -r path; do
         certificates=$(print_certificates "$home/$path" </dev/null)
         [ -z "$certificates" ] || printf 'certificates %s %s\n' "$certificates" "$path"
     done

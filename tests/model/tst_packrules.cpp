@@ -388,22 +388,30 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
             packs.source->hasDefaultAdminPassword = true; // as every pack
         });
     row("key store as it came",
-        {u"hint pack.key nodes/1/home"_s, u"hint pack.key-password nodes/2/home"_s}, u"intake2"_s,
-        [home](ClusterPlan &p, PackSurveys &packs) {
+        {u"warning pack.key nodes/1/home"_s, u"hint pack.key-password nodes/2/home"_s},
+        u"intake2"_s, [home](ClusterPlan &p, PackSurveys &packs) {
             const QDateTime later = QDateTime::currentDateTimeUtc().addYears(1);
-            home(p, packs, 0).certificate = {later, false};
+            home(p, packs, 0).keystore.survey.certificate = {later, false};
             PackSurvey &stock = home(p, packs, 1);
-            stock.certificate = {later, true};
+            stock.keystore.survey.certificate = {later, true};
             stock.hasDefaultKeystorePassword = true; // goes with the key
             home(p, packs, 2).hasDefaultKeystorePassword = true;
         });
+    row("keystores with defects",
+        {u"error pack.vault-key nodes/1/home"_s, u"warning pack.keystore nodes/0/home"_s},
+        u"RSA key"_s, [home](ClusterPlan &p, PackSurveys &packs) {
+            p.cluster.secureVault = true;
+            home(p, packs, 0).keystore.isMissingFromTruststore = true;
+            home(p, packs, 1).keystore.survey.certificate = ServerCertificate{
+                .expiryTime = QDateTime::currentDateTimeUtc().addYears(1), .hasRsaKey = false};
+        });
     row("certificates that end",
         {u"warning pack.certificate nodes/1/home"_s, u"warning pack.certificate nodes/2/home"_s},
-        u"expired: intake2"_s, [home](ClusterPlan &p, PackSurveys &packs) {
+        u"(on intake2)"_s, [home](ClusterPlan &p, PackSurveys &packs) {
             const QDateTime now = QDateTime::currentDateTimeUtc();
-            home(p, packs, 0).certificate = {now.addDays(100), false};
-            home(p, packs, 1).certificate = {now.addDays(-1), false};
-            home(p, packs, 2).certificate = {now.addDays(80), false};
+            home(p, packs, 0).keystore.survey.certificate = {now.addDays(100), false};
+            home(p, packs, 1).keystore.survey.certificate = {now.addDays(-1), false};
+            home(p, packs, 2).keystore.survey.certificate = {now.addDays(80), false};
         });
     row("older store queries", {u"warning pack.store-queries source"_s}, u"recordMergeQuery"_s,
         [](ClusterPlan &, PackSurveys &packs) {

@@ -604,8 +604,9 @@ void TestRules::every_rule_has_a_test_row()
     // What jars hold is a matter of tst_jars.
     m_covered +=
         {u"jar.unreadable"_s, u"mysql.driver-jar.not-a-driver"_s, u"sync.client-jars.no-bundle"_s};
+    // The rules about the plan's keystore are tested in tst_keyscommand.
     for (const QString &id : ruleIds())
-        QVERIFY2(isPackContentRule(id) || m_covered.contains(id),
+        QVERIFY2(isPackContentRule(id) || id.startsWith("keystore."_L1) || m_covered.contains(id),
                  qPrintable(id + u" has no row"_s));
 }
 

@@ -72,8 +72,18 @@ def encode(character, encoding):
         return b'&#x%X;' % ord(character)
 
 
+def check_keystore_password(files, passwords):
+    """Fails if the checksum of the bundle's JKS keystore does not fit the password. A server would not start with it."""
+    password = to_text(passwords.get('keystore.password') or '')
+    for name, data in files.items():
+        if password and name.endswith('/wso2carbon.jks') and data.startswith(b'\xfe\xed\xfe\xed'):
+            if hashlib.sha1(password.encode('utf-16-be') + b'Mighty Aphrodite' + data[:-20]).digest() != data[-20:]:
+                raise AnsibleError('enter the right keystore.password: this one does not open the keystore')
+
+
 def fill_bundle(files, passwords):
     """Fills in the passwords, and the hashes of the files that contain them."""
+    check_keystore_password(files, passwords)
     for name, data in list(files.items()):
         path = name.replace(SNAPSHOT_FILES, '', 1)
         if path.startswith('das-setup/') or PLACEHOLDER not in data:

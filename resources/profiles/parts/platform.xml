@@ -11,6 +11,7 @@
     <use part="spark"/>
     <use part="heap-size"/>
     <use part="jars"/>
+    <use part="keystore"/>
     <use part="secure-vault"/>
     <use part="read-only"/>
 </part>

@@ -1,0 +1,155 @@
+#include "cli/commands.h"
+
+#include "cli/secretsource.h"
+#include "pack/keytool.h"
+#include "plan/planjson.h"
+#include "support/fileio.h"
+#include "support/text.h"
+#include "work/keypair.h"
+
+#include <QDir>
+#include <QFileInfo>
+
+namespace das {
+
+namespace {
+
+/// Fails if an error in the plan concerns a name that the certificate must contain.
+Result<> checkNamesForCertificate(const ClusterWork &work)
+{
+    static const QStringList nameKeys{u"nodes"_s, u"ip"_s, u"hostName"_s, u"managementHostName"_s,
+                                      u"publicName"_s};
+    for (const Issue &issue : validate(work.plan, work.profile)) {
+        if (issue.severity == Severity::Error && nameKeys.contains(issue.where.section(u'/', -1)))
+            return fail(u"%1: %2. %3"_s.arg(issue.where, issue.message, issue.fix.label),
+                        work.planFile);
+    }
+    return {};
+}
+
+/// Writes the path of the keystore into the plan file. The file is read again, because the paths in
+/// a loaded plan are absolute.
+Result<> enterKeystoreInPlan(const QString &planFile, const QString &keystore)
+{
+    return readRegularFile(planFile)
+        .and_then([&planFile](const QByteArray &json) { return planFromJson(json, planFile); })
+        .and_then([&](ClusterPlan plan) {
+            plan.security.keystore = keystore;
+            relativizeKeystorePath(plan, QFileInfo(planFile).absoluteDir());
+            return writeFile(planFile, planToJson(plan), kPublicFileMode);
+        });
+}
+
+/// Fails if the key pair cannot be provided whatever its password is.
+Result<> checkKeysRequirements(const ClusterWork &work, CertificateRenewal renewal)
+{
+    const QString &keystore = work.plan.security.keystore;
+    if (!hasKeystoreFile(work.plan) && renewal == CertificateRenewal::Renew)
+        return fail(Text::tr("The plan has no keystore to renew. Run `das-setup keys` without "
+                             "--renew, or enter the nodes' keystore as security/keystore"));
+    if (hasKeystoreFile(work.plan) && !QFileInfo::exists(keystore))
+        return fail(Text::tr("The plan's keystore does not exist. Restore it, or remove "
+                             "security/keystore from the plan to create a new key pair"),
+                    keystore);
+    return checkNamesForCertificate(work).and_then(
+        [] { return findKeytool().map([](const QString & /*path*/) {}); });
+}
+
+/// Returns the password of the plan's keystore. For a new keystore, it is generated if necessary.
+Result<QString> keystorePassword(ClusterPlan plan, const CommandContext &context)
+{
+    const QStringList name{kKeystorePasswordName};
+    const QStringList required = hasKeystoreFile(plan) ? name : QStringList();
+    if (required.isEmpty())
+        plan.security.keystore = kNewKeystore; // A password that was saved for it is then found.
+    return readSecrets(context.text(u"--secrets"_s), required, plan, context, name)
+        .and_then([&context](const Secrets &secrets) -> Result<QString> {
+            if (secrets.contains(kKeystorePasswordName))
+                return secrets.value(kKeystorePasswordName);
+            return generateAndSavePassword(kKeystorePasswordName, context);
+        });
+}
+
+void printWhatWasDone(const ClusterPlan &planBefore, const KeyPair &pair,
+                      CertificateRenewal renewal, const CommandContext &context)
+{
+    if (!hasKeystoreFile(planBefore))
+        context.printMessage(Text::tr("Created a key pair, and entered its keystore in the plan. "
+                                      "Keep the keystore private, and back it up."));
+    else if (pair.keystore != planBefore.security.keystore)
+        context.printMessage(
+            Text::tr("Copied the keystore into the JKS format, and entered the copy in the plan."));
+    else if (renewal == CertificateRenewal::Keep)
+        context.printMessage(Text::tr("The plan already has a keystore, which is not changed. To "
+                                      "renew its certificate, use --renew."));
+    if (renewal == CertificateRenewal::Renew)
+        context.printMessage(Text::tr("Renewed the certificate. The key is the same, so Secure "
+                                      "Vault and WSO2's publishers keep working."));
+}
+
+void printKeyPair(const ClusterPlan &plan, const KeyPair &pair, const CommandContext &context)
+{
+    const ServerCertificate &certificate = pair.certificate;
+    const QString certificateFile = certificateFileOf(pair.keystore);
+    context.print(Text::tr("Keystore: %1").arg(pair.keystore));
+    context.print(Text::tr("Certificate: %1").arg(certificateFile));
+    context.print(Text::tr("Names: %1").arg(certificate.names.join(u", "_s)));
+    context.print(
+        Text::tr("Valid until: %1").arg(certificate.expiryTime.date().toString(Qt::ISODate)));
+    context.print(Text::tr("Copy the certificate to each publisher, and import it there:"));
+    context.print(u"  "_s + certificateImportCommand(plan, QFileInfo(certificateFile).fileName()));
+    for (const QString &name : certificateNames(plan)) {
+        if (!isValidCertificateName(name))
+            context.printMessage(Text::tr("The certificate cannot contain %1, because a name in it "
+                                          "may only have letters, digits, hyphens and dots.")
+                                     .arg(name));
+    }
+    context.printNextCommand(u"deploy"_s, context.planFile());
+}
+
+void runKeys(CommandContext &context)
+{
+    const std::optional<ClusterWork> work = loadPlan(context.planFile(), context);
+    if (!work)
+        return;
+    const CertificateRenewal renewal =
+        context.hasFlag(u"--renew"_s) ? CertificateRenewal::Renew : CertificateRenewal::Keep;
+    const Result<QString> password = checkKeysRequirements(*work, renewal).and_then([&] {
+        return keystorePassword(work->plan, context);
+    });
+    if (!password)
+        return context.reportError(ExitUsage, password.error());
+    const Result<KeyPair> pair = provideKeyPair(work->plan, work->planFile, *password, renewal);
+    if (!pair)
+        return context.reportError(ExitFailure, pair.error());
+    if (pair->keystore != work->plan.security.keystore) {
+        if (const Result<> entered = enterKeystoreInPlan(work->planFile, pair->keystore);
+            !entered) {
+            QFile::remove(pair->keystore);
+            QFile::remove(certificateFileOf(pair->keystore));
+            return context.reportError(ExitFailure, entered.error());
+        }
+    }
+    printWhatWasDone(work->plan, *pair, renewal, context);
+    printKeyPair(work->plan, *pair, context);
+}
+
+} // namespace
+
+Command keysCommand()
+{
+    return {u"keys"_s,
+            Text::tr("Creates the cluster's key pair, or renews its certificate"),
+            Text::tr("Creates a keystore and its certificate file beside the plan, and enters the "
+                     "keystore in the plan. Without a password for it, one is generated. If the "
+                     "plan has a keystore, its key is never replaced, but a PKCS12 file is copied "
+                     "into the JKS format. This command needs Java's keytool."),
+            {u"das-setup keys orders.dasplan"_s, u"das-setup keys orders.dasplan --renew"_s},
+            {planOption(),
+             {u"--renew"_s, OptionKind::Flag,
+              Text::tr("Creates a new certificate for the same key, with the names of all nodes")},
+             secretsOption()},
+            runKeys};
+}
+
+} // namespace das

@@ -1,0 +1,167 @@
+#include "change/clusterkey.h"
+
+#include "pack/packfiles.h"
+#include "support/fileio.h"
+#include "support/text.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+const QString kKeystorePlanKey = u"security/keystore"_s;
+
+FileChange binaryFileChange(const QString &path, const std::optional<PackFile> &before,
+                            const QByteArray &after, int mode, const QString &reason)
+{
+    const Change change{u"keys.file"_s, 0, {}, path.section(u'/', -1), reason};
+    return {path, before.value_or(PackFile()).bytes, after, mode, !before, true, {change}};
+}
+
+/// Returns the password with which the truststore was written, or an empty string if it is not
+/// known. A snapshot has no checksum to test it with, but shows the default password in carbon.xml.
+QString knownTruststorePassword(const QByteArray &truststore, PackFiles &files)
+{
+    const QString configured = files.value(u"truststore.password"_s).text.trimmed();
+    if (isPublicPartOnly(truststore))
+        return configured == kDefaultKeystorePassword ? configured : QString();
+    for (const QString &password : {configured, QString(kDefaultKeystorePassword)}) {
+        if (hasJksPassword(truststore, password))
+            return password;
+    }
+    return {};
+}
+
+/// Adds the certificate to the node's truststore, which keeps its other certificates and its
+/// password (facts: vault, truststore). If that is not possible, adds a note for the user.
+Result<> addTruststore(const ProductProfile &profile, const PackSource &pack, PackFiles &files,
+                       const ServerCertificate &certificate, NodeChanges &changes)
+{
+    const QString location = files.value(u"truststore.location"_s).text;
+    const QString path = pathOfKeystoreLocation(profile, location);
+    const QString keystorePath = pathOfKeystoreLocation(profile, kKeystoreLocation);
+    if (path == keystorePath)
+        return {}; // The keystore trusts its own certificate.
+    const QString manualImportNote =
+        Text::tr("The truststore %1 is not changed, because it has its own password, format or "
+                 "folder; import the cluster's certificate there with keytool -importcert")
+            .arg(location);
+    // A snapshot contains only the truststores that are beside the keystore.
+    if (!path.endsWith(".jks"_L1) ||
+        path.section(u'/', 0, -2) != keystorePath.section(u'/', 0, -2)) {
+        changes.notes.append(manualImportNote);
+        return {};
+    }
+    const Result<std::optional<PackFile>> file = pack.read(path);
+    if (!file)
+        return tl::unexpected(file.error());
+    const PackFile truststore = file->value_or(PackFile());
+    const QList<KeystoreEntry> entries =
+        readJksEntries(truststore.bytes).value_or(QList<KeystoreEntry>());
+    const auto hasCertificate = [&certificate](const KeystoreEntry &entry) {
+        return entry.certificate && entry.certificate->der == certificate.der;
+    };
+    if (std::ranges::any_of(entries, hasCertificate))
+        return {};
+    const QString password = *file ? knownTruststorePassword(truststore.bytes, files)
+                                   : QString(kDefaultKeystorePassword);
+    const bool isRewritable = !password.isEmpty() && !isPkcs12(truststore.bytes) &&
+                              std::ranges::none_of(entries, &KeystoreEntry::isPrivateKey);
+    if (isRewritable)
+        changes.files.append(binaryFileChange(
+            path, *file, truststoreWith(entries, certificate, password), truststore.mode,
+            Text::tr("Trusts the cluster's certificate instead of WSO2's default one")));
+    else if (!isTrustedBy(certificate, entries))
+        changes.notes.append(manualImportNote);
+    return {};
+}
+
+Result<> checkVaultKeepsItsKey(const ProductProfile &profile, const PackSource &pack,
+                               PackFiles &files, const ServerCertificate &certificate)
+{
+    if (!isVaultEncrypted(profile, files))
+        return {};
+    const std::optional<ServerCertificate> installed =
+        surveyInstalledKeystore(pack, profile, files).survey.certificate;
+    if (installed && installed->publicKey == certificate.publicKey)
+        return {};
+    return failAtPlanSetting(
+        kKeystorePlanKey,
+        {Text::tr("Secure Vault has encrypted these passwords with the node's current key, and a "
+                  "different key cannot decrypt them. Enter them here as plain text in square "
+                  "brackets, with the new keystore password. Then deploy, and encrypt them again"),
+         pack.describe(profile.configuration + u"/security/cipher-text.properties"_s)});
+}
+
+} // namespace
+
+Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const Secrets &secrets)
+{
+    const QString &path = plan.security.keystore;
+    const Result<QByteArray> bytes = readRegularFile(path);
+    if (!bytes)
+        return failAtPlanSetting(kKeystorePlanKey, bytes.error());
+    const QString password = secrets.value(kKeystorePasswordName);
+    const KeystoreSurvey survey = surveyKeystore(
+        *bytes, password.startsWith(kPasswordPlaceholderStart) ? QString() : password);
+    QList<KeystoreDefect> defects = keystoreDefects(survey);
+    if (const std::optional<KeystoreDefect> defect = vaultKeyDefect(survey);
+        defect && plan.cluster.secureVault)
+        defects.append(*defect);
+    if (!defects.isEmpty())
+        return failAtPlanSetting(kKeystorePlanKey, {defects.first().text(), path});
+    return ClusterKey{*bytes, survey};
+}
+
+QStringList deployedKeystorePaths(const ProductProfile &profile)
+{
+    const QString keystore = pathOfKeystoreLocation(profile, kKeystoreLocation);
+    return {keystore, keystore.section(u'/', 0, -2) + u"/client-truststore.jks"_s};
+}
+
+bool isKeyEditApplicable(const EditOp &op, const QString &path, DocumentKind kind, PackFiles &files)
+{
+    const PackDocument &document = files.document(path, kind);
+    if (files.error() && document.source.text().isEmpty())
+        return true; // The editor then reports what is wrong with the file.
+    if (kind != DocumentKind::Xml)
+        return !currentValue(kind, document.source, op).value_or(QString()).isEmpty();
+    const PackElement root{&document};
+    const QString aliasPath = op.location.section("/@"_L1, 0, 0) + u"/@svns:secretAlias"_s;
+    return root.value(op.location).exists && !(op.secret && root.value(aliasPath).exists);
+}
+
+Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
+                          const ClusterKey &key, const Secrets &secrets, NodeChanges &changes)
+{
+    const QString path = pathOfKeystoreLocation(profile, kKeystoreLocation);
+    const Result<std::optional<PackFile>> installed = pack.read(path);
+    if (!installed)
+        return tl::unexpected(installed.error());
+    const bool isInstalled = *installed && isSameKeystore((*installed)->bytes, key.bytes);
+    if (!isInstalled && !secrets.contains(kKeystorePasswordName))
+        changes.refusalReason =
+            Text::tr("%1 is missing; use --secrets FILE").arg(kKeystorePasswordName);
+    else if (!isInstalled && !key.survey.certificate)
+        changes.refusalReason = Text::tr("A keystore in the PKCS12 format cannot be read without "
+                                         "its password; convert it with `das-setup keys`");
+    if (!key.survey.certificate)
+        return {};
+    changes.certificatePem = key.survey.certificate->toPem();
+    PackFiles files(pack, profile);
+    if (!isInstalled) {
+        if (Result<> checked = checkVaultKeepsItsKey(profile, pack, files, *key.survey.certificate);
+            !checked)
+            return checked;
+        if (!files.value(u"keystore.password"_s).alias.isEmpty())
+            changes.notes.append(Text::tr("The keystore password is in Secure Vault, and is not "
+                                          "changed; make sure that it is the new keystore's"));
+        constexpr int kPrivateKeyMode = 0600;
+        changes.files.append(binaryFileChange(path, *installed, key.bytes, kPrivateKeyMode,
+                                              Text::tr("The cluster's key pair")));
+    }
+    return addTruststore(profile, pack, files, *key.survey.certificate, changes);
+}
+
+} // namespace das

@@ -1,0 +1,231 @@
+#include "pack/keystoresurvey.h"
+
+#include "document/ciphertext.h"
+#include "pack/keytool.h"
+#include "pack/packfiles.h"
+#include "pack/snapshot.h"
+#include "support/fileio.h"
+#include "support/sha256.h"
+#include "support/text.h"
+
+#include <QDir>
+#include <QMutex>
+
+namespace das {
+
+namespace {
+
+void readKeyEntries(const QByteArray &jks, KeystoreSurvey &survey)
+{
+    const std::optional<QList<KeystoreEntry>> entries = readJksEntries(jks);
+    if (!entries) {
+        survey.problem = Text::tr("The file is damaged, or its format is neither JKS nor PKCS12");
+        return;
+    }
+    QStringList aliases;
+    for (const KeystoreEntry &entry : *entries) {
+        if (entry.isPrivateKey)
+            aliases.append(entry.alias);
+    }
+    survey.keyAliases = aliases;
+    if (survey.alias.isEmpty())
+        survey.alias = aliases.value(0);
+    survey.certificate = serverCertificate(jks, survey.alias);
+    if (!survey.certificate && aliases.contains(survey.alias, Qt::CaseInsensitive))
+        survey.problem = Text::tr("The certificate of the key %1 is damaged").arg(survey.alias);
+}
+
+void readPkcs12Entries(const QByteArray &keystore, const QString &password, KeystoreSurvey &survey)
+{
+    const Result<QByteArray> jks = convertedToJks(keystore, password);
+    if (!jks) {
+        survey.problem = jks.error().message;
+        return;
+    }
+    readKeyEntries(*jks, survey);
+    survey.hasSameKeyPassword = true; // The conversion has decrypted the key with the password.
+}
+
+void testJksPasswords(const QByteArray &keystore, const QString &password, KeystoreSurvey &survey)
+{
+    if (!hasJksPassword(keystore, password)) {
+        survey.problem = wrongKeystorePasswordMessage();
+        return;
+    }
+    if (!survey.certificate)
+        return;
+    if (survey.certificate->isWso2Default && password == kDefaultKeystorePassword)
+        survey.hasSameKeyPassword = true; // The keystore of a product pack needs no test.
+    else if (const Result<bool> isSame = hasKeyPassword(keystore, survey.alias, password))
+        survey.hasSameKeyPassword = *isSame;
+}
+
+KeystoreSurvey inspectKeystore(const QByteArray &keystore, const QString &password,
+                               const QString &alias)
+{
+    KeystoreSurvey survey{.isPkcs12 = isPkcs12(keystore), .alias = alias};
+    if (!survey.isPkcs12)
+        readKeyEntries(keystore, survey);
+    if (password.isEmpty() || !survey.problem.isEmpty() || isPublicPartOnly(keystore))
+        return survey;
+    if (survey.isPkcs12)
+        readPkcs12Entries(keystore, password, survey);
+    else
+        testJksPasswords(keystore, password, survey);
+    return survey;
+}
+
+/// Returns the text of a password, or an empty string if Secure Vault, a variable or a snapshot's
+/// placeholder hides it.
+QString visiblePassword(const ConfigValue &value)
+{
+    const bool isHidden =
+        value.text.contains("${"_L1) || !secretPlaceholdersIn(value.text.toUtf8()).isEmpty();
+    return isHidden ? QString() : value.text.trimmed();
+}
+
+std::optional<PackFile> readKeystoreAt(const PackSource &pack, const ProductProfile &profile,
+                                       const QString &location)
+{
+    const QString path = pathOfKeystoreLocation(profile, location);
+    return path.isEmpty() ? std::nullopt : pack.read(path).value_or(std::nullopt);
+}
+
+QStringList filesNamingOtherKeystore(const ProductProfile &profile, PackFiles &files,
+                                     const QString &location)
+{
+    const auto normalized = [&profile](const QString &text) {
+        const QString path = pathOfKeystoreLocation(profile, text);
+        return path.isEmpty() ? text.trimmed() : path;
+    };
+    QStringList names;
+    for (const EditTemplate &setting : profile.settingRules) {
+        if (setting.op.value != "${keystore.location}"_L1)
+            continue;
+        const ConfigValue value = files.value(setting);
+        if (value.exists && normalized(value.text) != normalized(location) &&
+            secretPlaceholdersIn(value.text.toUtf8()).isEmpty())
+            names.append(setting.path.section(u'/', -1));
+    }
+    return names;
+}
+
+} // namespace
+
+bool hasKeystoreFile(const ClusterPlan &plan)
+{
+    return !plan.security.keystore.isEmpty() && plan.security.keystore != kNewKeystore;
+}
+
+KeystoreSurvey surveyKeystore(const QByteArray &keystore, const QString &password,
+                              const QString &alias)
+{
+    static QMutex mutex;
+    static QHash<QString, KeystoreSurvey> completeSurveys;
+    const QString key = sha256Of(keystore) + sha256Of(password.toUtf8()) + alias;
+    const QMutexLocker locker(&mutex);
+    if (const auto known = completeSurveys.constFind(key); known != completeSurveys.cend())
+        return *known;
+    const KeystoreSurvey survey = inspectKeystore(keystore, password, alias);
+    if (survey.hasSameKeyPassword && survey.problem.isEmpty())
+        completeSurveys.insert(key, survey);
+    return survey;
+}
+
+KeystoreSurvey surveyKeystoreFile(const QString &path, const QString &password)
+{
+    const Result<QByteArray> bytes = readRegularFile(path);
+    return bytes ? surveyKeystore(*bytes, password)
+                 : KeystoreSurvey{.problem = bytes.error().message};
+}
+
+QString KeystoreDefect::text() const
+{
+    return message + u". "_s + fix;
+}
+
+QList<KeystoreDefect> keystoreDefects(const KeystoreSurvey &survey)
+{
+    if (!survey.problem.isEmpty())
+        return {{Text::tr("The keystore cannot be read: %1").arg(survey.problem),
+                 Text::tr("A server does not start without its keystore."),
+                 Text::tr("Check the file and the keystore password")}};
+    if (!survey.keyAliases)
+        return {};
+    if (survey.keyAliases->isEmpty())
+        return {{Text::tr("The keystore contains no private key"),
+                 Text::tr("A server needs the private key of its certificate."),
+                 Text::tr("Use the keystore with which the certificate was requested")}};
+    QList<KeystoreDefect> defects;
+    const QString aliases = survey.keyAliases->join(u", "_s);
+    if (!survey.certificate)
+        defects.append({Text::tr("The keystore has no key with the alias %1").arg(survey.alias),
+                        Text::tr("Spark and other parts of the server fail to start."),
+                        Text::tr("Set KeyAlias in carbon.xml to one of these: %1").arg(aliases)});
+    if (survey.keyAliases->size() > 1)
+        defects.append(
+            {Text::tr("The keystore contains several private keys: %1").arg(aliases),
+             Text::tr("The receivers ignore the alias, and may present any of the certificates."),
+             Text::tr("Remove all keys but one with keytool -delete")});
+    if (!survey.hasSameKeyPassword.value_or(true))
+        defects.append(
+            {Text::tr("The key password differs from the keystore password"),
+             Text::tr("The Thrift receiver has one setting for both, and fails to start with "
+                      "\"Cannot recover key\"."),
+             Text::tr("Give the key the password of the keystore with keytool -keypasswd")});
+    return defects;
+}
+
+std::optional<KeystoreDefect> vaultKeyDefect(const KeystoreSurvey &survey)
+{
+    if (survey.certificate && !survey.certificate->hasRsaKey)
+        return KeystoreDefect{Text::tr("Secure Vault needs an RSA key, and the keystore has none"),
+                              Text::tr("EC and DSA keys cannot encrypt, so ciphertool.sh fails."),
+                              Text::tr("Use a keystore with an RSA key, or turn Secure Vault off")};
+    if (survey.certificate && !survey.certificate->allowsEncryption)
+        return KeystoreDefect{
+            Text::tr("The key usage of the certificate does not let Secure Vault encrypt"),
+            Text::tr("ciphertool.sh fails with \"Wrong key usage\"."),
+            Text::tr("Request a certificate whose key usage includes dataEncipherment. Otherwise "
+                     "turn Secure Vault off, or set it up by hand with a separate key")};
+    return std::nullopt;
+}
+
+InstalledKeystore surveyInstalledKeystore(const PackSource &pack, const ProductProfile &profile,
+                                          PackFiles &files)
+{
+    const QString location = files.value(u"keystore.location"_s).text;
+    InstalledKeystore installed{.filesWithOtherKeystore =
+                                    filesNamingOtherKeystore(profile, files, location),
+                                .isVaultEncrypted = isVaultEncrypted(profile, files)};
+    const std::optional<PackFile> keystore = readKeystoreAt(pack, profile, location);
+    if (!keystore)
+        return installed;
+    installed.survey =
+        surveyKeystore(keystore->bytes, visiblePassword(files.value(u"keystore.password"_s)),
+                       files.value(u"keystore.alias"_s).text.trimmed());
+    const std::optional<QList<KeystoreEntry>> trusted =
+        readJksEntries(readKeystoreAt(pack, profile, files.value(u"truststore.location"_s).text)
+                           .value_or(PackFile())
+                           .bytes);
+    const std::optional<ServerCertificate> &certificate = installed.survey.certificate;
+    installed.isMissingFromTruststore =
+        trusted && certificate && !isTrustedBy(*certificate, *trusted);
+    return installed;
+}
+
+bool isVaultEncrypted(const ProductProfile &profile, PackFiles &files)
+{
+    const QString path = profile.configuration + u"/security/cipher-text.properties"_s;
+    return isEncrypted(files.document(path, DocumentKind::CipherText, true).source);
+}
+
+QString pathOfKeystoreLocation(const ProductProfile &profile, const QString &location)
+{
+    const QString path = QDir::cleanPath(location.trimmed().remove("${carbon.home}/"_L1));
+    if (!isSafeRelativePath(path))
+        return {};
+    return profile.analyticsFolder().isEmpty() ? path : profile.analyticsFolder() + u'/' + path;
+}
+
+} // namespace das

@@ -1,0 +1,270 @@
+#include "pack/keytool.h"
+#include "support/text.h"
+#include "validate/rules.h"
+#include "validate/ruletools.h"
+#include "work/keypair.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+const QString kKeystoreSettingKey = u"security/keystore"_s;
+
+using KeystoreDefects = QList<KeystoreDefect>;
+/// Returns the defects of one kind that a keystore has.
+using DefectFinder = KeystoreDefects (*)(const RuleInput &input, const KeystoreSurvey &survey);
+
+QString newKeyInstruction()
+{
+    if (const Result<QString> keytool = findKeytool(); !keytool)
+        return Text::tr("%1. Then run `das-setup keys`").arg(keytool.error().message);
+    return Text::tr("Run `das-setup keys` to create a key pair for this cluster");
+}
+
+QString defaultKeyConsequence()
+{
+    return Text::tr(
+        "Anyone with a product pack could decrypt the traffic or impersonate a server.");
+}
+
+KeystoreDefects findStartDefects(const RuleInput & /*input*/, const KeystoreSurvey &survey)
+{
+    return keystoreDefects(survey);
+}
+
+KeystoreDefects findVaultDefects(const RuleInput &input, const KeystoreSurvey &survey)
+{
+    const std::optional<KeystoreDefect> defect = vaultKeyDefect(survey);
+    return defect && input.plan.cluster.secureVault ? KeystoreDefects{*defect} : KeystoreDefects();
+}
+
+KeystoreDefects findFormatDefects(const RuleInput & /*input*/, const KeystoreSurvey &survey)
+{
+    if (!survey.isPkcs12)
+        return {};
+    return {
+        {Text::tr("The keystore is in the PKCS12 format, which older versions of Java reject"),
+         Text::tr("Java 8u192 reports \"Invalid keystore format\" for the files of current "
+                  "tools. DAS Setup also cannot read the certificate of a running node."),
+         Text::tr("With this keystore in the plan, run `das-setup keys` to convert it to JKS")}};
+}
+
+KeystoreDefects findExpiryDefects(const RuleInput & /*input*/, const KeystoreSurvey &survey)
+{
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    if (!survey.certificate || survey.certificate->expiryTime > now.addDays(kExpiryWarningDays))
+        return {};
+    const QDateTime &expiryTime = survey.certificate->expiryTime;
+    const QString message = expiryTime <= now ? Text::tr("The certificate has expired on %1")
+                                              : Text::tr("The certificate expires on %1");
+    return {{message.arg(expiryTime.date().toString(Qt::ISODate)),
+             Text::tr("Browsers warn about an expired certificate, and clients that trust only its "
+                      "issuer cannot send events."),
+             renewalInstruction(*survey.certificate)}};
+}
+
+KeystoreDefects findNameDefects(const RuleInput &input, const KeystoreSurvey &survey)
+{
+    const QStringList names =
+        survey.certificate ? namesMissingFrom(*survey.certificate, input.plan) : QStringList();
+    if (names.isEmpty())
+        return {};
+    return {{Text::tr("The certificate lacks these names: %1").arg(joinFirstFewNames(names)),
+             Text::tr("HTTPS clients refuse a server whose certificate lacks its name. Dashboards "
+                      "stay empty without the name by which the server calls itself."),
+             renewalInstruction(*survey.certificate)}};
+}
+
+KeystoreDefects findUntestedParts(const RuleInput & /*input*/, const KeystoreSurvey &survey)
+{
+    if (survey.hasSameKeyPassword || !keystoreDefects(survey).isEmpty())
+        return {};
+    const Result<QString> keytool = findKeytool();
+    return {{survey.certificate ? Text::tr("The password of the key is not tested")
+                                : Text::tr("The contents of the keystore are not checked"),
+             Text::tr("This needs the keystore password and Java's keytool."),
+             keytool ? Text::tr("Enter the keystore password, which is called %1 in a secrets file")
+                           .arg(kKeystorePasswordName)
+                     : keytool.error().message}};
+}
+
+template <DefectFinder findDefects>
+void checkPlannedKeystore(const RuleInput &input, Issues &issues)
+{
+    if (!hasKeystoreFile(input.plan) || !input.packs.keystore)
+        return;
+    for (const KeystoreDefect &defect : findDefects(input, *input.packs.keystore))
+        issues.add(kKeystoreSettingKey, defect.message, defect.consequence, manualFix(defect.fix));
+}
+
+void checkKeyPairIsCreated(const RuleInput &input, Issues &issues)
+{
+    if (input.plan.security.keystore == kNewKeystore)
+        issues.add(kKeystoreSettingKey, Text::tr("The cluster's key pair is not created yet"), {},
+                   manualFix(newKeyInstruction()));
+}
+
+/// Returns what is known about the installation folder of the node at `index`, or nullptr.
+const PackSurvey *surveyOfNode(const RuleInput &input, qsizetype index)
+{
+    const auto home = input.packs.homes.constFind(input.plan.nodes[index].snapshotOrHomePath());
+    const bool isKnown = input.profile != nullptr && home != input.packs.homes.constEnd() &&
+                         home->productId == input.profile->id;
+    return isKnown ? &*home : nullptr;
+}
+
+/// Adds one issue for each defect that `findDefects` returns for an installation folder, with the
+/// names of all nodes that have it. A keystore in the plan replaces theirs, so it hides the issues.
+void addIssuesForNodes(const RuleInput &input, Issues &issues,
+                       const std::function<KeystoreDefects(const PackSurvey &)> &findDefects)
+{
+    if (!input.plan.security.keystore.isEmpty())
+        return;
+    struct SharedDefect {
+        KeystoreDefect defect;
+        qsizetype firstNode = 0;
+        QStringList nodes = {};
+    };
+    QList<SharedDefect> found;
+    for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
+        const PackSurvey *home = surveyOfNode(input, i);
+        for (const KeystoreDefect &defect :
+             home == nullptr ? KeystoreDefects() : findDefects(*home)) {
+            auto shared = std::ranges::find_if(found, [&defect](const SharedDefect &other) {
+                return other.defect.message == defect.message;
+            });
+            if (shared == found.end())
+                shared = found.insert(shared, {defect, i});
+            shared->nodes.append(nodeLabel(input.plan, i));
+        }
+    }
+    for (const auto &[defect, firstNode, nodes] : std::as_const(found))
+        issues.add(nodeKey(firstNode, "home"_L1),
+                   Text::tr("%1 (on %2)").arg(defect.message, joinFirstFewNames(nodes)),
+                   defect.consequence, manualFix(defect.fix));
+}
+
+void checkInstalledKeystores(const RuleInput &input, Issues &issues)
+{
+    addIssuesForNodes(input, issues, [&input](const PackSurvey &home) {
+        const InstalledKeystore &keystore = home.keystore;
+        KeystoreDefects defects =
+            keystoreDefects(keystore.survey) + findFormatDefects(input, keystore.survey);
+        if (keystore.survey.isPkcs12 && !keystore.survey.keyAliases && defects.size() == 1)
+            defects.append({Text::tr("The contents of the keystore are not checked"),
+                            Text::tr("Its password is in Secure Vault, or has stayed on the node."),
+                            Text::tr("Read its expiry date on the node with keytool -list -v")});
+        if (!keystore.filesWithOtherKeystore.isEmpty())
+            defects.append(
+                {Text::tr("These files name another keystore than carbon.xml: %1")
+                     .arg(keystore.filesWithOtherKeystore.join(u", "_s)),
+                 Text::tr("HTTPS or the receivers present the certificate of that keystore, which "
+                          "may be WSO2's default one."),
+                 Text::tr("Enter your keystore in the plan, so that all files name it")});
+        if (keystore.isMissingFromTruststore)
+            defects.append(
+                {Text::tr("The truststore lacks the server's own certificate"),
+                 Text::tr("The server refuses TLS connections to itself and to the other nodes."),
+                 Text::tr("Enter your keystore in the plan, or import its certificate with keytool "
+                          "-importcert")});
+        return defects;
+    });
+}
+
+void checkInstalledVaultKeys(const RuleInput &input, Issues &issues)
+{
+    addIssuesForNodes(input, issues, [&input](const PackSurvey &home) {
+        return home.keystore.isVaultEncrypted ? KeystoreDefects()
+                                              : findVaultDefects(input, home.keystore.survey);
+    });
+}
+
+void checkInstalledCertificates(const RuleInput &input, Issues &issues)
+{
+    addIssuesForNodes(input, issues, [&input](const PackSurvey &home) {
+        return findExpiryDefects(input, home.keystore.survey);
+    });
+}
+
+bool hasDefaultKey(const KeystoreSurvey &survey)
+{
+    return survey.certificate && survey.certificate->isWso2Default;
+}
+
+/// Returns true if a node will be installed from a product pack that has no key of the user.
+bool installsDefaultKey(const RuleInput &input)
+{
+    const std::optional<PackSurvey> &pack = input.packs.source;
+    if (!pack || !pack->isUsable() ||
+        (pack->keystore.survey.certificate && !hasDefaultKey(pack->keystore.survey)))
+        return false;
+    for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
+        const NodePlan &node = input.plan.nodes[i];
+        if (surveyOfNode(input, i) == nullptr && node.snapshot.isEmpty() &&
+            node.templateNodeId.isEmpty())
+            return true;
+    }
+    return false;
+}
+
+void checkDefaultPrivateKey(const RuleInput &input, Issues &issues)
+{
+    const QString message = Text::tr("The nodes will have WSO2's default private key");
+    if (input.plan.security.keystore.isEmpty() && installsDefaultKey(input))
+        issues.add(kKeystoreSettingKey, message, defaultKeyConsequence(),
+                   manualFix(newKeyInstruction()));
+    if (hasKeystoreFile(input.plan) &&
+        hasDefaultKey(input.packs.keystore.value_or(KeystoreSurvey())))
+        issues.add(
+            kKeystoreSettingKey, message, defaultKeyConsequence(),
+            manualFix(Text::tr("Remove this keystore from the plan, and create a key pair")));
+    addIssuesForNodes(input, issues, [](const PackSurvey &home) {
+        if (!hasDefaultKey(home.keystore.survey))
+            return KeystoreDefects();
+        return KeystoreDefects{{Text::tr("The server still has WSO2's default private key"),
+                                defaultKeyConsequence(), newKeyInstruction()}};
+    });
+}
+
+void checkDefaultKeystorePassword(const RuleInput &input, Issues &issues)
+{
+    addIssuesForNodes(input, issues, [](const PackSurvey &home) {
+        if (!home.hasDefaultKeystorePassword || hasDefaultKey(home.keystore.survey))
+            return KeystoreDefects();
+        return KeystoreDefects{{Text::tr("The keystore still has the default password, wso2carbon"),
+                                Text::tr("Only the file permissions protect the key."),
+                                newKeyInstruction()}};
+    });
+}
+
+constexpr Rule kKeystoreRules[] = {
+    {"keystore.pending", Severity::Error, checkKeyPairIsCreated, "vault, keystore"},
+    {"keystore.unusable", Severity::Error, checkPlannedKeystore<findStartDefects>,
+     "vault, own keystore"},
+    {"keystore.vault", Severity::Error, checkPlannedKeystore<findVaultDefects>,
+     "vault, key for the vault"},
+    {"keystore.format", Severity::Warning, checkPlannedKeystore<findFormatDefects>,
+     "vault, own keystore"},
+    {"keystore.expiry", Severity::Warning, checkPlannedKeystore<findExpiryDefects>,
+     "vault, keystore"},
+    {"keystore.names", Severity::Warning, checkPlannedKeystore<findNameDefects>,
+     "vault, certificate names"},
+    {"keystore.untested", Severity::Hint, checkPlannedKeystore<findUntestedParts>,
+     "vault, own keystore"},
+    {"pack.key", Severity::Warning, checkDefaultPrivateKey, "vault, keystore"},
+    {"pack.key-password", Severity::Hint, checkDefaultKeystorePassword, "vault, keystore"},
+    {"pack.keystore", Severity::Warning, checkInstalledKeystores, "vault, own keystore"},
+    {"pack.vault-key", Severity::Error, checkInstalledVaultKeys, "vault, key for the vault"},
+    {"pack.certificate", Severity::Warning, checkInstalledCertificates, "vault, keystore"},
+};
+
+} // namespace
+
+std::span<const Rule> keystoreRules()
+{
+    return kKeystoreRules;
+}
+
+} // namespace das

@@ -1,0 +1,176 @@
+#include "work/keypair.h"
+
+#include "change/clusterkey.h"
+#include "pack/keytool.h"
+#include "support/fileio.h"
+#include "support/shellquote.h"
+#include "support/text.h"
+
+#include <QDir>
+#include <QFileInfo>
+#include <QRegularExpression>
+
+namespace das {
+
+namespace {
+
+QString pathWithSuffix(const QString &path, const QString &suffix)
+{
+    const QFileInfo file(path);
+    return QDir::cleanPath(file.dir().filePath(file.completeBaseName() + suffix));
+}
+
+QStringList validCertificateNames(const ClusterPlan &plan)
+{
+    QStringList names = certificateNames(plan);
+    names.removeIf([](const QString &name) { return !isValidCertificateName(name); });
+    return names;
+}
+
+/// Returns a path for a new keystore, such as "orders.jks" for the plan "orders.dasplan".
+QString unusedKeystorePath(const QString &planFile)
+{
+    const QString plan = QFileInfo(planFile).absoluteFilePath();
+    QString path = pathWithSuffix(plan, u".jks"_s);
+    for (int number = 2; QFileInfo::exists(path) || QFileInfo::exists(certificateFileOf(path));
+         ++number)
+        path = pathWithSuffix(plan, u"-%1.jks"_s.arg(number));
+    return path;
+}
+
+Result<QByteArray> renewedKeystore(const ClusterPlan &plan, const QByteArray &keystore,
+                                   const QString &password)
+{
+    const KeystoreSurvey survey = surveyKeystore(keystore, {});
+    const ServerCertificate certificate = survey.certificate.value_or(ServerCertificate());
+    if (!certificate.isSelfSigned())
+        return fail(Text::tr("An authority has issued this certificate. Request a new one for the "
+                             "same key with keytool -certreq, and import it with keytool "
+                             "-importcert"),
+                    plan.security.keystore);
+    QStringList names = certificate.names + validCertificateNames(plan);
+    names.removeDuplicates();
+    return withRenewedCertificate(keystore, survey.alias, names, password);
+}
+
+/// Writes the certificate file for the JKS keystore that belongs at `path`.
+Result<KeyPair> exportCertificate(const QString &path, const QByteArray &keystore)
+{
+    const KeyPair pair{path,
+                       surveyKeystore(keystore, {}).certificate.value_or(ServerCertificate())};
+    return writeFile(certificateFileOf(path), pair.certificate.toPem(), kPublicFileMode)
+        .map([&pair] { return pair; });
+}
+
+/// Writes the keystore last, so that a failure leaves the previous one as it was.
+Result<KeyPair> saveKeyPair(const QString &path, const QByteArray &keystore)
+{
+    return exportCertificate(path, keystore).and_then([&](const KeyPair &pair) {
+        return writeFile(path, keystore, kPrivateFileMode).map([&pair] { return pair; });
+    });
+}
+
+} // namespace
+
+void resolveKeystorePath(ClusterPlan &plan, const QDir &planFolder)
+{
+    QString &path = plan.security.keystore;
+    if (hasKeystoreFile(plan))
+        path = QDir::cleanPath(path.startsWith("~/"_L1) ? QDir::homePath() + path.sliced(1)
+                                                        : planFolder.absoluteFilePath(path));
+}
+
+void relativizeKeystorePath(ClusterPlan &plan, const QDir &planFolder)
+{
+    const QFileInfo keystore(plan.security.keystore);
+    if (keystore.isAbsolute() && keystore.path() == planFolder.absolutePath() &&
+        keystore.fileName() != kNewKeystore)
+        plan.security.keystore = keystore.fileName();
+}
+
+QStringList certificateNames(const ClusterPlan &plan)
+{
+    QStringList names{plan.cluster.publicName};
+    QStringList addresses;
+    for (const NodePlan &node : plan.nodes) {
+        names += {node.hostName, node.managementHostName};
+        addresses.append(node.ip);
+    }
+    for (const HostEntry &host : plan.hosts) {
+        if (addresses.contains(host.address))
+            names.append(host.name);
+    }
+    names += addresses + QStringList{u"localhost"_s, u"127.0.0.1"_s};
+    for (QString &name : names)
+        name = name.toLower();
+    names.removeAll(QString());
+    names.removeDuplicates();
+    return names;
+}
+
+bool isValidCertificateName(const QString &name)
+{
+    static const QRegularExpression labels(uR"(\A[a-z0-9][a-z0-9-]*(\.[a-z0-9][a-z0-9-]*)*\z)"_s);
+    return name.contains(labels);
+}
+
+QStringList namesMissingFrom(const ServerCertificate &certificate, const ClusterPlan &plan)
+{
+    static const QRegularExpression address(uR"(\A[0-9.]+\z)"_s);
+    QStringList names = validCertificateNames(plan);
+    names.removeIf([&](const QString &name) {
+        // With a public name, the dashboards call their server by that name instead of localhost.
+        const bool isDispensable = name.contains(address) ||
+                                   (name == "localhost"_L1 && !plan.cluster.publicName.isEmpty());
+        return certificate.isValidFor(name) || name == "127.0.0.1"_L1 ||
+               (isDispensable && !certificate.isSelfSigned());
+    });
+    return names;
+}
+
+QString certificateFileOf(const QString &keystore)
+{
+    return pathWithSuffix(keystore, u"-certificate.pem"_s);
+}
+
+QString certificateImportCommand(const ClusterPlan &plan, const QString &certificateFile)
+{
+    return u"keytool -importcert -alias %1 -file %2 -keystore client-truststore.jks"_s.arg(
+        shellQuoted(plan.cluster.domain), shellQuoted(certificateFile));
+}
+
+Result<KeyPair> provideKeyPair(const ClusterPlan &plan, const QString &planFile,
+                               const QString &password, CertificateRenewal renewal)
+{
+    const auto saveBesidePlan = [&planFile](const QByteArray &keystore) {
+        return saveKeyPair(unusedKeystorePath(planFile), keystore);
+    };
+    if (!hasKeystoreFile(plan))
+        return generateKeystore(validCertificateNames(plan), password).and_then(saveBesidePlan);
+    const Result<ClusterKey> key = readClusterKey(plan, {{kKeystorePasswordName, password}});
+    if (!key)
+        return tl::unexpected(key.error());
+    Result<QByteArray> keystore =
+        key->survey.isPkcs12 ? convertedToJks(key->bytes, password) : key->bytes;
+    if (keystore && renewal == CertificateRenewal::Renew)
+        keystore = renewedKeystore(plan, *keystore, password);
+    return keystore.and_then([&](const QByteArray &bytes) {
+        if (key->survey.isPkcs12)
+            return saveBesidePlan(bytes);
+        return bytes == key->bytes ? exportCertificate(plan.security.keystore, bytes)
+                                   : saveKeyPair(plan.security.keystore, bytes);
+    });
+}
+
+QString renewalInstruction(const ServerCertificate &certificate)
+{
+    if (certificate.isWso2Default)
+        return Text::tr("Run `das-setup keys` to create a key pair for this cluster");
+    // Secure Vault could not decrypt its passwords with a new key (facts: vault, new key).
+    return certificate.isSelfSigned()
+               ? Text::tr("Renew it with the same key: with the keystore in the plan, run "
+                          "`das-setup keys --renew` and deploy")
+               : Text::tr("Request a new certificate with the same key, using keytool -certreq");
+}
+
+} // namespace das

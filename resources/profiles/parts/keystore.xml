@@ -1,0 +1,72 @@
+<!-- Makes the configuration files use the cluster's keystore, which replaces wso2carbon.jks
+     (facts: vault, own keystore). The product versions have different subsets of these settings, so
+     a rule whose ID starts with "keys." only changes a setting that exists and is not in Secure
+     Vault. A keystore for another purpose is changed only if it is the replaced file. -->
+<part>
+    <file path="${product.configuration}/carbon.xml" kind="xml" when="keystore.isPlanned">
+        <set id="keys.server.location" at="/Server/Security/KeyStore/Location" value="${keystore.location}"
+             why="The cluster's keystore"/>
+        <set id="keys.server.type" at="/Server/Security/KeyStore/Type" value="JKS" why="The cluster's keystore"/>
+        <set id="keys.server.alias" at="/Server/Security/KeyStore/KeyAlias" value="${keystore.alias}"
+             why="The alias of the cluster's key"/>
+        <set id="keys.server.password" at="/Server/Security/KeyStore/Password" value="${keystore.password}"
+             secret="true" when="keystore.hasPassword" why="The password of the cluster's keystore"/>
+        <set id="keys.server.keyPassword" at="/Server/Security/KeyStore/KeyPassword" value="${keystore.password}"
+             secret="true" when="keystore.hasPassword" why="The password of the cluster's keystore"/>
+        <set id="keys.internal.alias" at="/Server/Security/InternalKeyStore[Location='${keystore.location}']/KeyAlias"
+             value="${keystore.alias}" why="The alias of the cluster's key"/>
+        <set id="keys.internal.password" at="/Server/Security/InternalKeyStore[Location='${keystore.location}']/Password"
+             value="${keystore.password}" secret="true" when="keystore.hasPassword" why="The password of the cluster's keystore"/>
+        <set id="keys.internal.keyPassword" at="/Server/Security/InternalKeyStore[Location='${keystore.location}']/KeyPassword"
+             value="${keystore.password}" secret="true" when="keystore.hasPassword" why="The password of the cluster's keystore"/>
+    </file>
+    <file path="${product.configuration}/tomcat/catalina-server.xml" kind="xml" when="keystore.isPlanned" optional="true">
+        <set id="keys.https.location" at="/Server/Service/Connector[@SSLEnabled='true']/@keystoreFile"
+             value="${keystore.location}" why="The cluster's keystore"/>
+        <set id="keys.https.alias" at="/Server/Service/Connector[@SSLEnabled='true']/@keyAlias"
+             value="${keystore.alias}" why="The alias of the cluster's key"/>
+        <set id="keys.https.password" at="/Server/Service/Connector[@SSLEnabled='true']/@keystorePass"
+             value="${keystore.password}" secret="true" when="keystore.hasPassword" why="The password of the cluster's keystore"/>
+        <set id="keys.https.keyPassword" at="/Server/Service/Connector[@SSLEnabled='true']/@keyPass"
+             value="${keystore.password}" secret="true" when="keystore.hasPassword" why="The password of the cluster's keystore"/>
+        <!-- Tomcat 8.5 and later have the same settings in an element of their own. -->
+        <set id="keys.tls.location" at="/Server/Service/Connector/SSLHostConfig/Certificate/@certificateKeystoreFile"
+             value="${keystore.location}" why="The cluster's keystore"/>
+        <set id="keys.tls.alias" at="/Server/Service/Connector/SSLHostConfig/Certificate/@certificateKeyAlias"
+             value="${keystore.alias}" why="The alias of the cluster's key"/>
+        <set id="keys.tls.password" at="/Server/Service/Connector/SSLHostConfig/Certificate/@certificateKeystorePassword"
+             value="${keystore.password}" secret="true" when="keystore.hasPassword" why="The password of the cluster's keystore"/>
+        <set id="keys.tls.keyPassword" at="/Server/Service/Connector/SSLHostConfig/Certificate/@certificateKeyPassword"
+             value="${keystore.password}" secret="true" when="keystore.hasPassword" why="The password of the cluster's keystore"/>
+    </file>
+    <file path="${product.configuration}/data-bridge/data-bridge-config.xml" kind="xml" when="keystore.isPlanned" optional="true">
+        <set id="keys.receivers.location" at="/dataBridgeConfiguration/keyStoreLocation" value="${keystore.location}"
+             why="The cluster's keystore"/>
+        <set id="keys.receivers.password" at="/dataBridgeConfiguration/keyStorePassword" value="${keystore.password}"
+             secret="true" when="keystore.hasPassword" why="The password of the cluster's keystore"/>
+    </file>
+    <file path="${product.configuration}/identity/identity.xml" kind="xml" when="keystore.isPlanned keystore.hasPassword" optional="true">
+        <set id="keys.entitlement.password"
+             at="/Server/EntitlementSettings/ThirftBasedEntitlementConfig/KeyStore[Location='${keystore.location}']/Password"
+             value="${keystore.password}" secret="true" why="The password of the cluster's keystore"/>
+    </file>
+    <!-- The product packs have these transports only in comments. -->
+    <file path="${product.configuration}/axis2/axis2.xml" kind="xml" when="keystore.isPlanned keystore.hasPassword">
+        <set id="keys.listener.password"
+             at="/axisconfig/transportReceiver/parameter/KeyStore[Location='repository/resources/security/wso2carbon.jks']/Password"
+             value="${keystore.password}" secret="true" why="The password of the cluster's keystore"/>
+        <set id="keys.listener.keyPassword"
+             at="/axisconfig/transportReceiver/parameter/KeyStore[Location='repository/resources/security/wso2carbon.jks']/KeyPassword"
+             value="${keystore.password}" secret="true" why="The password of the cluster's keystore"/>
+        <set id="keys.sender.password"
+             at="/axisconfig/transportSender/parameter/KeyStore[Location='repository/resources/security/wso2carbon.jks']/Password"
+             value="${keystore.password}" secret="true" why="The password of the cluster's keystore"/>
+        <set id="keys.sender.keyPassword"
+             at="/axisconfig/transportSender/parameter/KeyStore[Location='repository/resources/security/wso2carbon.jks']/KeyPassword"
+             value="${keystore.password}" secret="true" why="The password of the cluster's keystore"/>
+    </file>
+    <!-- In Enterprise Integrator, ciphertool.sh reads this file instead of carbon.xml. -->
+    <file path="${product.configuration}/cipher-standalone-config.properties" kind="properties" when="keystore.isPlanned" optional="true">
+        <set id="keys.cipherTool.alias" at="primary.key.alias" value="${keystore.alias}" why="The alias of the cluster's key"/>
+    </file>
+</part>

@@ -1,0 +1,595 @@
+#include "cli/cli.h"
+#include "export/nodescript.h"
+#include "pack/keystoresurvey.h"
+#include "pack/snapshot.h"
+#include "plan/planjson.h"
+#include "plan/sampleplan.h"
+#include "plan/secretsfile.h"
+#include "profile/profilecatalog.h"
+#include "support/clirun.h"
+#include "support/fileio.h"
+#include "support/resultmacros.h"
+#include "support/samplehomes.h"
+#include "support/stock.h"
+#include "support/treesnapshot.h"
+
+#include <QCryptographicHash>
+#include <QDirIterator>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QProcess>
+#include <QRegularExpression>
+#include <QScopeGuard>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+
+namespace das {
+
+using test::CliRun;
+using test::runCliCommand;
+
+namespace {
+
+const QString kKeystore = u"/repository/resources/security/wso2carbon.jks"_s;
+const QString kTruststore = u"/repository/resources/security/client-truststore.jks"_s;
+const QString kCarbonXml = u"/repository/conf/carbon.xml"_s;
+const QString kTomcatXml = u"/repository/conf/tomcat/catalina-server.xml"_s;
+const QString kReceiversXml = u"/repository/conf/data-bridge/data-bridge-config.xml"_s;
+const QByteArray kLocation = "${carbon.home}/repository/resources/security/wso2carbon.jks";
+const QByteArray kPassword = "Key-Secret-1";
+
+/// Creates the keystores that the tests share. stock.jks and trust.jks imitate those of a pack.
+const QString kKeystoresScript =
+    u"keytool() { command keytool -J-XX:TieredStopAtLevel=1 \"$@\" 2>&1; }\n"
+    "key() { file=$1 alias=$2; shift 2\n"
+    "    keytool -genkeypair -keystore $file -alias $alias -storepass Key-Secret-1 -keysize 1024 "
+    "-keyalg RSA -validity 500 \"$@\"; }\n"
+    "stock='-storetype JKS -storepass wso2carbon'\n"
+    "jks='-storetype JKS -keypass Key-Secret-1'\n"
+    "keytool -genkeypair -keystore stock.jks $stock -keypass wso2carbon -alias wso2carbon -keyalg "
+    "EC -validity 500 -dname 'CN=localhost, O=WSO2'\n"
+    "keytool -exportcert -keystore stock.jks $stock -alias wso2carbon -file stock.cer\n"
+    "key own.jks das $jks -dname CN=own\n"
+    "keytool -exportcert -keystore own.jks -storepass Key-Secret-1 -alias das -file partner.cer\n"
+    "keytool -importcert -noprompt -keystore trust.jks $stock -alias wso2carbon -file stock.cer\n"
+    "keytool -importcert -noprompt -keystore trust.jks $stock -alias partner -file partner.cer\n"
+    "key usage.jks das $jks -dname CN=usage -ext "
+    "KeyUsage:critical=digitalSignature,keyEncipherment\n"
+    "key expired.p12 1 -storetype PKCS12 -dname CN=old -startdate -600d\n"
+    "key keypass.jks das -storetype JKS -keypass Another-Secret -dname CN=keypass\n"
+    "cp own.jks two.jks\n"
+    "key two.jks example.com $jks -dname CN=second\n"
+    "cp two.jks issued.jks\n"
+    "key issued.jks leaf $jks -dname CN=leaf -signer das\n"
+    "for alias in das example.com; do keytool -delete -keystore issued.jks -storepass Key-Secret-1 "
+    "-alias $alias; done\n"
+    "echo text >text.jks\n"_s;
+
+void put(const QString &path, const QByteArray &bytes)
+{
+    QDir().mkpath(QFileInfo(path).path());
+    QVERIFY_OK(writeFile(path, bytes, kPublicFileMode));
+}
+
+QByteArray contentOf(const QString &path)
+{
+    return readFile(path).value_or(QByteArray());
+}
+
+void replaceIn(const QString &path, const QByteArray &before, const QByteArray &after)
+{
+    QVERIFY2(contentOf(path).contains(before), before.constData());
+    put(path, contentOf(path).replace(before, after));
+}
+
+CliRun runShell(const QString &folder, const QStringList &arguments)
+{
+    QProcess process;
+    process.setWorkingDirectory(folder);
+    process.start(u"/bin/sh"_s, arguments);
+    process.closeWriteChannel();
+    process.waitForFinished(-1);
+    return {process.exitCode(), process.readAllStandardOutput(), process.readAllStandardError()};
+}
+
+bool isPrivate(const QString &path)
+{
+    return !(QFile::permissions(path) & (QFile::ReadGroup | QFile::ReadOther));
+}
+
+} // namespace
+
+#define QVERIFY_EXIT(run, code)                                                                    \
+    do {                                                                                           \
+        const CliRun outcome = (run);                                                              \
+        QVERIFY2(outcome.exitCode == (code), (outcome.out + outcome.err).constData());             \
+    } while (false)
+
+/// Tests `das-setup keys`, and what `check` and the deployments do with keystores. Java's keytool
+/// makes the keystores, and reads the results.
+class TestKeysCommand : public QObject {
+    Q_OBJECT
+
+    QTemporaryDir m_keystores;
+    std::unique_ptr<QTemporaryDir> m_folder;
+    ClusterPlan m_plan;
+
+    QString path(const QString &name) const { return m_folder->filePath(name); }
+    QString planFile() const { return test::samplePlanPath(m_folder->path()); }
+    QString home() const { return m_plan.nodes.first().home; }
+    QByteArray keystore(const QString &name) const { return contentOf(m_keystores.filePath(name)); }
+    void save() const { put(planFile(), planToJson(m_plan)); }
+    void reload() { m_plan = planFromJson(contentOf(planFile()), planFile()).value(); }
+    test::FolderSnapshot files() const { return test::snapshotTree(m_folder->path()); }
+
+    CliRun run(const QString &command) const
+    {
+        QStringList arguments = command.split(u' ');
+        arguments.insert(1, planFile());
+        return runCliCommand(arguments);
+    }
+
+    void useKeystore(const QString &name)
+    {
+        put(path(name), keystore(name));
+        m_plan.security.keystore = name;
+        save();
+    }
+
+    /// Returns a line "SEVERITY RULE MESSAGE" for each issue about keys that `check` reports.
+    QString keyIssues() const
+    {
+        static const QRegularExpression aboutKeys(u"key|pack.certificate"_s);
+        QString lines;
+        for (const auto &issue : QJsonDocument::fromJson(run(u"check --json"_s).out).array()) {
+            const QJsonObject fields = issue.toObject();
+            if (fields[u"rule"_s].toString().contains(aboutKeys))
+                lines += u"%1 %2 %3\n"_s.arg(fields[u"severity"_s].toString(),
+                                             fields[u"rule"_s].toString(),
+                                             fields[u"message"_s].toString());
+        }
+        return lines;
+    }
+
+    /// Returns what keytool prints about a keystore, or an empty array if it cannot open it.
+    QByteArray listing(const QString &file, const QByteArray &password) const
+    {
+        const CliRun list = runShell(
+            m_folder->path(),
+            {u"-c"_s, u"keytool -J-Duser.language=en -list -v -keystore \"$0\" -storepass $1"_s,
+             file, QString::fromUtf8(password)});
+        return list.exitCode == 0 ? list.out : QByteArray();
+    }
+
+    /// Makes the plan start from the current files of its nodes, as an imported plan does.
+    void takeSnapshots()
+    {
+        put(path(u"snapshot.sh"_s), snapshotScript(builtInProfiles(), {}));
+        reload();
+        for (NodePlan &node : m_plan.nodes) {
+            node.snapshot = node.id + kSnapshotSuffix;
+            put(path(node.snapshot), runShell(path({}), {u"snapshot.sh"_s, node.home}).out);
+        }
+        save();
+    }
+
+    CliRun installBundle() const
+    {
+        if (const CliRun bundle = run(u"bundle --out "_s + path(u"zips"_s)); bundle.exitCode != 0)
+            return bundle;
+        return runShell(path({}), {u"-ec"_s,
+                                   u"rm -rf bundle; unzip -q zips/$0.zip -d bundle\n"
+                                   "sh bundle/das-setup/node.sh install --no-host-check"_s,
+                                   m_plan.nodes.first().id});
+    }
+
+    void verifyNodeUses(const QString &planKeystore) const
+    {
+        const QByteArray expected = contentOf(path(planKeystore));
+        QCOMPARE(contentOf(home() + kKeystore), expected);
+        QVERIFY(isPrivate(home() + kKeystore));
+        QCOMPARE(contentOf(home() + kCarbonXml).count(kPassword), 2);
+        QVERIFY(contentOf(home() + kTomcatXml).contains("keystorePass=\"" + kPassword + '"'));
+        QVERIFY(contentOf(home() + kReceiversXml).contains('>' + kPassword + '<'));
+        const KeystoreSurvey survey = surveyKeystore(expected, QString::fromUtf8(kPassword));
+        QVERIFY(
+            contentOf(home() + kCarbonXml).contains("<KeyAlias>" + survey.alias.toUtf8() + '<'));
+        const QByteArray trusted = listing(home() + kTruststore, "wso2carbon");
+        QVERIFY2(trusted.contains("Alias name: partner") && !trusted.contains("O=WSO2"),
+                 trusted.constData());
+        QVERIFY(trusted.contains(
+            QCryptographicHash::hash(survey.certificate.value().der, QCryptographicHash::Sha256)
+                .toHex(':')
+                .toUpper()));
+    }
+
+private slots:
+    void initTestCase()
+    {
+        QVERIFY_EXIT(runShell(m_keystores.path(), {u"-ec"_s, kKeystoresScript}), 0);
+    }
+
+    /// Creates a pair whose installation folders have the keystores and their settings.
+    void init()
+    {
+        qputenv(kDatabasePasswordVariable, "database");
+        qputenv(kAdminPasswordVariable, "administrator");
+        qputenv(kKeystorePasswordVariable, kPassword);
+        m_folder = std::make_unique<QTemporaryDir>();
+        const ClusterPlan seven = test::samplePlanWithHomes(m_folder->path());
+        m_plan = samplePlan(Pattern::MinimumHa, seven.product);
+        m_plan.deploymentSync = {};
+        m_plan.deploymentSync.kind = SyncKind::None;
+        m_plan.spark.symbolicLink = path(u"link"_s);
+        m_plan.source = seven.nodes[2].home;
+        for (qsizetype i = 0; i < 3; ++i) {
+            const QString &folder = seven.nodes[i].home;
+            if (i < 2)
+                m_plan.nodes[i].home = folder;
+            put(folder + kKeystore, keystore(u"stock.jks"_s));
+            put(folder + kTruststore, keystore(u"trust.jks"_s));
+            replaceIn(folder + kCarbonXml, "</Server>",
+                      "<Security><KeyStore><Location>" + kLocation +
+                          "</Location>\n<Password>wso2carbon</Password>\n<KeyAlias>wso2carbon"
+                          "</KeyAlias>\n<KeyPassword>wso2carbon</KeyPassword></KeyStore>\n"
+                          "<TrustStore><Password>wso2carbon</Password></TrustStore></Security>"
+                          "</Server>");
+            put(folder + kTomcatXml,
+                "<Server><Service><Connector port=\"9763\"/><Connector SSLEnabled=\"true\" "
+                "keystoreFile=\"" +
+                    kLocation + "\" keystorePass=\"wso2carbon\"/></Service></Server>");
+            put(folder + kReceiversXml, "<dataBridgeConfiguration><keyStoreLocation>" + kLocation +
+                                            "</keyStoreLocation><keyStorePassword>wso2carbon"
+                                            "</keyStorePassword></dataBridgeConfiguration>");
+        }
+        save();
+    }
+
+    void new_keystore_has_all_names_and_a_saved_password()
+    {
+        qunsetenv(kKeystorePasswordVariable);
+        m_plan.nodes[1].managementHostName = u"no_name.example.com"_s;
+        save();
+        const CliRun created = run(u"keys"_s);
+        QVERIFY_EXIT(created, ExitDone);
+        const QByteArray password =
+            readSecretsBeside(planFile()).value().value(kKeystorePasswordName).toUtf8();
+        QVERIFY(password.size() >= 20);
+        QVERIFY(!(created.out + created.err + contentOf(planFile())).contains(password));
+        QVERIFY(created.err.contains("cannot contain no_name.example.com"));
+        m_plan.security.keystore = u"cluster.jks"_s;
+        QCOMPARE(contentOf(planFile()), planToJson(m_plan));
+        QVERIFY(isPrivate(path(u"cluster.jks"_s)));
+        const QByteArray description = listing(u"cluster.jks"_s, password);
+        for (const QByteArray &line :
+             {"Keystore type: JKS"_ba, "contains 1 entry"_ba, "2048-bit RSA"_ba,
+              "Alias name: wso2carbon"_ba, "DNSName: localhost"_ba, "DNSName: node2.example.com"_ba,
+              QByteArray("IPAddress: " + m_plan.nodes[1].ip.toUtf8())})
+            QVERIFY2(description.contains(line), (line + '\n' + description).constData());
+        QCOMPARE(keyIssues(), u""_s);
+        const QString command = QString::fromUtf8(created.out).section(u'\n', -2);
+        QVERIFY_EXIT(
+            runShell(path({}), {u"-c"_s, command.trimmed() + u" -noprompt -storepass secret"_s}),
+            0);
+    }
+
+    void existing_key_is_never_replaced()
+    {
+        put(path(u"cluster.jks"_s), "another file");
+        QVERIFY_EXIT(run(u"keys"_s), ExitDone);
+        QCOMPARE(contentOf(path(u"cluster.jks"_s)), "another file"_ba);
+        const QByteArray first = contentOf(path(u"cluster-2.jks"_s));
+        QVERIFY_EXIT(run(u"keys"_s), ExitDone);
+        QCOMPARE(contentOf(path(u"cluster-2.jks"_s)), first);
+        QVERIFY(QFile::remove(path(u"cluster-2.jks"_s)));
+        QVERIFY(run(u"keys"_s).err.contains("Restore it"));
+    }
+
+    void renewal_keeps_the_key_and_adds_new_names()
+    {
+        QVERIFY_EXIT(run(u"keys"_s), ExitDone);
+        QVERIFY_EXIT(run(u"deploy --local"_s), ExitDone);
+        verifyNodeUses(u"cluster.jks"_s);
+        const auto certificate = [this] {
+            return serverCertificate(contentOf(path(u"cluster.jks"_s)), kDefaultKeyAlias).value();
+        };
+        const ServerCertificate before = certificate();
+        reload();
+        m_plan.nodes[0].hostName = u"new.example.com"_s;
+        save();
+        QCOMPARE(keyIssues(),
+                 u"warning keystore.names The certificate lacks these names: new.example.com\n"_s);
+        QVERIFY_EXIT(run(u"keys --renew"_s), ExitDone);
+        QCOMPARE(certificate().publicKey, before.publicKey);
+        QCOMPARE(certificate().subject, before.subject);
+        QCOMPARE(certificate().names, before.names + QStringList{u"new.example.com"_s});
+        QCOMPARE(contentOf(path(u"cluster-certificate.pem"_s)), certificate().toPem());
+        QVERIFY_EXIT(run(u"deploy --local"_s), ExitDone);
+        verifyNodeUses(u"cluster.jks"_s);
+        QVERIFY_EXIT(run(u"diff"_s), ExitDone);
+    }
+
+    void failure_writes_nothing_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<QString>("command");
+        QTest::addColumn<QByteArray>("password");
+        QTest::addColumn<QByteArray>("message");
+        for (const QString &command : {u"keys --renew"_s, u"deploy --local"_s, u"bundle"_s}) {
+            const auto addRow = [&command](const char *name, const QByteArray &password,
+                                           const QByteArray &message) {
+                QTest::addRow("%s, %s", qPrintable(command), name)
+                    << QString::fromLatin1(name) << command << password << message;
+            };
+            addRow("own.jks", "Wrong-Secret", "password is wrong");
+            addRow("expired.p12", "Wrong-Secret", "password is wrong");
+            addRow("text.jks", kPassword, "neither JKS nor PKCS12");
+            addRow("two.jks", kPassword, "several private keys");
+            addRow("keypass.jks", kPassword, "key password differs");
+        }
+        QTest::newRow("authority")
+            << u"issued.jks"_s << u"keys --renew"_s << kPassword << "keytool -certreq"_ba;
+    }
+
+    void failure_writes_nothing()
+    {
+        QFETCH(QString, name);
+        QFETCH(QString, command);
+        QFETCH(QByteArray, password);
+        QFETCH(QByteArray, message);
+        useKeystore(name);
+        qputenv(kKeystorePasswordVariable, password);
+        const QTemporaryDir bundles;
+        const test::FolderSnapshot before = test::withoutModificationTimes(files());
+        const CliRun failed =
+            run(command == "bundle"_L1 ? command + u" --out "_s + bundles.path() : command);
+        QVERIFY(failed.exitCode != ExitDone);
+        QVERIFY2(failed.err.contains(message) && failed.err.contains(name.toUtf8()),
+                 failed.err.constData());
+        QVERIFY(!failed.err.contains(password));
+        QCOMPARE(test::firstDifference(test::withoutModificationTimes(files()), before), u""_s);
+        QVERIFY(QDir(bundles.path()).isEmpty());
+    }
+
+    void without_keytool_nothing_is_written()
+    {
+        const QByteArray searchPath = qgetenv("PATH");
+        const auto restore = qScopeGuard([&searchPath] { qputenv("PATH", searchPath); });
+        qputenv("PATH", "/nonexistent");
+        qunsetenv("JAVA_HOME");
+        qunsetenv(kKeystorePasswordVariable);
+        const test::FolderSnapshot before = files();
+        const CliRun failed = run(u"keys"_s);
+        QVERIFY(failed.exitCode != ExitDone);
+        QVERIFY2(failed.err.contains("keytool is missing"), failed.err.constData());
+        QCOMPARE(test::firstDifference(files(), before), u""_s);
+        QVERIFY(run(u"check"_s).out.contains("keytool is missing"));
+    }
+
+    void check_reads_the_keystore_of_the_plan_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<QString>("issue");
+        const auto addRow = [](const char *name, const char *issue) {
+            QTest::addRow("%s: %s", name, issue)
+                << QString::fromLatin1(name) << QString::fromLatin1(issue);
+        };
+        addRow("expired.p12", "warning keystore.expiry The certificate has expired");
+        addRow("expired.p12", "warning keystore.format");
+        addRow("two.jks", "error keystore.unusable The keystore contains several private keys");
+        addRow("keypass.jks", "error keystore.unusable The key password differs");
+        addRow("trust.jks", "error keystore.unusable");
+        addRow("usage.jks", "error keystore.vault The key usage");
+        addRow("stock.jks", "error keystore.vault Secure Vault needs an RSA key");
+        addRow("stock.jks", "warning pack.key The nodes will have WSO2's default private key");
+        addRow("issued.jks", "warning keystore.names The certificate lacks these names: node1");
+    }
+
+    void check_reads_the_keystore_of_the_plan()
+    {
+        QFETCH(QString, name);
+        QFETCH(QString, issue);
+        m_plan.cluster.secureVault = true;
+        useKeystore(name);
+        QVERIFY2(keyIssues().contains(issue), qPrintable(keyIssues()));
+    }
+
+    void check_reports_what_it_could_not_test()
+    {
+        useKeystore(u"expired.p12"_s);
+        qunsetenv(kKeystorePasswordVariable);
+        QVERIFY(keyIssues().contains("keystore.untested The contents of the keystore are not"_L1));
+        m_plan.security.keystore = kNewKeystore;
+        save();
+        QVERIFY(keyIssues().startsWith("error keystore.pending"_L1));
+        QVERIFY_EXIT(run(u"deploy --local"_s), ExitUsage);
+    }
+
+    void check_reads_the_keystores_of_the_nodes_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<QString>("alias");
+        QTest::addColumn<QString>("issue");
+        const auto addRow = [](const char *name, const char *alias, const char *issue) {
+            QTest::addRow("%s: %s", name, issue)
+                << QString::fromLatin1(name) << QString::fromLatin1(alias)
+                << QString::fromLatin1(issue);
+        };
+        addRow("expired.p12", "1", "warning pack.certificate The certificate has expired");
+        addRow("expired.p12", "1", "warning pack.keystore The keystore is in the PKCS12 format");
+        addRow("own.jks", "das", "carbon.xml: catalina-server.xml, data-bridge-config.xml (on");
+        addRow("own.jks", "wso2carbon", "has no key with the alias wso2carbon");
+        addRow("two.jks", "das", "several private keys");
+        addRow("keypass.jks", "das", "key password differs");
+        addRow("usage.jks", "das", "The truststore lacks the server's own certificate");
+        addRow("usage.jks", "das", "error pack.vault-key");
+    }
+
+    void check_reads_the_keystores_of_the_nodes()
+    {
+        QFETCH(QString, name);
+        QFETCH(QString, alias);
+        QFETCH(QString, issue);
+        put(home() + u"/repository/resources/security/own.jks"_s, keystore(name));
+        replaceIn(home() + kCarbonXml, "wso2carbon.jks", "own.jks");
+        replaceIn(home() + kCarbonXml, "<KeyAlias>wso2carbon", "<KeyAlias>" + alias.toUtf8());
+        replaceIn(home() + kCarbonXml, "\n<Password>wso2carbon", "\n<Password>" + kPassword);
+        m_plan.cluster.secureVault = true;
+        save();
+        QVERIFY2(keyIssues().contains(issue), qPrintable(keyIssues()));
+    }
+
+    void check_warns_about_the_default_key()
+    {
+        QCOMPARE(keyIssues(), u"warning pack.key The server still has WSO2's default private key "
+                              "(on node1, node2)\n"_s);
+        for (NodePlan &node : m_plan.nodes)
+            node.home = u"/opt/not-on-this-computer"_s;
+        save();
+        QCOMPARE(keyIssues(),
+                 u"warning pack.key The nodes will have WSO2's default private key\n"_s);
+    }
+
+    void pkcs12_keystore_is_deployed_or_converted()
+    {
+        useKeystore(u"expired.p12"_s);
+        QVERIFY_EXIT(installBundle(), 0);
+        verifyNodeUses(u"expired.p12"_s);
+        QVERIFY_EXIT(run(u"keys"_s), ExitDone);
+        QCOMPARE(contentOf(path(u"expired.p12"_s)), keystore(u"expired.p12"_s));
+        QVERIFY(listing(u"cluster.jks"_s, kPassword).contains("Keystore type: JKS"));
+        QVERIFY_EXIT(installBundle(), 0);
+        verifyNodeUses(u"cluster.jks"_s);
+    }
+
+    void bundles_give_publishers_the_certificate_and_can_be_undone()
+    {
+        useKeystore(u"issued.jks"_s);
+        QVERIFY_EXIT(installBundle(), 0);
+        verifyNodeUses(u"issued.jks"_s);
+        QCOMPARE(contentOf(path(u"zips/cluster/certificate.pem"_s)),
+                 serverCertificate(keystore(u"issued.jks"_s), u"leaf"_s).value().toPem());
+        QVERIFY(contentOf(path(u"zips/cluster/clients.md"_s)).contains("-file certificate.pem"));
+        for (const test::TreeEntry &entry : test::snapshotTree(path(u"zips/cluster"_s)))
+            QVERIFY(!entry.content.contains(kPassword));
+        QVERIFY_EXIT(runShell(home(), {u"das-setup/node.sh"_s, u"undo"_s}), 0);
+        QCOMPARE(contentOf(home() + kKeystore), keystore(u"stock.jks"_s));
+        QCOMPARE(contentOf(home() + kTruststore), keystore(u"trust.jks"_s));
+    }
+
+    void playbooks_fill_in_only_the_right_password()
+    {
+        useKeystore(u"own.jks"_s);
+        QVERIFY_EXIT(run(u"ansible --out "_s + path(u"out"_s)), ExitDone);
+        QVERIFY(contentOf(path(u"out/group_vars/all/vault.yml"_s)).contains("keystore.password"));
+        const auto fillIn = [this](const QByteArray &password) {
+            const QString script =
+                u"import sys, zipfile, das_node\n"
+                "bundle = zipfile.ZipFile('../bundles/node1.zip')\n"
+                "files = {name: bundle.read(name) for name in bundle.namelist()}\n"
+                "das_node.fill_bundle(files, {'mysql.password': 'database', 'keystore.password': "
+                "sys.argv[1]})\n"
+                "print(files['repository/conf/tomcat/catalina-server.xml'])"_s;
+            return runShell(path(u"out/action_plugins"_s),
+                            {u"-c"_s, u"/usr/bin/python3 -B -c \"$0\" \"$1\""_s, script,
+                             QString::fromUtf8(password)});
+        };
+        QVERIFY(fillIn(kPassword).out.contains("keystorePass=\"" + kPassword + '"'));
+        QVERIFY(fillIn("Wrong-Secret").err.contains("does not open the keystore"));
+    }
+
+    void imported_node_gets_the_key_once_and_keeps_its_trusted_certificates()
+    {
+        QVERIFY_EXIT(run(u"deploy --local"_s), ExitDone);
+        QVERIFY(QDir(home() + u"/das-setup-backup"_s).removeRecursively());
+        QCOMPARE(contentOf(home() + kKeystore), keystore(u"stock.jks"_s));
+        useKeystore(u"usage.jks"_s);
+        takeSnapshots();
+        const QByteArray checksum = keystore(u"trust.jks"_s).right(20).toHex();
+        QVERIFY(!contentOf(path(m_plan.nodes[0].snapshot)).contains(checksum));
+        put(home() + kTruststore, keystore(u"own.jks"_s));
+        QVERIFY(installBundle().err.contains("client-truststore.jks has changed since"));
+        put(home() + kTruststore, keystore(u"trust.jks"_s));
+        QVERIFY_EXIT(installBundle(), 0);
+        verifyNodeUses(u"usage.jks"_s);
+        takeSnapshots();
+        QVERIFY_EXIT(installBundle(), 0);
+        QVERIFY(!QFile::exists(path(u"bundle/das-setup/files"_s + kKeystore)));
+        QVERIFY(!QFile::exists(path(u"bundle/das-setup/files"_s + kTruststore)));
+    }
+
+    void encrypted_vault_accepts_a_renewal_but_no_other_key()
+    {
+        const QString cipherText = u"/repository/conf/security/cipher-text.properties"_s;
+        const QByteArray alias = "Carbon.Security.KeyStore.Password=";
+        for (const NodePlan &node : std::as_const(m_plan.nodes)) {
+            const QString tool = node.home + u"/repository/conf/security/cipher-tool.properties"_s;
+            put(tool, contentOf(tool) + alias +
+                          "repository/conf/carbon.xml//Server/Security/KeyStore/Password,false\n");
+        }
+        m_plan.cluster.secureVault = true;
+        useKeystore(u"own.jks"_s);
+        QVERIFY_EXIT(run(u"deploy --local"_s), ExitDone);
+        QVERIFY(contentOf(home() + cipherText).contains(alias + '[' + kPassword + ']'));
+        // These are the changes that ciphertool.sh makes for that alias.
+        replaceIn(home() + cipherText, '[' + kPassword + ']', "ZW5jcnlwdGVk");
+        replaceIn(
+            home() + kCarbonXml, "<Password>" + kPassword,
+            "<Password xmlns:svns=\"a\" svns:secretAlias=\"Carbon.Security.KeyStore.Password\">"
+            "password");
+        QVERIFY_EXIT(run(u"keys --renew"_s), ExitDone);
+        QVERIFY_EXIT(run(u"deploy --local"_s), ExitDone);
+        QCOMPARE(contentOf(home() + kKeystore), contentOf(path(u"own.jks"_s)));
+        QVERIFY(contentOf(home() + kCarbonXml).contains("\">password<"));
+        useKeystore(u"issued.jks"_s);
+        const CliRun refused = run(u"deploy --local"_s);
+        QVERIFY2(refused.err.contains("different key cannot decrypt"), refused.err.constData());
+        QCOMPARE(contentOf(home() + kKeystore), contentOf(path(u"own.jks"_s)));
+    }
+
+    void no_original_file_keeps_the_default_keystore_password_data()
+    {
+        QTest::addColumn<QString>("product");
+        DAS_NEEDS_STOCK();
+        for (const QString &product : test::unpackedPackNames())
+            QTest::newRow(qPrintable(product)) << product;
+    }
+
+    void no_original_file_keeps_the_default_keystore_password()
+    {
+        QFETCH(QString, product);
+        m_plan = samplePlan(Pattern::MinimumHa, product);
+        m_plan.source = test::unpackedPacksFolder() + u'/' + product;
+        qputenv(kSvnPasswordVariable, "subversion");
+        useKeystore(u"own.jks"_s);
+        QVERIFY_EXIT(run(u"bundle --out "_s + path(u"zips"_s)), ExitDone);
+        QVERIFY_EXIT(runShell(path({}), {u"-c"_s, u"unzip -q zips/node1.zip -d bundle"_s}), 0);
+        static const QRegularExpression comment(u"(?s)<!--.*?-->"_s);
+        static const QRegularExpression defaultPassword(
+            uR"(wso2carbon\.jks(?s:(?!</KeyStore>).){0,300}(Password>|Pass=.)wso2carbon)"_s);
+        int namingFiles = 0;
+        for (QDirIterator original(m_plan.source, {u"*.xml"_s}, QDir::Files,
+                                   QDirIterator::Subdirectories);
+             original.hasNext();) {
+            const QString name = original.next().mid(m_plan.source.size());
+            const auto hasDefault = [](const QString &file) {
+                return QString::fromLatin1(contentOf(file))
+                    .remove(comment)
+                    .contains(defaultPassword);
+            };
+            if (!hasDefault(original.filePath()))
+                continue;
+            ++namingFiles;
+            const QString changed = path(u"bundle"_s + name);
+            QVERIFY2(contentOf(changed).contains(kPassword) && !hasDefault(changed),
+                     qPrintable(name));
+        }
+        QVERIFY(namingFiles >= 2);
+    }
+};
+
+} // namespace das
+
+QTEST_GUILESS_MAIN(das::TestKeysCommand)
+#include "tst_keyscommand.moc"
