@@ -49,6 +49,7 @@ add_library(das_wizard STATIC
     look/desktoplook.cpp
     look/grid.cpp
     look/icons.cpp
+    nodes/keypairrows.cpp
     nodes/nodeactions.cpp
     nodes/nodecolumns.cpp
     nodes/nodedelegate.cpp
@@ -79,6 +80,7 @@ add_library(das_wizard STATIC
     review/plannedchanges.cpp
     review/reviewpage.cpp
     review/worddiff.cpp
+    session/clusterkeys.cpp
     session/deploymentstate.cpp
     session/derivedvalues.cpp
     session/generatedpasswords.cpp

@@ -11,6 +11,7 @@
 #include "diagram/diagramview.h"
 #include "look/grid.h"
 #include "review/plannedchanges.h"
+#include "session/clusterkeys.h"
 #include "session/generatedpasswords.h"
 #include "session/sandboxrun.h"
 #include "widgets/controls.h"
@@ -72,6 +73,7 @@ DeployPage::DeployPage(PlanSession &session)
     });
     connect(&PlannedChanges::of(session), &PlannedChanges::changed, this,
             &DeployPage::followChanges);
+    connect(&ClusterKeys::of(session), &ClusterKeys::changed, this, &DeployPage::statusChanged);
     // A deployment that ends within this time shows only its result.
     m_progressDelay.setInterval(400ms);
     m_progressDelay.setSingleShot(true);
@@ -105,6 +107,8 @@ QString DeployPage::reasonNotReady() const
     if (hasErrors())
         return tr("Fix %n errors in the plan", nullptr,
                   static_cast<int>(countIssues(session().issues()).errors));
+    if (const QString reason = ClusterKeys::of(session()).reasonNotReady(); !reason.isEmpty())
+        return reason;
     if (const QString reason = m_target->reasonNotReady(); !reason.isEmpty())
         return reason;
     if (const PlannedChanges::State state = PlannedChanges::of(session()).state();

@@ -78,7 +78,7 @@ NodesPage::NodesPage(PlanSession &session)
     connect(m_nodeActions, &NodeActions::rowsPasted, this, &NodesPage::openPastePopover);
     setTabOrder(m_tabBar, m_table);
     m_issueStrip->collapseToMakeRoomFor(*m_table);
-    m_securityForm = new SecurityForm(session, this);
+    m_securityForm = new SecurityForm(session, *this);
     m_securityForm->hide();
     tableLayout->addWidget(m_securityForm, 1);
     m_advancedForm = addForm(tableLayout);

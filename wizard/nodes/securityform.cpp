@@ -1,5 +1,7 @@
 #include "nodes/securityform.h"
 
+#include "nodes/keypairrows.h"
+#include "page/planpage.h"
 #include "plan/databases.h"
 #include "plan/secretsfile.h"
 #include "session/generatedpasswords.h"
@@ -10,7 +12,7 @@
 
 namespace das {
 
-SecurityForm::SecurityForm(PlanSession &session, QWidget *parent) : Form(session, parent)
+SecurityForm::SecurityForm(PlanSession &session, PlanPage &page) : Form(session, &page)
 {
     addGap();
     FormRow *row = addRow();
@@ -18,6 +20,10 @@ SecurityForm::SecurityForm(PlanSession &session, QWidget *parent) : Form(session
     row->setExplanation(tr("The servers take the password at the cluster's first start. After "
                            "that, change it in the management console first, and then here."));
     addPasswordRow(tr("&Password"), kAdminPasswordName, u"adminPassword"_s);
+    addGap();
+    auto *keyPairRows = new KeyPairRows(*this, page);
+    addPasswordRow(tr("Keystore password"), kKeystorePasswordName, u"keystorePassword"_s);
+    keyPairRows->addCertificateRow();
 }
 
 FormRow *SecurityForm::addPasswordRow(const QString &label, const QString &name,
@@ -27,7 +33,10 @@ FormRow *SecurityForm::addPasswordRow(const QString &label, const QString &name,
     auto *field = new PasswordField(session(), name, objectName + u"Edit"_s);
     row->addField(label, field, planKeyForPassword(name), kNameFieldChars,
                   [row, name](const ClusterPlan &plan) {
-                      row->setVisible(generatedPasswordNames(plan).contains(name));
+                      // A new keystore gets its password when it is created.
+                      row->setVisible(name == kKeystorePasswordName
+                                          ? hasKeystoreFile(plan)
+                                          : generatedPasswordNames(plan).contains(name));
                   });
     QPushButton *copyButton = row->addButton(tr("Copy"), objectName + u"CopyButton"_s);
     setHelp(*copyButton, tr("Copies the password to the clipboard."));

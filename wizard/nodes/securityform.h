@@ -4,13 +4,15 @@
 
 namespace das {
 
+class PlanPage;
+
 /// The Security tab of the Nodes page. It edits the credentials that replace those of the product
 /// pack.
 class SecurityForm : public Form {
     Q_OBJECT
 
 public:
-    explicit SecurityForm(PlanSession &session, QWidget *parent = nullptr);
+    SecurityForm(PlanSession &session, PlanPage &page);
 
 private:
     /// Adds a row for the password `name`, which is one of generatedPasswordNames(). The row is

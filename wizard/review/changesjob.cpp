@@ -65,6 +65,8 @@ ClusterWork workOf(const PlanSession &session)
     for (QString &jar : work.plan.deploymentSync.clientJars)
         jar = session.resolvePath(jar);
     work.plan.ssh.keyFile = session.resolvePath(work.plan.ssh.keyFile);
+    if (hasKeystoreFile(work.plan))
+        work.plan.security.keystore = session.resolvePath(work.plan.security.keystore);
     return work;
 }
 

@@ -1,5 +1,6 @@
 #include "review/plannedchanges.h"
 
+#include "session/clusterkeys.h"
 #include "session/plansession.h"
 #include "steps/stepnames.h"
 
@@ -34,6 +35,9 @@ PlannedChanges::~PlannedChanges()
 
 void PlannedChanges::request()
 {
+    // The call is queued because it may change the plan, and an undo step may be running now.
+    QMetaObject::invokeMethod(&ClusterKeys::of(m_session), &ClusterKeys::createIfPending,
+                              Qt::QueuedConnection);
     if (m_state != State::Outdated)
         return;
     m_planFile = m_session.filePath();

@@ -3,12 +3,28 @@
 #include "keyring/keyringkeys.h"
 #include "plan/secretsfile.h"
 #include "session/plansession.h"
+#include "support/fileio.h"
 
 #include <QPointer>
 
 #include <utility>
 
 namespace das {
+
+namespace {
+
+/// Returns true if the plan has a JKS keystore that `password` does not open. Such a password must
+/// not replace the saved one, which may be the only copy.
+bool isWrongForKeystore(const PlanSession &session, const QString &password)
+{
+    if (!hasKeystoreFile(session.plan()))
+        return false;
+    const Result<QByteArray> keystore =
+        readRegularFile(session.resolvePath(session.plan().security.keystore));
+    return keystore && !isPkcs12(*keystore) && !hasJksPassword(*keystore, password);
+}
+
+} // namespace
 
 GeneratedPasswords &GeneratedPasswords::of(PlanSession &session)
 {
@@ -73,6 +89,9 @@ void GeneratedPasswords::saveThenCall(const std::function<void(const Result<> &)
 QString GeneratedPasswords::storageText(const QString &name) const
 {
     const bool hasPassword = m_session.secrets().contains(name);
+    if (hasPassword && name == kKeystorePasswordName &&
+        isWrongForKeystore(m_session, m_session.secrets().value(name)))
+        return tr("This password does not open the keystore, so it is not saved.");
     if (hasPassword && !unsavedNames().contains(name))
         return m_saved.value(name).isInKeyring
                    ? tr("The password is saved in the keyring, not in the plan.")
@@ -153,7 +172,8 @@ QStringList GeneratedPasswords::unsavedNames() const
     QStringList names = m_names;
     names.removeIf([this](const QString &name) {
         const QString password = m_session.secrets().value(name);
-        return password.isEmpty() || password == m_saved.value(name).password;
+        return password.isEmpty() || password == m_saved.value(name).password ||
+               (name == kKeystorePasswordName && isWrongForKeystore(m_session, password));
     });
     return names;
 }

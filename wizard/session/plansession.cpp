@@ -1,5 +1,6 @@
 #include "session/plansession.h"
 
+#include "pack/keytool.h"
 #include "pack/snapshot.h"
 #include "plan/databases.h"
 #include "plan/planjson.h"
@@ -10,6 +11,7 @@
 #include "support/fileio.h"
 #include "validate/validate.h"
 #include "work/keptsnapshots.h"
+#include "work/keypair.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -77,6 +79,25 @@ qsizetype indexOfNodeWithFile(const ClusterPlan &plan, const QString &file)
         return !path.isEmpty() && file.startsWith(path + u'/');
     });
     return node == plan.nodes.end() ? -1 : node - plan.nodes.begin();
+}
+
+/// Replaces the advice to run a command by the way in which the window does the same.
+Fix fixForWindow(const Fix &fix)
+{
+    if (fix.label.contains("--fetch-jars"_L1))
+        return {PlanSession::tr("Click Download on the Review page"), fix.apply};
+    if (fix.label.contains("das-setup keys --renew"_L1))
+        return {PlanSession::tr("With the keystore in the plan, click Renew certificate on the "
+                                "Security tab of the Nodes page")};
+    if (fix.label.contains("das-setup keys"_L1) && fix.label.contains("JKS"_L1))
+        return {PlanSession::tr("With the keystore in the plan, click Convert to JKS on the "
+                                "Security tab of the Nodes page")};
+    if (!fix.label.contains("das-setup keys"_L1))
+        return fix;
+    if (const Result<QString> keytool = findKeytool(); !keytool)
+        return {keytool.error().message};
+    return {PlanSession::tr("Give the cluster its own key pair"),
+            [](ClusterPlan &plan) { plan.security.keystore = kNewKeystore; }};
 }
 
 } // namespace
@@ -149,10 +170,10 @@ const QList<Issue> &PlanSession::issues() const
 {
     if (!m_isIssueCacheValid && !m_isValidationDeferred) {
         m_issues = validate(m_plan, profile(), m_packSurveys);
-        for (Issue &issue : m_issues) {
-            if (issue.fix.label.contains("--fetch-jars"_L1)) // The window has a button instead.
-                issue.fix.label = tr("Click Download on the Review page");
-        }
+        // ClusterKeys creates a pending key pair without the user's help.
+        m_issues.removeIf([](const Issue &issue) { return issue.id == "keystore.pending"_L1; });
+        for (Issue &issue : m_issues)
+            issue.fix = fixForWindow(issue.fix);
         const auto missing =
             std::stable_partition(m_issues.begin(), m_issues.end(), [this](const Issue &issue) {
                 return !isMissingValueIssue(issue);
@@ -256,13 +277,18 @@ const ProductProfile *PlanSession::profile() const
 
 void PlanSession::setProductPackSurvey(const std::optional<PackSurvey> &survey)
 {
-    setPackSurveys({survey, m_packSurveys.homes, m_packSurveys.jars});
+    setPackSurveys({survey, m_packSurveys.homes, m_packSurveys.jars, m_packSurveys.keystore});
 }
 
 void PlanSession::setHomeAndJarSurveys(const QHash<QString, PackSurvey> &surveysByHomePath,
                                        const JarInventory &jars)
 {
-    setPackSurveys({m_packSurveys.source, surveysByHomePath, jars});
+    setPackSurveys({m_packSurveys.source, surveysByHomePath, jars, m_packSurveys.keystore});
+}
+
+void PlanSession::setKeystoreSurvey(const std::optional<KeystoreSurvey> &survey)
+{
+    setPackSurveys({m_packSurveys.source, m_packSurveys.homes, m_packSurveys.jars, survey});
 }
 
 void PlanSession::setSecrets(const Secrets &secrets)
@@ -367,6 +393,7 @@ Result<> PlanSession::open(const QString &path)
                 *nodePath = QDir::cleanPath(QFileInfo(path).dir().absoluteFilePath(*nodePath));
         }
     }
+    resolveKeystorePath(*plan, QFileInfo(path).absoluteDir());
     start(*plan, false, QFileInfo(path).absoluteFilePath());
     m_savedFileContent = *bytes;
     return {};
@@ -379,9 +406,10 @@ Result<> PlanSession::save(const QString &path)
         update(tr("domain named after the plan"), [&path](ClusterPlan &plan) {
             plan.cluster.domain = domainForName(QFileInfo(path).completeBaseName());
         });
-    const Result<ClusterPlan> savedPlan = withSnapshotsBeside(absolutePath, m_plan);
+    Result<ClusterPlan> savedPlan = withSnapshotsBeside(absolutePath, m_plan);
     if (!savedPlan)
         return tl::unexpected(savedPlan.error());
+    relativizeKeystorePath(*savedPlan, QFileInfo(absolutePath).dir());
     const QByteArray bytes = planToJson(*savedPlan);
     if (Result<> written = writeFile(absolutePath, bytes, kPublicFileMode); !written)
         return written;

@@ -43,6 +43,8 @@ public:
     /// Stores the results of inspecting the installation folders (keyed by path) and the jars.
     void setHomeAndJarSurveys(const QHash<QString, PackSurvey> &surveysByHomePath,
                               const JarInventory &jars);
+    /// Stores the result of inspecting the plan's keystore.
+    void setKeystoreSurvey(const std::optional<KeystoreSurvey> &survey);
 
     /// Returns the validation issues, errors first. In a new plan, issues about fields that the
     /// user has not filled in yet are left out; missingValueIssues() returns those.

@@ -1,5 +1,7 @@
 #include "session/startplan.h"
 
+#include "pack/keystoresurvey.h"
+#include "pack/keytool.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "session/derivedvalues.h"
@@ -56,6 +58,8 @@ ClusterPlan createInitialPlan(Pattern pattern, const QString &productId)
     plan.databases.local = {.isEmbedded = true};
     plan.registry = sample.registry;
     plan.cluster.domain = kNewPlanDomain;
+    if (findKeytool())
+        plan.security.keystore = kNewKeystore;
     plan.eventStore.kind = sample.eventStore.kind;
     plan.eventStore.dfsDataDir = sample.eventStore.dfsDataDir;
     plan.deploymentSync.kind =

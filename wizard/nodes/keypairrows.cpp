@@ -1,0 +1,140 @@
+#include "nodes/keypairrows.h"
+
+#include "pack/keytool.h"
+#include "page/planpage.h"
+#include "session/clusterkeys.h"
+#include "widgets/controls.h"
+#include "widgets/fieldhelp.h"
+#include "widgets/form.h"
+
+#include <QCheckBox>
+#include <QFileInfo>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+
+namespace das {
+
+KeyPairRows::KeyPairRows(Form &form, const PlanPage &page)
+    : QObject(&form),
+      m_form(form),
+      m_session(form.session()),
+      m_keys(ClusterKeys::of(form.session())),
+      m_checkBox(new QCheckBox(tr("Give the cluster its own ke&y pair"))),
+      m_checkBoxRow(form.addRow())
+{
+    m_checkBox->setObjectName(u"ownKeyPairCheck"_s);
+    setHelp(*m_checkBox, tr("Otherwise each node keeps the key that it has. Every product pack "
+                            "contains the same one."));
+    m_checkBoxRow->addField({}, m_checkBox, u"security/keyPair"_s, kNoWidthLimit,
+                            [this](const ClusterPlan & /*plan*/) { refresh(); });
+    connect(m_checkBox, &QCheckBox::clicked, this, &KeyPairRows::setKeyPairEnabled);
+    connect(&m_session, &PlanSession::planReplaced, this, [this] { m_removedKeystore.clear(); });
+    connect(&m_keys, &ClusterKeys::changed, this, &KeyPairRows::refresh);
+    addKeystoreRow(page);
+}
+
+void KeyPairRows::addKeystoreRow(const PlanPage &page)
+{
+    FormRow *row = m_form.addRow();
+    row->addLineEdit({.fieldKey = u"security/keystore"_s,
+                      .objectName = u"keystoreEdit"_s,
+                      .width = kNoWidthLimit,
+                      .placeholder = tr("Optional: your own JKS or PKCS12 file"),
+                      .read =
+                          [](const ClusterPlan &plan) {
+                              return hasKeystoreFile(plan) ? plan.security.keystore : QString();
+                          },
+                      .write =
+                          [](ClusterPlan &plan, const QString &text) {
+                              // The path is being typed, so it must not be taken for kNewKeystore.
+                              plan.security.keystore = text == kNewKeystore ? u"./"_s + text : text;
+                          }});
+    QPushButton *chooseButton = row->addButton(tr("Choose..."), u"chooseKeystoreButton"_s);
+    setHelp(*chooseButton, tr("Uses a keystore that you already have."));
+    connect(chooseButton, &QPushButton::clicked, this, [this, &page] {
+        page.dialogs().openFile(tr("Choose a keystore"),
+                                tr("Keystores (*.jks *.p12 *.pfx *.keystore);;All files (*)"),
+                                u"keystores"_s, [this](const QString &path) { setKeystore(path); });
+    });
+}
+
+void KeyPairRows::addCertificateRow()
+{
+    m_certificateRow = m_form.addRow();
+    QPushButton *renewButton = newButton(tr("Renew certificate"), u"renewCertificateButton"_s);
+    setHelp(*renewButton, tr("Creates a new certificate for the same key, with the names of all "
+                             "nodes. The next deployment installs it."));
+    m_certificateRow->addField(tr("Certificate"), renewButton, u"security/certificate"_s);
+    renewButton->setAccessibleName(renewButton->text());
+    m_exportButton = m_certificateRow->addButton({}, u"exportCertificateButton"_s);
+    setHelp(*m_exportButton, tr("Writes the certificate file for publishers beside the keystore. "
+                                "A PKCS12 keystore is first copied into the JKS format."));
+    m_certificateRow->explanation()->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    connect(renewButton, &QPushButton::clicked, this,
+            [this] { m_keys.provide(CertificateRenewal::Renew); });
+    connect(m_exportButton, &QPushButton::clicked, this,
+            [this] { m_keys.provide(CertificateRenewal::Keep); });
+}
+
+void KeyPairRows::setKeystore(const QString &keystore)
+{
+    m_session.update(tr("change of the keystore"),
+                     [&keystore](ClusterPlan &plan) { plan.security.keystore = keystore; });
+}
+
+void KeyPairRows::setKeyPairEnabled(bool isOn)
+{
+    const QString removed = std::exchange(m_removedKeystore, m_session.plan().security.keystore);
+    if (isOn)
+        setKeystore(removed.isEmpty() ? QString(kNewKeystore) : removed);
+    else
+        setKeystore({});
+}
+
+void KeyPairRows::refresh()
+{
+    const bool isOn = !m_session.plan().security.keystore.isEmpty();
+    m_checkBox->setChecked(isOn);
+    m_checkBox->setEnabled(isOn || !m_removedKeystore.isEmpty() || findKeytool().has_value());
+    m_checkBoxRow->setExplanation(keyPairExplanation());
+    const KeystoreSurvey survey = m_session.packs().keystore.value_or(KeystoreSurvey());
+    m_certificateRow->setVisible(hasKeystoreFile(m_session.plan()) && survey.certificate &&
+                                 survey.hasSameKeyPassword.value_or(false));
+    m_exportButton->setText(survey.isPkcs12 ? tr("Convert to JKS") : tr("Export certificate"));
+    m_certificateRow->setExplanation(certificateExplanation());
+}
+
+QString KeyPairRows::keyPairExplanation() const
+{
+    if (hasKeystoreFile(m_session.plan()))
+        return tr("All nodes get this keystore. Keep it private, and back it up.");
+    if (const Result<QString> keytool = findKeytool(); !keytool)
+        return keytool.error().message + u'.';
+    if (m_session.plan().security.keystore.isEmpty())
+        return tr("Each node keeps the key that it has.");
+    return m_keys.errorText().isEmpty()
+               ? tr("The key pair is created beside the plan when you reach the Review page.")
+               : m_keys.errorText();
+}
+
+QString KeyPairRows::certificateExplanation() const
+{
+    if (m_keys.isBusy())
+        return m_keys.reasonNotReady();
+    const std::optional<ServerCertificate> certificate =
+        m_session.packs().keystore.value_or(KeystoreSurvey()).certificate;
+    if (!m_keys.errorText().isEmpty() || !certificate)
+        return m_keys.errorText();
+    const QString validity =
+        tr("It is valid until %1.").arg(certificate->expiryTime.date().toString(Qt::ISODate));
+    const QFileInfo file(
+        certificateFileOf(m_session.resolvePath(m_session.plan().security.keystore)));
+    if (!file.exists())
+        return validity;
+    return validity + u' ' +
+           tr("Copy %1 to each publisher, and import it there:").arg(file.filePath()) + u'\n' +
+           certificateImportCommand(m_session.plan(), file.fileName());
+}
+
+} // namespace das

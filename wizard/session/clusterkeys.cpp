@@ -1,0 +1,163 @@
+#include "session/clusterkeys.h"
+
+#include "plan/secretsfile.h"
+#include "session/generatedpasswords.h"
+#include "session/plansession.h"
+#include "support/fileio.h"
+
+#include <QPointer>
+#include <QtConcurrentRun>
+
+#include <algorithm>
+
+using namespace std::chrono_literals;
+
+namespace das {
+
+ClusterKeys &ClusterKeys::of(PlanSession &session)
+{
+    auto *found = session.findChild<ClusterKeys *>({}, Qt::FindDirectChildrenOnly);
+    return found != nullptr ? *found : *new ClusterKeys(session);
+}
+
+ClusterKeys::ClusterKeys(PlanSession &session) : QObject(&session), m_session(session)
+{
+    m_surveyTimer.setSingleShot(true);
+    m_surveyTimer.setInterval(300ms);
+    connect(&m_surveyTimer, &QTimer::timeout, this, &ClusterKeys::startSurvey);
+    connect(&m_surveyWatcher, &QFutureWatcherBase::finished, this, [this] {
+        if (!m_surveyWatcher.isCanceled())
+            m_session.setKeystoreSurvey(m_surveyWatcher.result());
+        emit changed();
+    });
+    connect(&m_keytoolWatcher, &QFutureWatcherBase::finished, this, [this] {
+        if (!m_keytoolWatcher.isCanceled())
+            finish(m_keytoolWatcher.result());
+    });
+    connect(&session, &PlanSession::planReplaced, this, [this] {
+        m_keytoolWatcher.setFuture({});
+        m_createdKeystore.clear();
+        m_errorText.clear();
+        m_isBusy = false;
+    });
+    connect(&session, &PlanSession::planChanged, this, &ClusterKeys::followSession);
+    connect(&session, &PlanSession::secretsChanged, this, &ClusterKeys::followSession);
+    followSession();
+}
+
+void ClusterKeys::createIfPending()
+{
+    if (m_session.plan().security.keystore != kNewKeystore || m_isBusy || !m_errorText.isEmpty())
+        return;
+    const QList<Issue> issues = m_session.issues() + m_session.missingValueIssues();
+    const auto isErrorOfNode = [](const Issue &issue) {
+        return issue.severity == Severity::Error &&
+               matchesAnySettingPrefix(issue.where, {u"nodes"_s, u"cluster/publicName"_s});
+    };
+    const QString password = m_session.secrets().value(kKeystorePasswordName);
+    if (!m_createdKeystore.isEmpty() &&
+        hasJksPassword(readRegularFile(m_createdKeystore).value_or(QByteArray()), password))
+        enterInPlan(m_createdKeystore); // The user has undone the step that entered it.
+    else if (!m_session.filePath().isEmpty() && std::ranges::none_of(issues, isErrorOfNode))
+        provide(CertificateRenewal::Keep);
+}
+
+void ClusterKeys::provide(CertificateRenewal renewal)
+{
+    if (m_isBusy)
+        return;
+    m_isBusy = true;
+    m_errorText.clear();
+    m_keystoreBeforeRun = m_session.plan().security.keystore;
+    GeneratedPasswords &passwords = GeneratedPasswords::of(m_session);
+    if (!hasKeystoreFile(m_session.plan()) && !m_session.secrets().contains(kKeystorePasswordName))
+        m_session.setSecret(kKeystorePasswordName, generatePassword());
+    emit changed();
+    // A keystore is useless without its password, so the password is saved first.
+    passwords.saveThenCall([self = QPointer(this), renewal](const Result<> &saved) {
+        if (!self.isNull() && saved)
+            self->startKeytool(renewal);
+        else if (!self.isNull())
+            self->finish(tl::unexpected(saved.error()));
+    });
+}
+
+QString ClusterKeys::reasonNotReady() const
+{
+    if (m_isBusy)
+        return tr("Preparing the key pair...");
+    if (m_session.plan().security.keystore != kNewKeystore)
+        return {};
+    if (!m_errorText.isEmpty())
+        return tr("The key pair is not created: %1").arg(m_errorText);
+    return m_session.filePath().isEmpty()
+               ? tr("Save the plan, so that its key pair can be created beside it")
+               : tr("Complete the nodes, so that the key pair can be created");
+}
+
+ClusterPlan ClusterKeys::resolvedPlan() const
+{
+    ClusterPlan plan = m_session.plan();
+    if (hasKeystoreFile(plan))
+        plan.security.keystore = m_session.resolvePath(plan.security.keystore);
+    return plan;
+}
+
+/// Schedules a new survey if the keystore or its password has changed.
+void ClusterKeys::followSession()
+{
+    const QString keystore = resolvedPlan().security.keystore;
+    const QString password = m_session.secrets().value(kKeystorePasswordName);
+    if (keystore == m_surveyedKeystore && password == m_surveyedPassword)
+        return;
+    m_surveyedPassword = password;
+    m_surveyWatcher.setFuture({});
+    m_errorText.clear();
+    if (std::exchange(m_surveyedKeystore, keystore) != keystore)
+        m_session.setKeystoreSurvey(std::nullopt);
+    if (hasKeystoreFile(m_session.plan()))
+        m_surveyTimer.start();
+    emit changed();
+}
+
+void ClusterKeys::startSurvey()
+{
+    if (hasKeystoreFile(m_session.plan()))
+        m_surveyWatcher.setFuture(
+            QtConcurrent::run(surveyKeystoreFile, m_surveyedKeystore, m_surveyedPassword));
+}
+
+void ClusterKeys::startKeytool(CertificateRenewal renewal)
+{
+    m_keytoolWatcher.setFuture(
+        QtConcurrent::run(provideKeyPair, resolvedPlan(), m_session.filePath(),
+                          m_session.secrets().value(kKeystorePasswordName), renewal));
+}
+
+void ClusterKeys::finish(const Result<KeyPair> &pair)
+{
+    m_isBusy = false;
+    if (!pair) {
+        m_errorText = pair.error().text();
+    } else if (m_session.plan().security.keystore == m_keystoreBeforeRun) {
+        if (m_keystoreBeforeRun == kNewKeystore)
+            m_createdKeystore = pair->keystore;
+        enterInPlan(pair->keystore);
+        startSurvey();
+    }
+    emit changed();
+}
+
+/// Also saves the plan if it had no other changes, so that its file does not lose the keystore.
+void ClusterKeys::enterInPlan(const QString &keystore)
+{
+    if (keystore == resolvedPlan().security.keystore)
+        return;
+    const bool wasSaved = !m_session.isModified() && !m_session.hasFileChangedOnDisk();
+    m_session.update(tr("change of the keystore"),
+                     [&keystore](ClusterPlan &plan) { plan.security.keystore = keystore; });
+    if (wasSaved) // After a failure, the window shows that the plan has unsaved changes.
+        std::ignore = m_session.save(m_session.filePath());
+}
+
+} // namespace das

@@ -1,0 +1,60 @@
+#pragma once
+
+#include "pack/keystoresurvey.h"
+#include "work/keypair.h"
+
+#include <QFutureWatcher>
+#include <QTimer>
+
+namespace das {
+
+class PlanSession;
+
+/// Creates, renews and inspects the keystore of the open plan in a worker thread.
+///
+/// A new plan starts with kNewKeystore. Its key pair is created when the plan is reviewed, because
+/// the certificate needs the names of the nodes.
+class ClusterKeys : public QObject {
+    Q_OBJECT
+
+public:
+    /// Returns the instance for `session`, creating it on first use. The session owns it.
+    static ClusterKeys &of(PlanSession &session);
+
+    /// Starts provide() if the key pair is still to be created and the nodes have no errors.
+    void createIfPending();
+    /// Saves the password, starts provideKeyPair(), and enters the resulting keystore in the plan.
+    void provide(CertificateRenewal renewal);
+
+    bool isBusy() const { return m_isBusy; }
+    /// Returns why the last call of provide() has failed, or an empty string.
+    const QString &errorText() const { return m_errorText; }
+    /// Returns why the plan cannot be deployed yet, or an empty string.
+    QString reasonNotReady() const;
+
+signals:
+    void changed();
+
+private:
+    explicit ClusterKeys(PlanSession &session);
+    /// Returns the plan with the absolute path of its keystore.
+    ClusterPlan resolvedPlan() const;
+    void followSession();
+    void startSurvey();
+    void startKeytool(CertificateRenewal renewal);
+    void finish(const Result<KeyPair> &pair);
+    void enterInPlan(const QString &keystore);
+
+    PlanSession &m_session;
+    QString m_createdKeystore; ///< The keystore that was created for the open plan, if any.
+    QString m_surveyedKeystore;
+    QString m_surveyedPassword;
+    QString m_keystoreBeforeRun; ///< The plan's value when provide() was called.
+    QString m_errorText;
+    bool m_isBusy = false;
+    QTimer m_surveyTimer;
+    QFutureWatcher<KeystoreSurvey> m_surveyWatcher;
+    QFutureWatcher<Result<KeyPair>> m_keytoolWatcher;
+};
+
+} // namespace das
