@@ -11,13 +11,14 @@ from pathlib import Path
 
 from checks import Failure, report
 from hosts import read_log
+from keys import SecuredPair
 from pack import PackBuilder
 from packages import Store
 from pair import DeployedPair, FirstHour, ImportedPair
 from sandbox import Sandbox
 from seven import SevenNodes, SevenNodesInOneFolder
 
-SCENARIOS = {'seven': SevenNodes, 'seven-one-folder': SevenNodesInOneFolder,
+SCENARIOS = {'seven': SevenNodes, 'seven-one-folder': SevenNodesInOneFolder, 'keys': SecuredPair,
              'pair': DeployedPair, 'imported-pair': ImportedPair, 'first-hour': FirstHour, 'sandbox': Sandbox}
 # The logs of MySQL and the publisher, of Hadoop, of the servers, and of Spark's executors.
 LOG_PATTERNS = ('*.log', 'node*/opt/*.log', 'node*/opt/**/logs/wso2carbon.log', 'node*/opt/**/work/app-*/*/std*',

@@ -1,0 +1,72 @@
+"""A new pair with its own administrator password and its own key pair."""
+import re
+import shlex
+import socket
+import ssl
+import subprocess
+
+from checks import TIME_LIMIT, expect, expect_eventually
+from events import EventPair
+
+TLS_PORTS = {9443: 'HTTPS', 7711: 'Thrift', 9711: 'the binary protocol'}
+
+
+class SecuredPair(EventPair):
+    STEPS = ('deploy_with_own_key', 'deploy_after_manual_edit', 'send_events', 'renew_certificate', 'reject_default_password')
+
+    def deploy_with_own_key(self):
+        output = self.das_setup('keys', self.save_plan())
+        self.plan.setdefault('security', {})['keystore'] = 'cluster.jks'
+        self.certificate_file = self.folder / 'cluster-certificate.pem'
+        (self.publisher_folder / 'client-truststore.jks').unlink()
+        (self.publisher_folder / self.certificate_file.name).write_bytes(self.certificate_file.read_bytes())
+        _, *options = shlex.split(re.search(r'keytool -importcert.*', output)[0])
+        subprocess.run([self.store.java / 'bin/keytool', *options, '-noprompt', '-storepass', 'wso2carbon'], cwd=self.publisher_folder, check=True)
+        self.deploy()
+        expect('both servers run', list(self.servers()) == list(self.hosts), self.servers())
+
+    def deploy_after_manual_edit(self):
+        """The edit makes the deployment start from a snapshot, which has neither the key nor its password."""
+        before = self.servers()
+        self.hosts['node1'].run(f'echo "<!-- edited -->" >>{self.hosts["node1"].installation_folder}/repository/conf/tomcat/catalina-server.xml')
+        self.deploy()
+        expect('no server restarted', self.servers() == before, (before, self.servers()))
+
+    def send_events(self):
+        self.install_orders()
+        self.expect_secured_cluster('first')
+
+    def renew_certificate(self):
+        """The publisher keeps the truststore with the previous certificate."""
+        previous = self.certificate_file.read_text()
+        self.das_setup('keys', self.plan_file, '--renew')
+        expect('the certificate is a new one', self.certificate_file.read_text() != previous)
+        self.deploy()
+        self.expect_secured_cluster('renewed')
+
+    def reject_default_password(self):
+        secrets = self.folder / 'default.json'
+        secrets.touch(0o600)
+        secrets.write_text('{"admin.password": "admin"}')
+        status = self.status('--event', '--yes', '--secrets', secrets)
+        expect('the receivers reject admin/admin', status.failed_steps == {'sign-in'}, status)
+
+    def expect_secured_cluster(self, batch):
+        for protocol, port in ('thrift', 7611), ('binary', 9611):
+            with self.publisher(protocol, f'tcp://{self.hosts["node1"].address}:{port}') as send:
+                # A receiver drops events until its artifacts are active, so the publisher keeps sending.
+                expect_eventually(f'a {protocol} publisher that trusts only the exported certificate delivers events',
+                                  lambda: send(f'{batch}-{protocol}', 1) or self.stored_numbers(f'{batch}-{protocol}'))
+        status = self.status('--event', '--yes')
+        expect('the test event arrives', status.event_steps and not status.failed_steps, status)
+        certificate = ssl.PEM_cert_to_DER_cert(self.certificate_file.read_text())
+        for node, host in self.hosts.items():
+            for port, purpose in TLS_PORTS.items():
+                expect(f'{node} presents the exported certificate for {purpose}', self.presented_certificate(host.address, port) == certificate)
+
+    def presented_certificate(self, address, port):
+        """Fails unless OpenSSL accepts the certificate for that address when it trusts only the exported one."""
+        context = ssl.create_default_context(cafile=self.certificate_file)
+        context.verify_flags &= ~ssl.VERIFY_X509_STRICT  # Keytool leaves out some extensions that this requires.
+        with context.wrap_socket(socket.create_connection((address, port), TIME_LIMIT), server_hostname=address) as server:
+            return server.getpeercert(binary_form=True)
