@@ -80,7 +80,6 @@ private slots:
     void click_selects_a_card_and_shows_its_details()
     {
         Page page(sharedAddress());
-        QCOMPARE(page.text(u"topologySelectionName"_s), u"Details"_s);
         QTest::mouseClick(page.view->viewport(), Qt::LeftButton, {},
                           page.middleOf(u"node:receiver2"_s));
         QCOMPARE(page.view->selectedCard().id, u"node:receiver2"_s);
@@ -97,9 +96,13 @@ private slots:
         QCOMPARE(page.view->selectedCard().id, QString());
     }
 
-    void panel_keeps_its_height()
+    void panel_appears_with_a_selection_and_keeps_its_height()
     {
         Page page(sharedAddress());
+        QVERIFY(!page.driver.find(u"topologySelectionPanel"_s)->isVisible());
+        page.view->selectCard(u"service:svn"_s);
+        QVERIFY(page.driver.find(u"topologySelectionPanel"_s)->isVisible());
+        QApplication::processEvents();
         const int height = page.driver.find(u"topologySelectionPanel"_s)->height();
         for (const QString &box : {u"node:receiver2"_s, u"node:analyzer1"_s, u"service:hbase"_s}) {
             page.view->selectCard(box);
@@ -139,8 +142,14 @@ private slots:
         const QSignalSpy spy(page.page(), &PlanPage::goToFieldRequested);
         page.view->selectCard(u"node:indexer1"_s);
         QTest::keyClick(page.view, Qt::Key_Return);
-        QTest::mouseDClick(page.view->viewport(), Qt::LeftButton, {},
-                           page.middleOf(u"service:svn"_s));
+        page.view->selectCard({});
+        QApplication::processEvents();
+        const QPoint subversion = page.middleOf(u"service:svn"_s);
+        QTest::mouseClick(page.view->viewport(), Qt::LeftButton, {}, subversion);
+        QApplication::processEvents(); // The panel appears, and the card moves.
+        QMouseEvent secondClick(QEvent::MouseButtonDblClick, subversion, subversion, Qt::LeftButton,
+                                Qt::LeftButton, {});
+        QApplication::sendEvent(page.view->viewport(), &secondClick);
         page.view->selectCard(u"node:receiver2"_s); // its issue is at the field
         page.driver.click(u"topologyGoToButton"_s);
         page.view->selectCard(u"node:analyzer1"_s);
@@ -244,7 +253,7 @@ private slots:
         page.view->selectCard(u"node:receiver2"_s);
         page.driver.session().update(u"remove"_s, [](ClusterPlan &p) { p.nodes.removeAt(1); });
         QVERIFY(page.view->selectedCard().id.isEmpty());
-        QCOMPARE(page.text(u"topologySelectionName"_s), u"Details"_s);
+        QVERIFY(!page.driver.find(u"topologySelectionPanel"_s)->isVisible());
     }
 
     void export_writes_the_file_data()

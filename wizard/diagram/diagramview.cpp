@@ -143,6 +143,7 @@ void DiagramView::paintEvent(QPaintEvent * /*event*/)
 void DiagramView::resizeEvent(QResizeEvent * /*event*/)
 {
     updateScale();
+    scrollToSelection();
 }
 
 void DiagramView::changeEvent(QEvent *event)
@@ -172,7 +173,7 @@ void DiagramView::mousePressEvent(QMouseEvent *event)
 
 void DiagramView::mouseDoubleClickEvent(QMouseEvent *event)
 {
-    mousePressEvent(event);
+    // The first click has selected the card, and may have resized the drawing under the pointer.
     if (event->button() == Qt::LeftButton && !m_selectedId.isEmpty())
         emit selectionActivated();
 }

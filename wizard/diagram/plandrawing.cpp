@@ -38,6 +38,7 @@ PlanDrawing::PlanDrawing(PlanSession &session, PlanPage &page)
     column->addWidget(m_tools);
     column->addWidget(m_view, 1);
     column->addWidget(m_panel);
+    m_panel->hide();
     connect(m_view, &DiagramView::selectionChanged, this, &PlanDrawing::showSelection);
     connect(m_view, &DiagramView::selectionActivated, this, &PlanDrawing::goToSelection);
     connect(m_panel, &SelectionPanel::goToFieldRequested, this, &PlanDrawing::goToSelection);
@@ -118,9 +119,8 @@ void PlanDrawing::showSelection()
         m_panel->showBox(service->title + u"   "_s + service->host,
                          advice + tr("%1, used by all nodes.").arg(service->link),
                          tr("&Go to service"), issueOfSelection());
-    } else {
-        m_panel->showNothing();
     }
+    m_panel->setVisible(!id.isEmpty()); // Without a selection, the drawing gets the room.
 }
 
 void PlanDrawing::goToSelection()

@@ -56,15 +56,6 @@ SelectionPanel::SelectionPanel(QWidget *parent)
     row->addWidget(m_goTo, 0, Qt::AlignVCenter);
     connect(m_fix, &QPushButton::clicked, this, &SelectionPanel::fixRequested);
     connect(m_goTo, &QPushButton::clicked, this, &SelectionPanel::goToFieldRequested);
-    showNothing();
-}
-
-void SelectionPanel::showNothing()
-{
-    for (QWidget *part : QWidgetList{m_icon, m_issue, m_fix, m_goTo})
-        part->hide();
-    m_name->setText(tr("Details"));
-    m_ports->setText(tr("Select a node or a service to see its issues and ports."));
 }
 
 void SelectionPanel::showBox(const QString &title, const QString &details, const QString &goToText,
@@ -73,7 +64,6 @@ void SelectionPanel::showBox(const QString &title, const QString &details, const
     m_icon->setVisible(issue.has_value());
     m_issue->setVisible(issue.has_value());
     m_fix->setVisible(issue && issue->fix.apply);
-    m_goTo->show();
     m_name->setText(title);
     m_ports->setText(details);
     m_goTo->setText(goToText);

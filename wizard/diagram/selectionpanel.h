@@ -12,8 +12,8 @@ namespace das {
 class ElidedLabel;
 class StateIcon;
 
-/// Shows the selected node or service with its worst issue and its ports. The panel always has the
-/// same height, so that the drawing above it does not move.
+/// Shows the selected node or service with its worst issue and its ports. The panel has the same
+/// height for every selection, so that the drawing above it does not move between them.
 class SelectionPanel : public Panel {
     Q_OBJECT
 
@@ -22,7 +22,6 @@ public:
 
     void showBox(const QString &title, const QString &details, const QString &goToText,
                  const std::optional<Issue> &issue);
-    void showNothing();
 
 signals:
     void fixRequested();
