@@ -361,6 +361,8 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(title->text().startsWith("Test event at"_L1), kCheckTimeoutMs);
         page.driver.saveScreenshot(isPasswordRight ? u"cluster-event"_s
                                                    : u"cluster-event-denied"_s);
+        QVERIFY2(page.firstRow().startsWith(isPasswordRight ? "Index"_L1 : "Sign in"_L1),
+                 qPrintable(page.firstRow()));
         QCOMPARE(page.arrowColour(kPublishFlow),
                  isPasswordRight ? ColourRole::Passed : ColourRole::Error);
         QCOMPARE(page.arrowColour(kIndexFlow),

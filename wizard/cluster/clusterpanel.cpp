@@ -7,6 +7,7 @@
 #include "topology/primitives.h"
 #include "widgets/controls.h"
 #include "widgets/elidedlabel.h"
+#include "widgets/panel.h"
 #include "widgets/screenreader.h"
 
 #include <QHBoxLayout>
@@ -19,7 +20,7 @@ namespace das {
 
 namespace {
 
-constexpr qreal kPanelRowsLines = 5;
+constexpr qreal kPanelRowsLines = 4.5;
 
 IssueRow plainRow(const QString &icon, const QString &title, const QString &detail = {})
 {
@@ -46,11 +47,13 @@ QList<IssueRow> rowsOfNode(const NodeDiagnosis &node)
 }
 
 /// Returns the steps of a test event. Those that have not passed come first, then the newest.
+/// The removal of the test stream comes last, because it is not part of the event's path.
 QList<IssueRow> rowsOfHops(QList<EventHop> hops)
 {
     std::ranges::reverse(hops);
-    std::ranges::stable_sort(hops, {},
-                             [](const EventHop &hop) { return hop.outcome == HopOutcome::Passed; });
+    std::ranges::stable_sort(hops, {}, [](const EventHop &hop) {
+        return std::pair(hop.outcome == HopOutcome::Passed, hop.kind == HopKind::CleanUp);
+    });
     QList<IssueRow> rows;
     for (const EventHop &hop : std::as_const(hops)) {
         rows.append(plainRow(markIcon(markOfHop(hop.outcome)),
@@ -91,7 +94,12 @@ ClusterPanel::ClusterPanel(PlanSession &session, LiveCluster &cluster)
     for (QPushButton *button : {m_showLog, m_control, m_copySettings})
         head->addWidget(button);
     column->addLayout(head);
-    column->addWidget(m_rows);
+    auto *card = new Panel; // It has the same edge as the drawing above it.
+    const int margin = Grid(this).lines(1.0 / 6);
+    card->setContentsMargins(margin, margin, margin, margin);
+    m_rows->setFrameShape(QFrame::NoFrame);
+    newLayout<QVBoxLayout>(card)->addWidget(m_rows);
+    column->addWidget(card);
     connect(m_showLog, &QPushButton::clicked, this, [this] { m_cluster.readLog(m_node); });
     connect(m_control, &QPushButton::clicked, this,
             [this] { emit controlRequested(m_node, m_offeredCommand); });

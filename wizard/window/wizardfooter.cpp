@@ -74,7 +74,8 @@ void WizardFooter::showPage(const PlanPage &page, const QList<Issue> &issues, bo
                counts.errors + counts.warnings > 0) {
         showIssue(tr("%1 (you can continue)").arg(countsText(counts)),
                   counts.errors > 0 ? u"error"_s : u"warning"_s);
-    } else if (const StepStatus status = page.status(); status.state == StepState::Warning) {
+    } else if (const StepStatus status = page.status();
+               status.state == StepState::Warning && !page.isFinalPage()) {
         showIssue(tr("%1 (you can continue)").arg(status.summary), u"warning"_s);
     } else {
         showIssue({}, {});
