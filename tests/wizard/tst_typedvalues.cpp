@@ -7,6 +7,7 @@
 #include "support/resultmacros.h"
 
 #include <QDir>
+#include <QLabel>
 #include <QLineEdit>
 #include <QTest>
 
@@ -21,8 +22,7 @@ constexpr int kMaxTyped = 10;
 
 } // namespace
 
-/// The seven nodes of the guide, by keyboard alone, from an empty profile to one key before they
-/// are written.
+/// Counts the values that a new user types, using only the keyboard.
 class TestTypedValues : public QObject {
     Q_OBJECT
 
@@ -60,7 +60,7 @@ private slots:
         QVERIFY(QDir(otherCluster).isEmpty());
     }
 
-    void seven_node_plan_needs_few_typed_values()
+    void seven_nodes_reach_their_bundles_with_ten_typed_values()
     {
         test::KeyboardUser typist;
         const Result<QString> pack = writeSamplePack(typist.simulatedUser().path(u"packs"_s));
@@ -75,6 +75,11 @@ private slots:
         test::WizardDriver &driver = typist.simulatedUser().driver();
         QTRY_VERIFY2_WITH_TIMEOUT(driver.isNextEnabled(), qPrintable(driver.reason()),
                                   test::kBackgroundWorkTimeoutMs);
+        driver.next();
+        const QString bundles = driver.find<QLineEdit>(u"writeFolderEdit"_s)->text();
+        QTRY_COMPARE_WITH_TIMEOUT(driver.find<QLabel>(u"writeHeadline"_s)->text(),
+                                  u"7 bundles created"_s, test::kBackgroundWorkTimeoutMs);
+        QCOMPARE(QDir(bundles).entryList({u"*.zip"_s}).size(), 7);
         QVERIFY2(typist.enteredValueCount() <= kMaxTyped,
                  qPrintable(QString::number(typist.enteredValueCount())));
 
