@@ -18,8 +18,11 @@ constexpr double kMaxTimeoutSeconds = 3600;
 
 QString formatProbeReport(const ProbeReport &report)
 {
-    QString line = probeStatusName(report.status) + u"  "_s + report.probe + u"  "_s +
-                   report.target + u"  "_s + report.title + u": "_s + report.summary;
+    // The JSON output keeps the name "warned", on which scripts rely.
+    const QString status =
+        report.status == ProbeStatus::Warned ? u"warning"_s : probeStatusName(report.status);
+    QString line = status + u"  "_s + report.probe + u"  "_s + report.target + u"  "_s +
+                   report.title + u": "_s + report.summary;
     if (!report.hint.isEmpty())
         line += u". "_s + report.hint;
     return line;

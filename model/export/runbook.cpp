@@ -319,7 +319,7 @@ QString goodLog(const ProductProfile &profile, const ClusterPlan &plan)
         "other hosts:\n\n"
         "```sh\ndas-setup status PLAN%1\n```\n\n"
         "To check them yourself, open `%2` on each node. Start at its last "
-        "`Starting WSO2 Carbon...`. These lines are good:\n\n"
+        "`Starting WSO2 Carbon...`. Expect these lines:\n\n"
         "| line | where | means |\n| --- | --- | --- |\n"
         "| `Clustering has been enabled` | every node | clustering is on |\n"
         "| `Cluster domain:` %3 | every node | the same on all nodes |\n"

@@ -199,8 +199,8 @@ ProbeFault ProbeSocket::fault(const QString &expectedProtocol) const
     case SocketFailure::None:
         return {};
     case SocketFailure::NoAddress:
-        return {m_errorText,
-                Text::tr("Check the spelling, or add its address to the hosts table of the plan")};
+        return {m_errorText, Text::tr("Check the spelling, or enter its IP address under Host "
+                                      "names (plan key \"hosts\")")};
     case SocketFailure::Refused:
         return {
             Text::tr("%1 refuses the connection").arg(target),

@@ -421,8 +421,8 @@ void checkSvnClientMissingFromPacks(const RuleInput &input, Issues &issues)
                    (group.hasSinglePack() ? Text::tr("%1 needs SVN client libraries")
                                           : Text::tr("%1 need SVN client libraries"))
                        .arg(group.describePacks(input.plan)),
-                   Text::tr("Without them, nothing is synchronized.") + u' ' +
-                       group.missingJarsText,
+                   Text::tr("Without them, nothing is synchronized. These files are missing: %1.")
+                       .arg(group.missingJarsText),
                    missingSvnClientFix(input));
     }
 }

@@ -186,8 +186,9 @@ QString collisionMessage(const ClusterPlan &plan, qsizetype firstNodeIndex,
     const qsizetype additionalCollisionCount = distinctPortNumbers(collisions).size() - 1;
     if (additionalCollisionCount == 0)
         return Text::tr("%1 and %2 both open %3").arg(left, right, portText);
-    return Text::tr("%1 and %2 both open %3, and further ports: %4")
-        .arg(left, right, portText, QString::number(additionalCollisionCount));
+    return Text::tr("%1 and %2 both open %3 and %n more ports", nullptr,
+                    int(additionalCollisionCount))
+        .arg(left, right, portText);
 }
 
 /// Reports the ports that two nodes on the same host both open. `leftNodeIndex` and

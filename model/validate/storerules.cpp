@@ -208,7 +208,7 @@ void checkHadoopHostsInHostsTable(const RuleInput &input, Issues &issues)
         reportMissingHostsEntry(
             u"eventStore/hdfs"_s, hdfs.host(),
             hdfs.port() > 0 ? addHostInstruction
-                            : Text::tr("Add it to the hosts table. For an HA nameservice, enter "
+                            : Text::tr("Add it under Host names. For an HA nameservice, enter "
                                        "the active NameNode as hdfs://host:port"));
 }
 
@@ -219,7 +219,7 @@ void checkInvalidHostEntryNames(const RuleInput &input, Issues &issues)
         if (isHostName(name) && !isIpv4(name))
             continue;
         issues.add(u"hosts/"_s + name,
-                   name.isEmpty() ? Text::tr("A host name in the hosts table is missing")
+                   name.isEmpty() ? Text::tr("A line under Host names has no name")
                                   : Text::tr("\"%1\" is not a valid host name").arg(name),
                    Text::tr("It would make the hosts file invalid."),
                    {Text::tr("Remove the line"), [name](ClusterPlan &plan) {
@@ -238,7 +238,7 @@ void checkHostsTableDuplicates(const RuleInput &input, Issues &issues)
                 return host.name == name;
             }) == currentEntry)
             continue;
-        issues.add(u"hosts/"_s + name, Text::tr("The hosts table contains %1 twice").arg(name),
+        issues.add(u"hosts/"_s + name, Text::tr("%1 is listed twice under Host names").arg(name),
                    Text::tr("Only the first line would be used."),
                    {Text::tr("Remove the second line"), [j, name](ClusterPlan &plan) {
                         if (j < plan.hosts.size() && plan.hosts[j].name == name)

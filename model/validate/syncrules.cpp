@@ -104,7 +104,7 @@ void checkMissingSvnUser(const RuleInput &input, Issues &issues)
 {
     if (usesSvn(input) && input.plan.deploymentSync.user.isEmpty())
         issues.add(u"deploymentSync/user"_s, Text::tr("The repository user is missing"),
-                   Text::tr("The node that commits needs a user with write access."),
+                   Text::tr("The committing node needs a user with write access."),
                    manualFix(Text::tr("Enter the repository user")));
 }
 
@@ -115,8 +115,8 @@ Fix receiverAsCommitterFix(const ClusterPlan &plan)
     const QList<NodePlan> receivers = plan.nodesWith(Role::Receiver);
     const QString id = receivers.isEmpty() ? plan.nodes.value(0).id : receivers.first().id;
     if (id.isEmpty())
-        return manualFix(Text::tr("Choose the node that commits"));
-    return {Text::tr("Commit on %1").arg(id),
+        return manualFix(Text::tr("Choose the committing node"));
+    return {Text::tr("Make %1 the committing node").arg(id),
             [id](ClusterPlan &changed) { changed.deploymentSync.autoCommitNode = id; }};
 }
 

@@ -173,7 +173,7 @@ private slots:
             << u"connections"_s << u"up to 1,750 connections; the server allows 151"_s;
         QTest::newRow("an account with few connections")
             << account(u"few"_s, u"ALL PRIVILEGES ON *.*"_s, u"WITH MAX_USER_CONNECTIONS 7"_s)
-            << u"few"_s << warned << u"connections"_s << u"few@127.0.0.1 can use 7 connections"_s;
+            << u"few"_s << warned << u"connections"_s << u"few@127.0.0.1 is limited to 7"_s;
         QTest::newRow("zero dates refused")
             << QStringList{u"SET GLOBAL sql_mode = 'STRICT_TRANS_TABLES,NO_ZERO_DATE'"_s}
             << u"das"_s << warned << u"settings"_s << u"fail with error 1067"_s;

@@ -172,11 +172,10 @@ private slots:
             << u"das"_s << warned << u"encoding"_s << u"userdb (LATIN1)"_s;
         QTest::newRow("an account with few connections")
             << QStringList{u"ALTER ROLE das CONNECTION LIMIT 20"_s} << u"das"_s << warned
-            << u"connections"_s << u"das can use 20 connections, but this cluster may open 1,750"_s;
+            << u"connections"_s << u"up to 1,750 connections; das is limited to 20"_s;
         QTest::newRow("a database with few connections")
             << QStringList{u"ALTER DATABASE userdb CONNECTION LIMIT 30"_s} << u"das"_s << warned
-            << u"connections"_s
-            << u"userdb can use 30 connections, but this cluster may open 350"_s;
+            << u"connections"_s << u"up to 350 connections; userdb is limited to 30"_s;
         QTest::newRow("a server that takes no changes")
             << QStringList{u"ALTER ROLE das SET default_transaction_read_only = on"_s} << u"das"_s
             << failed << u"settings"_s << u"read-only"_s;

@@ -164,7 +164,7 @@ void TestEventStorePage::missing_host_name_or_address_is_reported()
     QStringList messages;
     for (const Issue &issue : screen.session.issuesForSettings({u"hosts"_s}))
         messages.append(issue.message);
-    QCOMPARE(messages, (QStringList{u"A host name in the hosts table is missing"_s,
+    QCOMPARE(messages, (QStringList{u"A line under Host names has no name"_s,
                                     u"The address of master1 is missing"_s}));
 }
 

@@ -275,7 +275,7 @@ QString ServerRows::driverText(const DatabaseConnection &connection) const
     const std::optional<PackSurvey> &pack = m_session.packs().source;
     if (pack && pack->driverJarByDatabaseType.contains(connection.type->name))
         return tr("JDBC driver included in the pack");
-    return tr("No JDBC driver. Recommended: %1").arg(connection.type->recommendedDriver.name);
+    return tr("No JDBC driver yet");
 }
 
 } // namespace das

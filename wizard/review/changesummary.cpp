@@ -119,8 +119,9 @@ QStringList ChangeSummary::passwordSentences() const
     addForEach(passwords.differing, tr("The nodes have another %1 password than you entered."));
     if (!passwords.kept.isEmpty() && replaced.isEmpty() && passwords.missing.isEmpty())
         sentences.append(tr("The nodes keep their passwords."));
-    if (m_changes.preview().fileCount() > 0)
-        addForEach(passwords.missing, tr("Enter the %1 password before you deploy."));
+    if (m_changes.preview().fileCount() > 0 && !passwords.missing.isEmpty())
+        sentences.append(
+            tr("Deploy asks for %n passwords.", nullptr, int(passwords.missing.size())));
     sentences.removeDuplicates();
     return sentences;
 }

@@ -59,8 +59,7 @@ QList<Step> WizardPages::steps()
             const QList<Issue> missingValueIssues = page->missingValueIssues();
             if (step.status.state == StepState::Complete &&
                 countIssues(missingValueIssues).errors > 0)
-                step.status = {.summary = missingValueIssues.first().message,
-                               .state = StepState::NotVisited};
+                step.status = {.summary = tr("Incomplete"), .state = StepState::NotVisited};
             step.isReachable = isPageReachable(id);
         }
         steps.append(step);

@@ -22,8 +22,9 @@ QString allDatabasesExistText(qsizetype databaseCount, const QJsonObject &tableC
         if (const int tableCount = it.value().toInt(); tableCount > 0)
             nonEmptyDatabases.append(it.key() + u' ' + localizedNumber(tableCount));
     }
-    QString text =
-        Text::tr("All %1 databases of the plan exist").arg(localizedNumber(databaseCount));
+    QString text = databaseCount == 2 ? Text::tr("Both databases of the plan exist")
+                                      : Text::tr("All %n databases of the plan exist", nullptr,
+                                                 int(databaseCount));
     if (!nonEmptyDatabases.isEmpty())
         text += u"; "_s + Text::tr("tables: %1").arg(abbreviatedList(nonEmptyDatabases));
     else if (tableCounts.size() == databaseCount)
@@ -197,7 +198,7 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimit
         if (userOrDatabaseLimit.limit > 0 &&
             userOrDatabaseLimit.limit < connectionsCountedAgainstLimit)
             return {ProbeStatus::Warned,
-                    Text::tr("%1 can use %2 connections, but this cluster may open %3")
+                    Text::tr("The cluster needs up to %3 connections; %1 is limited to %2")
                         .arg(userOrDatabaseLimit.name, localizedNumber(userOrDatabaseLimit.limit),
                              localizedNumber(connectionsCountedAgainstLimit)),
                     describePoolSizes(userOrDatabaseLimit.connectionPoolsPerNode) +

@@ -109,14 +109,14 @@ bool checkHostNamesResolve(ProbeRun &run, const HBaseRegistry &registry)
             u"names"_s,
             {Text::tr("HBase uses host names that this computer cannot resolve: %1")
                  .arg(abbreviateList(unresolvedHostNames)),
-             Text::tr("Add their addresses to the hosts table of the plan")},
+             Text::tr("Enter their IP addresses under Host names (plan key \"hosts\")")},
             Text::tr("The names do not resolve"), facts);
         return false;
     }
     if (!addressMismatchMessages.isEmpty())
         run.report(
             u"names"_s, ProbeStatus::Warned, abbreviateList(addressMismatchMessages),
-            Text::tr("Correct the hosts table of the plan, or the hosts file of this computer"),
+            Text::tr("Correct the address under Host names, or in /etc/hosts on this computer"),
             facts);
     else
         run.report(u"names"_s, ProbeStatus::Passed,
