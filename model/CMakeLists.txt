@@ -64,7 +64,9 @@ set(sources
     pack/unpack.cpp
     pack/ziparchive.cpp
     pack/zippack.cpp
+    home/applications.cpp
     home/home.cpp
+    home/previoushome.cpp
     change/cipheraliases.cpp
     change/clusterkey.cpp
     change/computechanges.cpp
@@ -149,6 +151,7 @@ set(sources
     verify/nodelog.cpp
     verify/rolechecks.cpp
     verify/startchecks.cpp
+    import/applicationchecks.cpp
     import/differences.cpp
     import/homechecks.cpp
     import/homedatabases.cpp
@@ -187,6 +190,7 @@ set(sources
     deploy/deploymentrecords.cpp
     deploy/deploymentrun.cpp
     deploy/indexowners.cpp
+    deploy/localdeployment.cpp
     deploy/nodeprogress.cpp
     deploy/pendingchanges.cpp
     deploy/progressmarks.cpp

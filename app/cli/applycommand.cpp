@@ -1,12 +1,11 @@
 #include "cli/commands.h"
 
-#include "apply/applyhomes.h"
-#include "apply/homechanges.h"
-#include "apply/restorehomes.h"
 #include "change/computechanges.h"
 #include "cli/secretsource.h"
-#include "plan/planjson.h"
+#include "deploy/localdeployment.h"
 #include "support/text.h"
+
+#include <QFileInfo>
 
 #include <algorithm>
 
@@ -35,12 +34,27 @@ Result<QList<NodePlan>> chosenNodes(const ClusterWork &work, const QString &only
     return nodes;
 }
 
+/// Returns the folder from which each of `nodes` starts, or the product pack if that is unpacked.
+QList<NodeStart> localSourcesOf(const QList<NodePlan> &nodes, const ClusterWork &work)
+{
+    QList<NodeStart> sources = startsAsTheyAre(work);
+    sources.removeIf([&nodes](const NodeStart &source) {
+        return std::ranges::find(nodes, source.node.id, &NodePlan::id) == nodes.end();
+    });
+    for (auto &[node, path] : sources) {
+        const bool isUnpacked = node.snapshot.isEmpty() && QFileInfo(work.source).isFile() &&
+                                isMissingOrEmpty(node.folderOnThisComputer());
+        path = isUnpacked ? work.source : node.folderOnThisComputer();
+    }
+    return sources;
+}
+
 /// What an earlier run left half done would be taken for the stock files.
-bool recover(const QList<NodePlan> &nodes, CommandContext &context)
+bool recover(const QList<NodeStart> &sources, CommandContext &context)
 {
     QStringList homes;
-    for (const NodePlan &node : nodes)
-        homes.append(node.folderOnThisComputer());
+    for (const NodeStart &source : sources)
+        homes.append(source.node.folderOnThisComputer());
     const Result<QStringList> recovered = recoverInterruptedDeployments(homes);
     if (!recovered) {
         context.reportError(ExitFailure, recovered.error());
@@ -51,18 +65,28 @@ bool recover(const QList<NodePlan> &nodes, CommandContext &context)
     return true;
 }
 
+LocalFolder localFolderOf(const NodeStart &source, const NodeChanges &changes,
+                          const ClusterWork &work)
+{
+    const std::optional<FolderMove> move = localMoveOf(source, work.plan);
+    const QString home = move ? move->to : source.node.folderOnThisComputer();
+    return {{changes.nodeId, home, changes.files},
+            isMissingOrEmpty(home),
+            move ? move->from : QString()};
+}
+
 /// What the homes become.
-Result<QList<HomeChanges>> changesOf(const QList<NodeStart> &starts, const ClusterWork &work,
+Result<QList<LocalFolder>> changesOf(const QList<NodeStart> &starts, const ClusterWork &work,
                                      const CommandContext &context)
 {
-    QList<HomeChanges> homes;
+    QList<LocalFolder> homes;
     const auto newTask = [&]() -> NodeTask {
         return [&](int index, const NodeChanges &node,
                    const CancelCheck & /*isCancelled*/) -> Result<JobEnd> {
             return [&homes, &context, notes = node.notes,
-                    home = HomeChanges(node.nodeId, starts[index].path, node.files)] {
+                    home = localFolderOf(starts[index], node, work)] {
                 for (const QString &note : notes)
-                    context.printMessage(home.nodeId + u": "_s + note);
+                    context.printMessage(home.changes.nodeId + u": "_s + note);
                 homes.append(home);
             };
         };
@@ -81,6 +105,31 @@ bool isConfirmed(const PackSurveys &packs, bool isYesGiven, CommandContext &cont
     return false;
 }
 
+void printLocalResult(const QList<LocalFolder> &folders, const LocalResult &result,
+                      const CommandContext &context)
+{
+    bool hasChanged = !result.homes.isEmpty();
+    for (const auto &[changes, isUnpacked, previousHome] : folders) {
+        if (isUnpacked)
+            context.printMessage(Text::tr("%1: the product pack was unpacked in %2")
+                                     .arg(changes.nodeId, changes.home));
+        if (!previousHome.isEmpty())
+            context.print(Text::tr("%1: has moved to %2 with its settings, node ID, index and "
+                                   "applications. %3 remains for undo; do not start its server")
+                              .arg(changes.nodeId, changes.home, previousHome));
+        hasChanged = hasChanged || !previousHome.isEmpty();
+    }
+    for (const AppliedHome &home : result.homes) {
+        for (const QString &path : home.files)
+            context.print(home.home + u'/' + path);
+        context.print(Text::tr("backup: %1").arg(home.backup));
+    }
+    for (const QString &note : result.notes)
+        context.printMessage(note);
+    if (!hasChanged)
+        context.printMessage(Text::tr("All nodes on this computer are up to date"));
+}
+
 void runApply(CommandContext &context)
 {
     std::optional<ClusterWork> work = loadValidPlan(context);
@@ -89,36 +138,29 @@ void runApply(CommandContext &context)
     const Result<QList<NodePlan>> nodes = chosenNodes(*work, context.text(u"--node"_s));
     if (!nodes)
         return context.reportError(ExitUsage, nodes.error());
-    QList<NodeStart> starts;
-    for (const NodePlan &node : *nodes)
-        starts.append({node, node.folderOnThisComputer()});
+    const QList<NodeStart> starts = localSourcesOf(*nodes, *work);
     if (!loadPlanSecrets(*work, haveOwnPasswords(starts, *work->profile), context))
         return;
-    if (!recover(*nodes, context))
+    if (!recover(starts, context))
         return;
     std::optional<PackSurveys> packs = inspectNodeSources(starts, *work, context);
     if (!packs)
         return;
-    const Result<QList<HomeChanges>> homes = changesOf(starts, *work, context);
+    const Result<QList<LocalFolder>> homes = changesOf(starts, *work, context);
     if (!homes)
         return context.reportError(ExitFailure, homes.error());
-    for (const HomeChanges &home : *homes) {
-        if (home.files.isEmpty())
-            packs->homes.remove(home.home); // nothing is written there
+    for (const LocalFolder &home : *homes) {
+        if (home.changes.files.isEmpty())
+            packs->homes.remove(home.changes.home); // nothing is written there
+        packs->homes.remove(home.previousHome);     // deployLocally() refuses if its server runs.
     }
     printPackWarnings(*work, *packs, context);
     if (!isConfirmed(*packs, context.hasFlag(u"--yes"_s), context))
         return;
-    const Result<QList<AppliedHome>> applied = applyToHomes(*homes, planToJson(work->plan));
-    if (!applied)
-        return context.reportError(applied.error());
-    for (const AppliedHome &home : *applied) {
-        for (const QString &path : home.files)
-            context.print(home.home + u'/' + path);
-        context.print(Text::tr("backup: %1").arg(home.backup));
-    }
-    if (applied->isEmpty())
-        context.printMessage(Text::tr("All nodes on this computer are up to date"));
+    const Result<LocalResult> result = deployLocally(*work, *homes);
+    if (!result)
+        return context.reportError(result.error());
+    printLocalResult(*homes, *result, context);
 }
 
 } // namespace

@@ -100,6 +100,17 @@ bool confirmClosingEventPorts(DeploymentKind kind, const CommandContext &context
     return false;
 }
 
+/// A move follows from what is found on the hosts, so a user at a terminal can still decline it.
+bool confirmMoves(const DeploymentReview &review, CommandContext &context)
+{
+    if (review.movingNodes.isEmpty() || context.hasFlag(u"--yes"_s) || !context.isAtTerminal() ||
+        context.askYesNo(Text::tr("Move these nodes to their new installation folders: %1?")
+                             .arg(review.movingNodes.join(u", "_s))))
+        return true;
+    context.reportError(ExitUsage, {Text::tr("nothing was changed; use --yes to confirm")});
+    return false;
+}
+
 bool confirmChanges(const DeploymentReview &review, DeploymentKind kind, CommandContext &context)
 {
     const bool isUndo = kind == DeploymentKind::Undo;
@@ -198,7 +209,9 @@ void runDeployment(DeploymentKind kind, CommandContext &context)
          .confirmTakeOver = [&](const QString &holder) { return confirmTakeOver(holder, context); },
          .confirmClosingEventPorts = [&] { return confirmClosingEventPorts(kind, context); },
          .confirmChanges =
-             [&](const DeploymentReview &review) { return confirmChanges(review, kind, context); },
+             [&](const DeploymentReview &review) {
+                 return confirmMoves(review, context) && confirmChanges(review, kind, context);
+             },
          .reportProgress = progressPrinter(context),
          .stopRequest = stopRequestOf(interruption, context)});
     if (!result)

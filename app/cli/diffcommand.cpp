@@ -91,6 +91,17 @@ void printDiffResult(const ClusterPlan &plan, qsizetype changedFileCount,
                                  context.planFile());
 }
 
+/// A move is a difference, even if no file changes.
+void printMoves(const ChangeReview &review, CommandContext &context)
+{
+    for (qsizetype i = 0; i < review.sources().size(); ++i) {
+        if (const std::optional<FolderMove> move = review.move(i)) {
+            context.printMessage(review.sources()[i].node.id + u": "_s + move->description());
+            context.exitCode = ExitIssuesFound;
+        }
+    }
+}
+
 void runDiff(CommandContext &context)
 {
     std::optional<ClusterWork> work = loadSupportedPlan(context.planFile(), context);
@@ -104,10 +115,10 @@ void runDiff(CommandContext &context)
     if (context.hasFlag(u"--sides"_s))
         return printDeployedDiffs(selectedNodes(*work, selectedNodeId), context);
     const auto reviewOfSelection = [&] {
-        ChangeReview review(*work);
+        ChangeReview selection(*work);
         if (!selectedNodeId.isEmpty())
-            review.selectNode(selectedNodeId);
-        return review;
+            selection.selectNode(selectedNodeId);
+        return selection;
     };
     const QList<NodeStart> nodeSources = reviewOfSelection().sources();
     const std::optional<PackSurveys> packs = inspectNodeSources(nodeSources, *work, context);
@@ -138,8 +149,10 @@ void runDiff(CommandContext &context)
             return [&printDiffs, node, diffs] { printDiffs(node, diffs); };
         };
     };
-    if (const Result<> diffResult = reviewOfSelection().run(createDiffTask); !diffResult)
+    const ChangeReview review = reviewOfSelection();
+    if (const Result<> diffResult = review.run(createDiffTask); !diffResult)
         return context.reportError(diffResult.error());
+    printMoves(review, context);
     printPackWarnings(*work, *packs, context);
     context.printJsonItems();
     if (!context.wantsJson())

@@ -2,6 +2,7 @@
 
 #include "apply/restorehomes.h"
 #include "change/linediff.h"
+#include "deploy/localdeployment.h"
 #include "support/text.h"
 
 #include <QFileInfo>
@@ -88,8 +89,8 @@ void runRestore(CommandContext &context)
     if (context.hasFlag(u"--remove-restored"_s))
         return removeRestored(homes, context);
     const Result<RestoreOutcome> outcome =
-        restoreHomes(homes, context.hasFlag(u"--force"_s) ? EditedFilePolicy::Replace
-                                                          : EditedFilePolicy::Refuse);
+        undoLocally(homes, context.hasFlag(u"--force"_s) ? EditedFilePolicy::Replace
+                                                         : EditedFilePolicy::Refuse);
     if (!outcome)
         return context.reportError(ExitFailure, outcome.error());
     if (!outcome->edited.isEmpty())
@@ -97,7 +98,11 @@ void runRestore(CommandContext &context)
     for (const RestoredHome &home : outcome->homes) {
         for (const QString &path : home.files)
             context.print(home.home + u'/' + path);
-        if (home.files.isEmpty())
+        if (!home.leftHome.isEmpty())
+            context.print(
+                Text::tr("The node has returned from %1 to %2. Enter that folder in the plan")
+                    .arg(home.leftHome, home.home));
+        else if (home.files.isEmpty())
             context.printMessage(Text::tr("%1: only its symbolic link changed").arg(home.home));
         if (home.wasInterrupted)
             context.printMessage(

@@ -97,7 +97,8 @@ Result<FileChange> restoredFileChange(const QString &home, const RestoredFile &f
 }
 
 Result<QStringList> undoDeployment(const QList<BackupSet> &backups,
-                                   EditedFilePolicy editedFilePolicy)
+                                   EditedFilePolicy editedFilePolicy,
+                                   decltype(&restoreHomes) restore)
 {
     QStringList homes;
     for (const BackupSet &set : backups) {
@@ -110,7 +111,7 @@ Result<QStringList> undoDeployment(const QList<BackupSet> &backups,
                 set.home);
         homes.append(set.home);
     }
-    const Result<RestoreOutcome> outcome = restoreHomes(homes, editedFilePolicy);
+    const Result<RestoreOutcome> outcome = restore(homes, editedFilePolicy);
     if (!outcome)
         return tl::unexpected(outcome.error());
     if (!outcome->edited.isEmpty()) {

@@ -46,7 +46,9 @@ Result<FileChange> restoredFileChange(const QString &home, const RestoredFile &f
 ///
 /// Fails without changing anything if a folder has been deployed to or restored since `backups`
 /// were read. With EditedFilePolicy::Refuse, it also fails if a user has edited a deployed file.
+/// `restore` does the work after that check.
 Result<QStringList> undoDeployment(const QList<BackupSet> &backups,
-                                   EditedFilePolicy editedFilePolicy);
+                                   EditedFilePolicy editedFilePolicy,
+                                   decltype(&restoreHomes) restore = restoreHomes);
 
 } // namespace das

@@ -22,6 +22,7 @@ struct RestoredHome {
     QString backup;    ///< The path of the backup, which now ends in ".restored".
     QStringList files; ///< The paths of the restored files, relative to `home`.
     bool wasInterrupted = false;
+    QString leftHome = {}; ///< The folder from which the node has returned to `home`, if any.
 };
 
 struct RestoreOutcome {

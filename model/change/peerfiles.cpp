@@ -2,6 +2,8 @@
 
 #include "change/computechanges.h"
 #include "document/secretvalues.h"
+#include "home/applications.h"
+#include "home/previoushome.h"
 #include "pack/packfiles.h"
 #include "pack/snapshot.h"
 #include "support/fileio.h"
@@ -60,8 +62,19 @@ private:
     const PackSource &m_originalPack;
 };
 
-/// Reads the configuration, keystores and jars of the local installation folder `home` into memory.
-/// Passwords are not masked. Fails if a file cannot be read.
+/// Returns the paths of the applications that a new node copies from the node of `files`.
+QStringList copiedApplications(const ProductProfile &profile, const Snapshot &files)
+{
+    QStringList paths = files.applications.value_or(Applications()).keys();
+    paths.removeIf([&profile](const QString &path) {
+        return !path.startsWith(applicationFolder(profile) + u'/') ||
+               isWebApplication(profile, path);
+    });
+    return paths;
+}
+
+/// Reads the configuration, keystores, jars and applications of the local installation folder
+/// `home` into memory. Passwords are not masked. Fails if a file cannot be read.
 Result<Snapshot> readInstallationFolder(const ProductProfile &profile, const QString &home)
 {
     const Result<std::unique_ptr<PackSource>> pack = openPack(home);
@@ -77,6 +90,8 @@ Result<Snapshot> readInstallationFolder(const ProductProfile &profile, const QSt
             paths.append(root.relativeFilePath(files.next()));
     }
     Snapshot snapshot;
+    snapshot.applications = readApplications(**pack, profile);
+    paths += copiedApplications(profile, snapshot);
     snapshot.host = u"localhost"_s;
     snapshot.home = root.path();
     snapshot.hasSecrets = true;
@@ -138,21 +153,28 @@ void replaceTemplateNodeAddresses(Snapshot &files, const ClusterPlan &plan,
     }
 }
 
-Result<Snapshot> readTemplateNodeFiles(const ProductProfile &profile, const NodePlan &templateNode,
-                                       const NodePlan &node)
+Result<Snapshot> readTemplateNodeFiles(const ProductProfile &profile, const ClusterPlan &plan,
+                                       const NodePlan &templateNode, const NodePlan &node)
 {
-    if (templateNode.snapshot.isEmpty() && !QFileInfo(templateNode.folderOnThisComputer()).isDir())
+    const QString previousHome = PreviousHomeFinder(profile, plan).previousHomeOf(templateNode);
+    const QString folder =
+        previousHome.isEmpty() ? templateNode.folderOnThisComputer() : previousHome;
+    if (templateNode.snapshot.isEmpty() && !QFileInfo(folder).isDir())
         return fail(Text::tr("%1 takes the settings of %2, whose files are not on this computer; "
                              "deploy over SSH, or enter a snapshot of %2")
                         .arg(node.id, templateNode.id));
-    Result<Snapshot> files =
-        templateNode.snapshot.isEmpty()
-            ? readInstallationFolder(profile, templateNode.folderOnThisComputer())
-            : openSnapshot(templateNode.snapshot);
+    Result<Snapshot> files = templateNode.snapshot.isEmpty()
+                                 ? readInstallationFolder(profile, folder)
+                                 : openSnapshot(templateNode.snapshot);
+    // A synchronizer brings the applications itself, and files in its way would be conflicts.
+    const QStringList applications = files && plan.deploymentSync.kind != SyncKind::Svn
+                                         ? copiedApplications(profile, *files)
+                                         : QStringList();
     for (const QString &path : files ? files->files.keys() : QStringList()) {
         // Copy the start script only if both nodes have the same roles, because the script may
         // contain Java options that select the roles (facts: launcher, flags).
-        if (!isCopiedFromTemplateNode(profile, path) || files->files.value(path).isEmpty() ||
+        if ((!isCopiedFromTemplateNode(profile, path) && !applications.contains(path)) ||
+            files->files.value(path).isEmpty() ||
             (path == profile.launcher && templateNode.roles != node.roles))
             files->files.remove(path);
     }
@@ -172,6 +194,26 @@ QStringList keystoresToCopyByHand(const ProductProfile &profile, const Snapshot 
                    profile, path.replace(u"${carbon.home}/"_s, pathInAnalyticsServer(profile, {})));
     });
     return paths;
+}
+
+/// Returns the notes about applications of the template node that the new node does not get.
+QStringList missingApplicationNotes(const ProductProfile &profile,
+                                    const Snapshot &templateNodeFiles,
+                                    const PackSource &originalPack, const QString &templateNodeId)
+{
+    if (!templateNodeFiles.applications)
+        return {
+            Text::tr("The applications in %1 are not copied, because the snapshot of %2 does not "
+                     "list them; create it again")
+                .arg(applicationFolder(profile), templateNodeId)};
+    QStringList notes;
+    for (QString path : templateNodeFiles.applications->keys()) {
+        if (isWebApplication(profile, path) &&
+            !originalPack.fileNames(path.section(u'/', 0, -2)).contains(path.section(u'/', -1)))
+            notes.append(Text::tr("The web application %1 is not copied; copy it from %2")
+                             .arg(path.remove(u"/jaggery.conf"_s), templateNodeId));
+    }
+    return notes;
 }
 
 /// Records in `changes` that a file is copied from an existing node to the new node. Does nothing
@@ -254,7 +296,7 @@ Result<NodeChanges> changesFromTemplateNode(const ProductProfile &profile, const
         node.templateNodeId.isEmpty() ? &node : plan.node(node.templateNodeId);
     if (templateNode == nullptr)
         return fail(Text::tr("node \"%1\" is not in the plan").arg(node.templateNodeId));
-    Result<Snapshot> files = readTemplateNodeFiles(profile, *templateNode, node);
+    Result<Snapshot> files = readTemplateNodeFiles(profile, plan, *templateNode, node);
     if (!files)
         return tl::unexpected(files.error());
     replaceTemplateNodeAddresses(*files, plan, *templateNode, node);
@@ -276,6 +318,8 @@ Result<NodeChanges> changesFromTemplateNode(const ProductProfile &profile, const
     for (const QString &path : keystoresToCopyByHand(profile, *files))
         changes->notes.append(
             Text::tr("The keystore %1 is not copied; copy it from %2").arg(path, templateNode->id));
+    if (plan.deploymentSync.kind != SyncKind::Svn)
+        changes->notes += missingApplicationNotes(profile, *files, originalPack, templateNode->id);
     if (!files->hasSecrets)
         changes->refusalReason =
             Text::tr("%1 needs the passwords and keystores of %2; deploy over SSH, or create its "

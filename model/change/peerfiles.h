@@ -9,7 +9,7 @@ namespace das {
 
 /// Returns the relative paths of the files and folders that are copied from an existing node (the
 /// template node) to a new node: configuration, keystores, jars, patches and the start script
-/// (facts: files, own files of a node).
+/// (facts: files, own files of a node). The applications of home/applications.h are copied too.
 QStringList pathsCopiedFromTemplateNode(const ProductProfile &profile);
 
 /// Returns the folder of the secondary user stores, relative to the installation folder.
@@ -22,7 +22,7 @@ bool isFileWithNodeAddress(const QString &path);
 QString addressPattern(const QString &address);
 
 /// Returns the changes that copy an existing node's configuration to `node` and then apply the
-/// plan's settings to the copy.
+/// plan's settings to the copy. Without a synchronizer, the changes include its applications.
 ///
 /// The existing node is the one named by `node.templateNodeId`. If that ID is empty, the files of
 /// `node` itself are used. The path to the files must be absolute. Fails if the existing node is

@@ -18,8 +18,8 @@ constexpr int kTimeoutsPerCommand = 4;
 constexpr std::chrono::seconds kConnectionAllowance{120};
 constexpr qsizetype kMaxCauseLength = 600;
 
-/// Runs a command on this computer as the current user, in the way that SshSession runs it on a
-/// host.
+} // namespace
+
 NodeOutput runOnThisComputer(const RemoteCommand &command, const CancelCheck &isCancelled)
 {
     QProcess shell;
@@ -34,8 +34,6 @@ NodeOutput runOnThisComputer(const RemoteCommand &command, const CancelCheck &is
     return nodeOutputOf(shell.exitCode(), shell.readAllStandardOutput(),
                         QString::fromUtf8(shell.readAllStandardError()));
 }
-
-} // namespace
 
 SshAccess sshAccessOf(const ClusterPlan &plan)
 {
@@ -127,7 +125,7 @@ QList<NodeOutput> ClusterInspector::takeSnapshots(const QStringList &nodes, cons
     const QByteArray text = "digest_salt=" + salt + '\n' + snapshotScript({*m_work.profile});
     QList<RemoteCommand> commands;
     for (const QString &name : nodes) {
-        QStringList arguments{node(name).home};
+        QStringList arguments{m_currentHomes.value(name, node(name).home)};
         if (withSecrets)
             arguments.prepend(u"--with-secrets"_s);
         commands.append(remoteCommand(name, text, arguments));
@@ -160,6 +158,7 @@ QStringList ClusterInspector::commonArguments(const QString &name) const
             arguments += {option, value};
     };
     addIfSet(u"--owner"_s, m_ssh.access().owner);
+    addIfSet(u"--from"_s, m_earlierHomes.value(name));
     addIfSet(u"--java-home"_s, m_settings.javaHome);
     addIfSet(u"--java-versions"_s, m_settings.javaVersions.join(u' '));
     // A former node can share its host with a node of the plan, which still needs the names.
@@ -224,6 +223,7 @@ NodeState ClusterInspector::stateOf(const QString &name, const NodeOutput &resul
     NodeState state =
         readNodeState(name, lines, {m_work.plan.cluster.domain, planned.ip, planned.home});
     if (!state.failure) {
+        m_currentHomes[name] = state.currentHome.isEmpty() ? planned.home : state.currentHome;
         m_logs[name].read(lines);
         state.log = m_logs[name].facts();
     }

@@ -24,6 +24,10 @@ struct NodeOutput {
 /// if the output has none.
 NodeOutput nodeOutputOf(int exitCode, const QByteArray &output, const QString &otherErrors = {});
 
+/// Runs a command on this computer as the current user, in the way that SshSession runs it on a
+/// host.
+NodeOutput runOnThisComputer(const RemoteCommand &command, const CancelCheck &isCancelled);
+
 /// A command of node.sh for one node.
 struct NodeCommandLine {
     QString node;
@@ -39,6 +43,8 @@ public:
 
     /// Makes a node that the plan no longer has available under its KnownNode::displayName().
     void addFormerNode(const KnownNode &node);
+    /// Names a folder that `node` may still be in, in case node.sh cannot find it by itself.
+    void setEarlierHome(const QString &node, const QString &home) { m_earlierHomes[node] = home; }
     /// Returns the node with that ID or display name, which must exist.
     NodePlan node(const QString &name) const { return m_nodes.value(name); }
 
@@ -79,6 +85,8 @@ private:
     FileSums m_sums;
     QHash<QString, NodePlan> m_nodes;
     QHash<QString, QString> m_inventoryNames;
+    QHash<QString, QString> m_earlierHomes;
+    QHash<QString, QString> m_currentHomes; ///< Where the last inspection has found each node.
     QHash<QString, NodeChanges> m_emptyChanges;
     QHash<QString, QByteArray> m_scriptCache;
     QHash<QString, RemoteLog> m_logs;

@@ -98,6 +98,8 @@ NodeState readNodeState(const QString &node, const QList<PorcelainLine> &lines,
         return state;
     }
     state.isInstalled = value("installed"_L1) == "yes"_L1;
+    state.currentHome = value("current_home"_L1);
+    state.needsPack = !state.isInstalled || value("planned_installed"_L1) == "no"_L1;
     state.server = value("server"_L1);
     state.isHostPrepared = value("prepared"_L1) == "yes"_L1;
     if (const QString lock = value("lock"_L1); !lock.isEmpty())

@@ -43,7 +43,11 @@ struct NodeState {
     /// Set if the node could not be inspected. All following members are then unknown.
     std::optional<NodeFailure> failure = {};
     bool isInstalled = false; ///< True if the product is unpacked in the installation folder.
-    QString server = {};      ///< Identifies the running server process. Empty if none runs.
+    /// The folder that the node is in, if that is not its `home` in the plan. A deployment then
+    /// moves it. All other members describe this folder.
+    QString currentHome = {};
+    bool needsPack = false; ///< True if the product is not unpacked in the `home` of the plan.
+    QString server = {};    ///< Identifies the running server process. Empty if none runs.
     /// True if the hosts file, the symbolic links and the service are as the plan needs them.
     bool isHostPrepared = false;
     std::optional<DeploymentLock> lock = {};

@@ -58,6 +58,9 @@ void addEntry(const Record &entry, NodeHistory &history)
     for (const auto &[key, value] : entry) {
         const KnownNode node = knownNodeOf(value);
         if (key == "node"_L1 && !history.nodes.contains(node)) {
+            history.nodes.removeIf([&node](const KnownNode &known) { // It has moved.
+                return known.id == node.id && known.address == node.address;
+            });
             history.nodes.append(node);
         } else if (key == "removed"_L1) {
             history.nodes.removeAll(node);
@@ -158,6 +161,7 @@ void addBackup(const ReportedBackup &reported, const Record &record, const NodeI
     backup.deployment = valueOf(record, "id"_L1);
     backup.startCommand = valueOf(record, "start"_L1);
     backup.previousServer = valueOf(record, "server"_L1);
+    backup.previousHome = valueOf(record, "from"_L1);
     backup.needsRestart = valueOf(record, "restart"_L1) != "no"_L1;
     const bool hasWriter = !valueOf(record, "own"_L1).isEmpty();
     backup.isForeign = hasWriter && !identityOf(record).isSameNodeAs(identity) &&

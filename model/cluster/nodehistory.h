@@ -50,7 +50,8 @@ struct AppliedBackup {
     QString previousServer = {};
     bool needsRestart = true; ///< True if that server must restart to use these files.
     bool isInterrupted = false;
-    bool isForeign = false; ///< True if the folder was copied from another cluster afterwards.
+    bool isForeign = false;    ///< True if the folder was copied from another cluster afterwards.
+    QString previousHome = {}; ///< The folder from which the node has moved, if it has.
 
     bool operator==(const AppliedBackup &) const = default;
 };

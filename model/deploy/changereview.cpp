@@ -1,6 +1,7 @@
 #include "deploy/changereview.h"
 
 #include "apply/backupset.h"
+#include "deploy/localdeployment.h"
 
 #include <QFileInfo>
 
@@ -116,6 +117,25 @@ Baseline ChangeReview::baseline(qsizetype index) const
                : Baseline::OriginalFiles;
 }
 
+std::optional<FolderMove> ChangeReview::move(qsizetype index) const
+{
+    const NodePlan &node = m_sources[index].node;
+    switch (baseline(index)) {
+    case Baseline::Folder:
+        return localMoveOf(m_sources[index], m_work.plan);
+    case Baseline::Snapshot:
+        return moveSinceSnapshot(node);
+    case Baseline::LastDeployment:
+        if (const QString &from = lastDeploymentOf(node)->plan.node(node.id)->home;
+            from != node.home)
+            return FolderMove{from, node.home};
+        break;
+    case Baseline::OriginalFiles:
+        break;
+    }
+    return std::nullopt;
+}
+
 Result<> ChangeReview::run(const std::function<NodeTask()> &newTask, const Progress &progress) const
 {
     const auto newReviewTask = [&]() -> NodeTask {
@@ -133,7 +153,8 @@ const DeploymentRecord *ChangeReview::lastDeploymentOf(const NodePlan &node) con
     const auto found = std::ranges::find_if(m_records, [&](const DeploymentRecord &record) {
         const NodePlan *deployed = record.plan.node(node.id);
         return record.plan.product == m_work.plan.product && record.nodes.contains(node.id) &&
-               deployed != nullptr && deployed->ip == node.ip && deployed->home == node.home;
+               deployed != nullptr && deployed->ip == node.ip &&
+               (deployed->home == node.home || deployed->port == node.port);
     });
     return found == m_records.end() ? nullptr : &*found;
 }

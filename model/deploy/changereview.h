@@ -5,6 +5,7 @@
 /// command and the Review page both show this list.
 
 #include "deploy/deploymentrecords.h"
+#include "home/previoushome.h"
 #include "work/clusterwork.h"
 
 namespace das {
@@ -33,6 +34,9 @@ public:
     const QList<NodeStart> &sources() const { return m_sources; }
     /// Returns the baseline of the node at `index` in sources().
     Baseline baseline(qsizetype index) const;
+    /// Returns the move of the node at `index`, if its baseline is from another installation
+    /// folder.
+    std::optional<FolderMove> move(qsizetype index) const;
 
     /// Passes the pending changes of each node to a task, as forEachNode() does.
     /// FileChange::changes lists only the values that differ from the baseline. Fails if a file

@@ -22,10 +22,37 @@ using Outcome = DeploymentResult::Outcome;
 
 constexpr qint64 kBytesPerMegabyte = qint64(1024) * 1024;
 
+/// Inspects the nodes. One that has another installation folder in a record of this computer or in
+/// the history of a peer may still be there, however far that is from its new folder.
+void inspectWithEarlierHomes(DeploymentRun &run)
+{
+    const auto noteHome = [&run](const KnownNode &known) {
+        const NodePlan *node = run.work.plan.node(known.id);
+        const bool hasOtherHome =
+            node != nullptr && node->ip == known.address && node->home != known.home;
+        if (hasOtherHome)
+            run.inspector.setEarlierHome(known.id, known.home);
+        return hasOtherHome;
+    };
+    const QList<DeploymentRecord> records = deploymentRecords(run.work.plan);
+    for (auto record = records.crbegin(); record != records.crend(); ++record) {
+        for (const NodePlan &node : record->plan.nodes)
+            noteHome({node.id, node.ip, node.home});
+    }
+    run.inspect(run.nodeIds());
+    QStringList notFound;
+    for (const KnownNode &known : nodesMissingFromPlan(run.work.plan, run.state)) {
+        if (run.state.find(known.id) != nullptr && noteHome(known))
+            notFound.append(known.id);
+    }
+    if (!notFound.isEmpty() && run.canContinue())
+        run.inspect(notFound);
+}
+
 Result<> inspectNodes(DeploymentRun &run)
 {
     run.showActivity(run.nodeIds(), Text::tr("Checking..."));
-    run.inspect(run.nodeIds());
+    inspectWithEarlierHomes(run);
     if (!run.canContinue())
         return {};
     if (!run.isUndo() && !run.isCheck()) {
@@ -129,7 +156,7 @@ Result<> scheduleChanges(DeploymentRun &run)
 void checkPrerequisites(DeploymentRun &run, const NodePlan &node, const QStringList &jarsOfPack)
 {
     const NodeState &state = *run.state.find(node.id);
-    if (!state.isInstalled && !QFileInfo(run.work.source).isFile())
+    if (state.needsPack && !QFileInfo(run.work.source).isFile())
         return run.fail(node.id, {Text::tr("%1 does not contain the product").arg(node.home),
                                   Text::tr("Unpack the product pack there, or choose its zip")});
     if (state.isRunning() || !node.templateNodeId.isEmpty())
@@ -154,7 +181,7 @@ NodeCommandLine hostCheckOf(const DeploymentRun &run, const QString &node)
 {
     const NodeState &state = *run.state.find(node);
     qint64 megabytes = run.settings.freeMegabytes;
-    if (!state.isInstalled) // The host holds the pack twice for a moment.
+    if (state.needsPack) // The host holds the pack twice for a moment.
         megabytes += 2 * QFileInfo(run.work.source).size() / kBytesPerMegabyte;
     QStringList arguments{u"check"_s, u"--free-megabytes"_s, QString::number(megabytes)};
     // A server that is already running only has to be able to start again.
@@ -325,6 +352,8 @@ Result<> reviewChanges(DeploymentRun &run)
     for (const PendingChanges &pending : std::as_const(run.pending)) {
         for (const PendingFileChange &file : pending.files)
             review.files[pending.bundle.nodeId].append(file.path);
+        if (pending.move)
+            review.movingNodes.append(pending.bundle.nodeId);
     }
     for (const Wave &wave : std::as_const(run.schedule.waves))
         review.removedNodeCount += int(std::ranges::count_if(

@@ -35,6 +35,7 @@ struct DeploymentReview {
     /// The paths of the files that will change, by node ID. Empty for an undo.
     QMap<QString, QStringList> files = {};
     QString risks = {}; ///< Says what may be lost while servers stop. Empty if none stops.
+    QStringList movingNodes = {}; ///< The nodes that move to another installation folder.
 };
 
 /// Creates the databases from this computer, and returns a summary for the user. It must return

@@ -54,11 +54,14 @@ std::optional<DeploymentRecord> readRecord(const QString &file)
                             object[u"keystoreHash"_s].toString()};
 }
 
-bool shareHome(const ClusterPlan &a, const ClusterPlan &b)
+/// A node that has moved to another folder is recognized by its domain, address and port.
+bool shareNode(const ClusterPlan &a, const ClusterPlan &b)
 {
-    return std::ranges::any_of(a.nodes, [&b](const NodePlan &node) {
-        return std::ranges::any_of(b.nodes, [&node](const NodePlan &other) {
-            return node.ip == other.ip && node.home == other.home;
+    const bool shareDomain = a.cluster.domain == b.cluster.domain;
+    return std::ranges::any_of(a.nodes, [&](const NodePlan &node) {
+        return std::ranges::any_of(b.nodes, [&](const NodePlan &other) {
+            return node.ip == other.ip &&
+                   (node.home == other.home || (shareDomain && node.port == other.port));
         });
     });
 }
@@ -84,7 +87,7 @@ QList<DeploymentRecord> deploymentRecords(const ClusterPlan &plan)
     for (const QString &name :
          files.entryList({u"*.json"_s}, QDir::Files, QDir::Name | QDir::Reversed)) {
         const std::optional<DeploymentRecord> record = readRecord(files.filePath(name));
-        if (record && shareHome(record->plan, plan))
+        if (record && shareNode(record->plan, plan))
             records.append(*record);
     }
     return records;

@@ -21,7 +21,7 @@ struct DeploymentRecord {
 /// Returns the hash of the plan's keystore, or an empty string if it has no readable one.
 QString keystoreHashOf(const ClusterPlan &plan);
 
-/// Returns the records of the clusters that share an installation folder with `plan`, newest first.
+/// Returns the records of the clusters that share a node with `plan`, newest first.
 QList<DeploymentRecord> deploymentRecords(const ClusterPlan &plan);
 
 /// Records which nodes a run has changed or restored. A failure to save is only logged.

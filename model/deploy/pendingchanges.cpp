@@ -175,6 +175,8 @@ Result<PendingChanges> pendingChangesOf(NodeChanges bundle, NodePlan node, const
     pending.changesStartCommand =
         !currentCommand.isEmpty() &&
         currentCommand != startCommandLine(*work.profile, node, bundle.launcherHasRoleFlags);
+    if (!state.currentHome.isEmpty())
+        pending.move = {state.currentHome, node.home};
     return pending;
 }
 

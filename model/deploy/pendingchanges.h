@@ -1,6 +1,7 @@
 #pragma once
 
 #include "cluster/clusterstate.h"
+#include "home/previoushome.h"
 #include "work/clusterwork.h"
 
 namespace das {
@@ -18,6 +19,7 @@ struct PendingChanges {
     NodeChanges bundle; ///< The files to install. node.sh skips those that are already current.
     QList<PendingFileChange> files = {};
     bool changesStartCommand = false;
+    std::optional<FolderMove> move = {}; ///< Set if the node moves to another installation folder.
 
     bool hasEffect(EditEffect effect) const;
 };

@@ -60,6 +60,15 @@ public:
         m_schedule.announcements.append({node, 0, text});
     }
 
+    void replaceAnnouncement(const QString &node, const QString &text)
+    {
+        const auto found = std::ranges::find(m_schedule.announcements, node, &Announcement::node);
+        if (found == m_schedule.announcements.end())
+            announce({node}, text);
+        else
+            found->text = text;
+    }
+
     void addWave(const QStringList &nodes, const std::function<NodeAction(const QString &)> &action)
     {
         Wave wave;
@@ -217,6 +226,11 @@ QString describeFiles(const PendingChanges &pending, EditEffect effect)
 
 QString restartReason(const PendingChanges &pending)
 {
+    if (pending.move && pending.hasEffect(EditEffect::NeedsRestart))
+        return Text::tr("%1; these files also change: %2")
+            .arg(pending.move->description(), describeFiles(pending, EditEffect::NeedsRestart));
+    if (pending.move)
+        return pending.move->description();
     if (pending.hasEffect(EditEffect::NeedsRestart))
         return Text::tr("restarts: %1").arg(describeFiles(pending, EditEffect::NeedsRestart));
     return pending.changesStartCommand
@@ -248,7 +262,7 @@ Result<NodesByNeed> sortByNeed(ScheduleBuilder &builder, const QList<PendingChan
                                  "settings change. Stop all servers, then deploy again")
                             .arg(node));
         } else if (pending.hasEffect(EditEffect::NeedsRestart) || pending.changesStartCommand ||
-                   isRestartOverdue(state)) {
+                   pending.move || isRestartOverdue(state)) {
             nodes.restarting.append(node);
             nodes.replacesPassword =
                 nodes.replacesPassword ||
@@ -336,6 +350,22 @@ void announceRunningNodes(ScheduleBuilder &builder, const NodesByNeed &nodes)
     }
 }
 
+/// Says which stopped nodes move before they start. Fails if a running node would have to move
+/// while all servers restart together, because its folder would then not be prepared beforehand.
+Result<> announceMoves(ScheduleBuilder &builder, const NodesByNeed &nodes, bool restartsTogether)
+{
+    for (const QString &node : builder.order()) {
+        const std::optional<FolderMove> move = nodes.pending[node].move;
+        if (move && nodes.starting.contains(node))
+            builder.replaceAnnouncement(node, move->description());
+        else if (move && restartsTogether)
+            return fail(Text::tr("%1 cannot move to %2 while the database password changes. Deploy "
+                                 "the new password first, with the previous installation folders")
+                            .arg(node, move->to));
+    }
+    return {};
+}
+
 /// Returns the former nodes that must stop. Explains why the others are left alone.
 QList<KnownNode> findLeavingNodes(ScheduleBuilder &builder, const QList<KnownNode> &formerNodes,
                                   const ClusterState &state)
@@ -414,6 +444,7 @@ struct UndoneNodes {
     QStringList restarting = {};
     QStringList restoring = {}; ///< These nodes get their previous files, and keep running.
     bool restoresPassword = false;
+    QMap<QString, QString> previousHomes = {}; ///< The folders to which moved nodes return.
 };
 
 UndoneNodes sortForUndo(ScheduleBuilder &builder, const ClusterState &state)
@@ -430,9 +461,14 @@ UndoneNodes sortForUndo(ScheduleBuilder &builder, const ClusterState &state)
         const QList<AppliedBackup> &all = nodeState.history.backups;
         nodes.restoreTo[node] =
             all.size() > backups.size() ? all[all.size() - backups.size() - 1].name : u"-"_s;
+        if (const auto moved =
+                std::ranges::find_if_not(backups, &QString::isEmpty, &AppliedBackup::previousHome);
+            moved != backups.end())
+            nodes.previousHomes[node] = moved->previousHome;
         if (backups.first().previousServer.isEmpty()) {
             nodes.stopping.append(node);
-            if (nodes.restoreTo[node] == "-"_L1 && builder.indexOwners().mustReleaseShards(node))
+            if (nodes.restoreTo[node] == "-"_L1 && !nodes.previousHomes.contains(node) &&
+                builder.indexOwners().mustReleaseShards(node))
                 nodes.stoppingIndexers.append(node);
         } else if (!nodeState.isRunning() ||
                    std::ranges::any_of(backups, &AppliedBackup::needsRestart)) {
@@ -480,6 +516,10 @@ Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
         announceRunningNodes(builder, *nodes);
         scheduleRollingChange(builder, *nodes, leaving, plan);
     }
+    if (const Result<> announced =
+            announceMoves(builder, *nodes, input.testsPasswords && nodes->replacesPassword);
+        !announced)
+        return tl::unexpected(announced.error());
     Schedule naming;
     nameDeployment(naming, state);
     Schedule result = builder.take(naming.resumesDeployment || !input.formerNodes.isEmpty() ||
@@ -518,9 +558,14 @@ Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool m
     });
     if (restartsTogether)
         builder.start(nodes.restarting);
+    for (const auto &[node, home] : nodes.previousHomes.asKeyValueRange())
+        builder.replaceAnnouncement(
+            node, Text::tr("returns to %1 with its previous settings and its current index and "
+                           "applications; enter that folder in the plan afterwards")
+                      .arg(home));
     Schedule result = builder.take();
     for (const QString &id : nodes.stopping) {
-        if (nodes.restoreTo[id] == "-"_L1)
+        if (nodes.restoreTo[id] == "-"_L1 && !nodes.previousHomes.contains(id))
             result.removedNodes.append({id, plan.node(id)->ip, plan.node(id)->home});
     }
     return result;

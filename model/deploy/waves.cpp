@@ -151,7 +151,7 @@ AnsibleStep ansibleStepOf(DeploymentRun &run, const QString &node, const ActionD
     const NodeChanges &changes = run.pending[node].bundle;
     step.bundle = installedFilesOf(changes);
     step.bundle.append({kNodeScriptPath, run.inspector.script(node, changes)});
-    if (!reviewed.isInstalled)
+    if (reviewed.needsPack)
         step.pack = run.work.source;
     return step;
 }
@@ -249,6 +249,8 @@ void recordOutput(DeploymentRun &run, const NodeStep &step, const NodeOutput &ou
         appendSentence(progress.message,
                        Text::tr("its server did not start to hand its index shards back: the next "
                                 "indexer that you add takes them over"));
+    for (const QString &file : porcelainValues(lines, "update_notes"_L1))
+        appendSentence(run.result.warning, step.node + u": "_s + updateNotesMessage(file));
     NodeState state = *run.state.find(step.node);
     state.isInstalled = state.isInstalled || details.installsFiles;
     if (details.stepAfterwards == DeploymentStep::Starting || details.startsServer)

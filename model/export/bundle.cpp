@@ -5,6 +5,7 @@
 #include "export/wholepack.h"
 #include "export/zipcopy.h"
 #include "export/zipwriter.h"
+#include "home/previoushome.h"
 #include "support/fileio.h"
 #include "support/text.h"
 
@@ -100,6 +101,16 @@ struct Remaining {
     }
 };
 
+QStringList notesOfMoves(const ClusterPlan &plan)
+{
+    QStringList notes;
+    for (const NodePlan &node : plan.nodes) {
+        if (const std::optional<FolderMove> move = moveSinceSnapshot(node))
+            notes.append(node.id + u": "_s + move->description());
+    }
+    return notes;
+}
+
 } // namespace
 
 QStringList notesOfNodes(const QList<NodeChanges> &changes)
@@ -170,7 +181,7 @@ Result<WrittenExport> writeBundles(const ClusterWork &work, const QString &folde
     stage.setAside({}, u"*.zip"_s); // of nodes that the plan has no more
     stage.setAside(kClusterFolder + u'/', kDatabasesFiles);
     return stage.place().map([&](const QStringList &placed) {
-        return WrittenExport{placed, notesOfNodes(remaining.changes)};
+        return WrittenExport{placed, notesOfMoves(work.plan) + notesOfNodes(remaining.changes)};
     });
 }
 

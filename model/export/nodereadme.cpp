@@ -4,6 +4,7 @@
 #include "export/nodefiles.h"
 #include "export/runbooksteps.h"
 #include "export/vaultsteps.h"
+#include "home/previoushome.h"
 #include "plan/databaseservers.h"
 #include "profile/ports.h"
 #include "profile/startline.h"
@@ -209,9 +210,26 @@ QString commentedCommand(const NodePlan &node, const QString &command, const QSt
         (command + homeArgument(node)).leftJustified(7 + homeArgument(node).size()), comment);
 }
 
+QString updateSteps(const NodePlan &node, const FolderMove &move)
+{
+    return u"\n## Update\n\n"_s +
+           wrapMarkdown(u"Unpack the updated product pack as %2 for the server's user, but do not "
+                        "start it. It gets the settings, node ID, index and applications of %1, "
+                        "which remains for `undo`. Update one node at a time. Run as the server's "
+                        "user, or as root if the service or a symbolic link must follow:"_s.arg(
+                            markdownCode(move.from), markdownCode(move.to))) +
+           u"\n```sh\numask 077; unzip -q %1 -d %2 && cd %2\n"_s.arg(
+               shellQuoted(node.id + u".zip"_s), shellQuoted(node.id)) +
+           commentedCommand(node, u"check"_s, u"lists what this host lacks"_s) +
+           commentedCommand(node, u"restart --install"_s, u"stops, moves and starts the server"_s) +
+           u"```\n"_s;
+}
+
 QString installSteps(const NodePlan &node, const NodeChanges &changes,
                      const std::optional<QString> &topFolder)
 {
+    if (const std::optional<FolderMove> move = moveSinceSnapshot(node))
+        return updateSteps(node, *move);
     const QString folder = node.home.isEmpty() ? u"`$DAS_HOME`"_s : markdownCode(node.home);
     QString preparation = u"Unpack the product pack as %1, but do not start it."_s.arg(folder);
     if (topFolder)

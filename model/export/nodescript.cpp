@@ -1,8 +1,11 @@
 #include "export/nodescript.h"
 
 #include "change/clusterkey.h"
+#include "change/peerfiles.h"
 #include "export/nodefiles.h"
 #include "export/snapshotscript.h"
+#include "home/applications.h"
+#include "home/previoushome.h"
 #include "pack/jars.h"
 #include "plan/sparklinks.h"
 #include "profile/startline.h"
@@ -10,6 +13,7 @@
 #include "support/sha256.h"
 #include "support/shellquote.h"
 
+#include <QDir>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -31,7 +35,7 @@ const QString kScriptStart =
 
 /// The parts that even the short script has.
 const QString kCommonParts =
-    u"output owner common server links hosts backups history pack check undo service job "
+    u"output owner common server links hosts backups history pack move check undo service job "
     "events keystore observe status stream"_s;
 
 /// A node that starts for the first time waits until one of this many earlier nodes responds.
@@ -157,6 +161,27 @@ QString productVariables(const ProductProfile &profile)
            assignment("jar_folders"_L1, profile.driverFolder + u'\n' + profile.osgiBundleFolder);
 }
 
+/// Returns the paths that a node takes along to another installation folder, as move.sh needs them
+/// (facts: files, updated pack).
+QString moveVariables(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    const QString server = applicationFolder(profile) + u"/../../../"_s;
+    const QString patches = QDir::cleanPath(profile.osgiBundleFolder + u"/../patches"_s);
+    const QStringList additions{profile.driverFolder, profile.osgiBundleFolder,
+                                applicationFolder(profile),
+                                QDir::cleanPath(server + u"repository/tenants"_s)};
+    QStringList settings = pathsCopiedFromTemplateNode(profile) + statusPaths(profile, plan);
+    settings.append(QDir::cleanPath(server + u"password-persist"_s));
+    settings.removeIf([&](const QString &path) {
+        return path == patches || additions.contains(path) ||
+               path.startsWith(profile.configuration + u'/');
+    });
+    settings.removeDuplicates();
+    return assignment("setting_paths"_L1, settings.join(u'\n')) +
+           assignment("addition_paths"_L1, additions.join(u'\n')) +
+           assignment("patch_folder"_L1, patches);
+}
+
 QString clusterVariables(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QStringList nodes;
@@ -176,7 +201,8 @@ NodeScripts::NodeScripts(const ProductProfile &profile, const ClusterPlan &plan)
       m_plan(plan),
       m_ports(plan, &profile),
       m_services(servicesOf(profile, plan)),
-      m_clusterVariables(productVariables(profile) + clusterVariables(profile, plan))
+      m_clusterVariables(productVariables(profile) + moveVariables(profile, plan) +
+                         clusterVariables(profile, plan))
 {
     for (const QList<NodePlan> &group : startOrder(plan))
         m_firstNodes += group;
@@ -230,8 +256,14 @@ QString NodeScripts::nodeVariables(const NodePlan &node, const NodeChanges &chan
             eventPorts.append(QString::number(port.number));
     }
     const QString &heapSize = node.heapSize.isEmpty() ? m_profile.traits.heapSize : node.heapSize;
+    // Without a port, node.sh does not look for a previous folder. A former node never moves.
+    const NodePlan *planned = m_plan.node(node.id);
+    const bool isOfPlan =
+        planned != nullptr && planned->ip == node.ip && planned->home == node.home;
     return assignment("node"_L1, node.id) + assignment("address"_L1, node.ip) +
            assignment("plan_home"_L1, node.home) +
+           assignment("cluster_port"_L1, isOfPlan ? QString::number(node.port) : QString()) +
+           assignment("snapshot_home"_L1, snapshotOriginOf(node.snapshot).home) +
            assignment("identity"_L1,
                       u"%1\t%2\t%3"_s.arg(m_plan.cluster.domain, node.ip, node.home)) +
            assignment("service"_L1, serviceName(node)) +

@@ -88,6 +88,7 @@ Result<HomeReading> readHomeForImport(const OpenedHome &opened, const ProductPro
                         .arg(home.settingValue(u"clustering.port"_s).text.toInt());
     home.survey = surveyPack(*opened.pack, profile);
     home.survey.path = opened.path;
+    home.applications = readApplications(*opened.pack, profile);
     return home;
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "home/applications.h"
 #include "home/home.h"
 #include "import/importhomes.h"
 #include "pack/packsurvey.h"
@@ -31,6 +32,7 @@ struct HomeReading : Home {
     Roles roles = {};
     bool rolesAreKnown = true; ///< False if `roles` was guessed from the configuration.
     PackSurvey survey = {};
+    std::optional<Applications> applications = {}; ///< Not set if they are unknown.
 
     /// Returns the node's value for the setting with the ID `settingId`, such as "clustering.port".
     ConfigValue settingValue(const QString &settingId) const { return values.value(settingId); }
@@ -122,6 +124,9 @@ void importDatabases(ImportState &state);
 void importMembers(ImportState &state);
 /// Reports configuration errors of individual nodes, such as broken mounts or missing datasources.
 void checkHomes(ImportState &state);
+/// Reports the applications that some nodes lack or have in another version, unless a synchronizer
+/// distributes them.
+void compareApplications(ImportState &state);
 /// Reports each configuration value that deploying the imported plan would change. Skips values
 /// that already have an issue.
 ///

@@ -228,6 +228,7 @@ Result<ImportedCluster> importHomes(const OpenedHomes &opened)
         importDatabases(state);
         importMembers(state);
         checkHomes(state);
+        compareApplications(state);
         addValidationIssues(state, folderSurveys);
         reportPlannedChanges(state);
         dropClusterIssuesIfStandalone(state);

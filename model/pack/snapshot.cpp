@@ -32,6 +32,17 @@ bool parseFileEntry(const QByteArray &bytes, const QString &line, qsizetype &off
     return true;
 }
 
+/// Reads "applications listed", and the lines "application HASH PATH" that follow it.
+void parseApplicationEntry(const QString &key, const QString &value, Snapshot &snapshot)
+{
+    if (key == "applications"_L1)
+        snapshot.applications.emplace();
+    else if (key == "application"_L1 && snapshot.applications &&
+             isSafeRelativePath(value.section(u' ', 1)))
+        snapshot.applications->insert(value.section(u' ', 1),
+                                      value.section(u' ', 0, 0).remove(u'-').toLatin1());
+}
+
 /// Parses the snapshot at `offset` and advances `offset` past it. Returns std::nullopt if the
 /// snapshot is truncated or damaged.
 std::optional<Snapshot> parseSnapshot(const QByteArray &bytes, qsizetype &offset)
@@ -66,6 +77,7 @@ std::optional<Snapshot> parseSnapshot(const QByteArray &bytes, qsizetype &offset
             snapshot.digests.insert(value.section(u' ', 0, 0), value.section(u' ', 1).toLatin1());
         else if (key == "name"_L1)
             snapshot.jars.append(value);
+        parseApplicationEntry(key, value, snapshot);
     }
     return std::nullopt;
 }

@@ -27,6 +27,9 @@ struct Snapshot final : PackSource {
     QMap<QString, QByteArray> files;
     /// The paths of the node's jars for which only the name was recorded, not the content.
     QStringList jars;
+    /// The SHA-256 hashes of the node's applications, as home/applications.h describes them. Not
+    /// set in a snapshot of an earlier version.
+    std::optional<QMap<QString, QByteArray>> applications;
     /// The salted SHA-256 digests of masked passwords in hexadecimal, keyed by placeholder. Empty
     /// unless the script ran with the variable `digest_salt`.
     QMap<QString, QByteArray> digests;

@@ -3,6 +3,7 @@
 #include "apply/backupset.h"
 #include "apply/homechanges.h"
 #include "apply/writtenfiles.h"
+#include "home/previoushome.h"
 #include "pack/packproduct.h"
 #include "pack/packsurvey.h"
 #include "pack/snapshot.h"
@@ -111,21 +112,29 @@ QList<NodeStart> startsOfBundles(const ClusterWork &work)
     return starts;
 }
 
+bool isMissingOrEmpty(const QString &folder)
+{
+    const QFileInfo info(folder);
+    return !info.exists() || (info.isDir() && QDir(folder).isEmpty(QDir::AllEntries | QDir::Hidden |
+                                                                   QDir::NoDotAndDotDot));
+}
+
 bool needsUnpacking(const NodePlan &node)
 {
-    const QFileInfo folder(node.localFolder);
-    return !node.localFolder.isEmpty() &&
-           (!folder.exists() || (folder.isDir() && QDir(node.localFolder)
-                                                       .isEmpty(QDir::AllEntries | QDir::Hidden |
-                                                                QDir::NoDotAndDotDot)));
+    return !node.localFolder.isEmpty() && isMissingOrEmpty(node.localFolder);
 }
 
 QList<NodeStart> startsAsTheyAre(const ClusterWork &work)
 {
     QList<NodeStart> starts = startsOfBundles(work);
+    std::optional<PreviousHomeFinder> finder;
+    if (work.profile != nullptr)
+        finder.emplace(*work.profile, work.plan);
     for (auto &[node, path] : starts) {
         if (needsUnpacking(node))
             continue;
+        if (finder && node.localFolder.isEmpty())
+            node.localFolder = finder->previousHomeOf(node);
         const bool prefersFolder = node.snapshot.isEmpty() || !node.localFolder.isEmpty();
         if (prefersFolder ? QFileInfo(node.folderOnThisComputer()).isDir() : isDeployedHere(node))
             path = node.folderOnThisComputer();

@@ -38,12 +38,16 @@ struct NodeStart {
     QString path;
 };
 
+/// Returns true if `folder` does not exist or contains nothing.
+bool isMissingOrEmpty(const QString &folder);
+
 /// Returns true if the node has a local folder that is missing or empty.
 bool needsUnpacking(const NodePlan &node);
 
 /// Every node of the plan: from its snapshot, else from the stock pack.
 QList<NodeStart> startsOfBundles(const ClusterWork &work);
 /// The same, but from its home where that is a folder of this computer, and not as in its snapshot.
+/// A node that has yet to move to its `home` gets the folder that it is in as its `localFolder`.
 QList<NodeStart> startsAsTheyAre(const ClusterWork &work);
 
 /// Whether somebody else configured the files of all these nodes: then the passwords that nobody

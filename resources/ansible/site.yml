@@ -106,6 +106,7 @@
         bundle: "{{ das_bundle }}"
         arguments: "{{ ['restart', '--install', '--job', das_attempt ~ '-restart'] + das_service_option + das_run_options }}"
         passwords: "{{ das_passwords }}"
+        pack: "{{ [playbook_dir, das_pack_zip | expanduser] | path_join if das_is_missing else '' }}"
       when: das_needs_restart
 
     - name: Wait for the node

@@ -120,6 +120,15 @@ find_backups() {
     backup=$backups/${applied##* }
 }
 
+# Prints a backup name that sorts after all others, even if the clock was set back.
+new_backup_name() {
+    time=$(date -u +%Y%m%dT%H%M%SZ) number=101 last=${newest%.restored}
+    if [ "$last" != - ] && [ "$(printf '%s\n' "$time" "${last%-*}" | sort | tail -n 1)" = "${last%-*}" ]; then
+        time=${last%-*} number=$((${last##*-} + 1))
+    fi
+    say "$time-$number"
+}
+
 # Runs COMMAND BEFORE AFTER PATH for each file of $backup.
 each_listed() { # COMMAND
     while IFS= read -r line; do

@@ -283,6 +283,7 @@ print_checks() {
         failed "$hosts_file cannot be written: make it writable, or add the names to DNS and set das_manage_hosts to false"
     fi
     each_link check_link
+    [ -z "$planned_home" ] || check_move
     [ -n "$skips_host_check" ] || check_clock
     if [ "$user" = 0 ] && id -u -- "$account" >/dev/null 2>&1; then
         run_in_new_shell "su -s /usr/bin/env -- $account" check_as_server_user # Unlike setpriv, su applies the user's limits.

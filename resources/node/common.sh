@@ -6,7 +6,8 @@ newline='
 shared_variables='porcelain only_checks skips_host_check is_forced file_action wants_service keeps_folder acquires_lock needs_restart
 shows_members is_for_deployment wanted_owner java_home timeout needed_megabytes controller_time hosts_file pack run_id job_id run_by
 replaced_run seen_backup deployment undo_target start_goal index_id previous_start awaited_members records log_cursor log_texts
-home backups server_home log_file owner account by_root is_missing file_table manages_hosts stopped_server'
+home backups server_home log_file owner account by_root is_missing file_table manages_hosts stopped_server
+earlier_home planned_home next_home'
 
 trap '' PIPE # The reader of the output can disappear at any time.
 
@@ -99,8 +100,8 @@ is_home_empty() {
     ! as_owner ls -A -- "$home" | grep -q -v -x -e 'das-setup-.*' -e 'lost+found' || as_owner test -d "$backups/pack.ready"
 }
 
-# Finds the installation folder and its owner. Sets `is_missing` if no product is unpacked there yet.
-locate_home() {
+# Finds the installation folder that the command names, and its owner. Sets `is_missing` if no product is unpacked there yet.
+locate_folder() {
     by_root=0 is_missing=1 become=''
     if [ ! -d "$folder_argument" ]; then
         [ -x "$(existing_parent "$folder_argument")" ] || refuse "$folder_argument cannot be opened: run this as its owner or as root"
@@ -116,6 +117,12 @@ locate_home() {
     elif ! is_home_empty; then
         refuse "$folder_argument: bin/version.txt is missing or unreadable: choose the folder that contains bin"
     fi
+}
+
+# Like locate_folder, but continues in another folder if the node is in that one. move.sh explains this.
+locate_home() {
+    locate_folder
+    enter_current_home
 }
 
 check_version() {

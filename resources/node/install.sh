@@ -230,19 +230,14 @@ prepare_backup() {
         each_file receive_file && each_link prepare_link && each_target prepare_file && rm -rf -- "$new/bundle" && flush_to_disk
 }
 
-# Prints a backup name that sorts after all others, even if the clock was set back.
-new_backup_name() {
-    time=$(date -u +%Y%m%dT%H%M%SZ) number=101 last=${newest%.restored}
-    if [ "$last" != - ] && [ "$(printf '%s\n' "$time" "${last%-*}" | sort | tail -n 1)" = "${last%-*}" ]; then
-        time=${last%-*} number=$((${last##*-} + 1))
-    fi
-    say "$time-$number"
-}
-
 # Sets `pending` to a list of the changes, or refuses if the bundle does not fit the installation folder.
 find_pending() {
     is_refused=0 is_edited=0 pending=''
     [ "$(current_start_command)" = "$start_command" ] || pending="  the start command$newline"
+    if [ -n "$planned_home" ]; then
+        [ -n "$bundle_files" ] || refuse "a bundle with the whole product cannot update $home: create bundles without it"
+        pending="$pending  the installation folder: $planned_home gets the settings, node ID, index and applications of $home$newline"
+    fi
     find_backups
     each_target verify_target
     each_link verify_link
@@ -304,6 +299,15 @@ install_files() {
     [ -z "$become" ] || each_link make_missing_link || return 3
 }
 
+# A node that has moved returns to its previous folder if its files cannot be installed.
+move_and_install() {
+    move_node install || return 3
+    install_files && return
+    install_status=$?
+    [ -z "$has_moved" ] || { switch_homes && complain "$node stays in $home"; }
+    return "$install_status"
+}
+
 # Offers an administrator at a terminal the steps that only root can do.
 offer_root_steps() {
     [ "$user" = 0 ] && [ -z "$is_confirmed$porcelain" ] && [ -t 0 ] || return 0
@@ -342,9 +346,11 @@ run_install() {
         call_as_owner list_pending
         exit
     fi
+    [ -z "$planned_home" ] || require_stopped_for_move --install
     [ -n "$porcelain" ] || review_with_administrator
+    [ -z "$planned_home" ] || prepare_move
     trap : HUP INT TERM # The process that writes the files reports how it has ended.
-    install_files || exit
+    move_and_install || exit
     trap - EXIT HUP INT TERM
     update_hosts_file || exit 3
     [ -z "$wants_service" ] || [ -z "$(server_process)" ] || ensure_service || exit 3

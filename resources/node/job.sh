@@ -148,7 +148,7 @@ release_shards() {
 
 # Deletes the reserve file, so that the previous files and the result can be written even on a full disk.
 free_reserve() {
-    as_owner rm -f -- "$backups/job/reserve"
+    as_owner rm -f -- "$reserve"
 }
 
 # Ends a job that has failed. A server that the job has stopped gets its previous files and starts again, unless
@@ -156,7 +156,9 @@ free_reserve() {
 recover() {
     free_reserve
     [ "$was_stopped" = 1 ] && [ "$is_cluster_stuck" = 0 ] && stop_server || exit 3
-    if [ -n "$backup_before" ]; then
+    if [ -n "$has_moved" ]; then
+        switch_homes || { complain "$node could not return to $next_home: run \"node.sh undo\"" && exit 3; }
+    elif [ -n "$backup_before" ]; then
         undo_target=$backup_before
         undo_files >/dev/null || { complain "the previous files could not be restored: run \"node.sh undo\"" && exit 3; }
     fi
@@ -195,8 +197,8 @@ end_job() {
 run_job_steps() { # STEP...
     trap end_job EXIT
     trap 'exit 3' TERM
-    was_stopped=0 is_cluster_stuck=0 uses_service=0 repeat_count=0 backup_before=''
-    as_owner tee -- "$backups/job/process" >/dev/null <<PROCESS
+    was_stopped=0 is_cluster_stuck=0 uses_service=0 repeat_count=0 backup_before='' has_moved='' reserve=$backups/job/reserve
+    as_owner tee -- "$backups/job/process" ${next_home:+"$next_home/das-setup-backup/job/process"} >/dev/null <<PROCESS
 $$
 PROCESS
     for step; do
@@ -213,9 +215,9 @@ PROCESS
             ;;
         install)
             backup_before=$(call_as_owner print_last_applied)
-            { install_files && update_hosts_file; } || recover
+            { move_node install && install_files && update_hosts_file; } || recover
             ;;
-        undo) undo_files || recover ;;
+        undo) { move_node undo && undo_files; } || recover ;;
         hosts) update_hosts_file || recover ;;
         service) [ -z "$wants_service" ] || ensure_service || recover ;;
         start)
@@ -228,8 +230,10 @@ PROCESS
 
 run_detached_job() { # STEP...
     trap '' HUP
+    checked_owner=$owner
     find_owner
-    (run_job_steps "$@") 2>&1 | as_owner tee -a -- "$backups/job/output" >/dev/null
+    [ "$owner" = "$checked_owner" ] || exit 3
+    (run_job_steps "$@") 2>&1 | as_owner tee -a -- "$backups/job/output" ${next_home:+"$next_home/das-setup-backup/job/output"} >/dev/null
 }
 
 is_job_running() {
@@ -252,6 +256,14 @@ create_job_folder() {
         dd if=/dev/zero of="$backups/job/reserve" bs=1048576 count=4 2>/dev/null && return
     rm -f -- "$backups/job/reserve"
     refuse "nothing was changed: $backups/job cannot be written. Check disk space and permissions"
+}
+
+# A caller that returns after a lost connection finds the job in either folder of a node that moves.
+share_job_folder() {
+    umask 077
+    shared_job=$next_home/das-setup-backup/job
+    rm -rf -- "$shared_job" && mkdir -p -- "$shared_job" && cp -- "$backups/job/id" "$backups/job/output" "$shared_job/" && return
+    refuse "nothing was changed: $shared_job cannot be written. Check disk space and permissions"
 }
 
 # Prints the output of the job, and returns its exit code.
@@ -287,6 +299,7 @@ prepare_file_action() {
     install)
         open_bundle
         install_preview=$(call_as_owner list_pending) || [ $? = 1 ] || { say "$install_preview" && exit 2; }
+        [ -z "$planned_home" ] || prepare_move
         ;;
     undo) prepare_undo || : ;;
     esac
@@ -298,6 +311,7 @@ run_job() { # STEP...
         require_run
         prepare_file_action
         call_as_owner create_job_folder || exit
+        [ -z "$next_home" ] || call_as_owner share_job_folder || exit
         run_in_new_shell "$(command -v setsid)" run_detached_job "$@" </dev/null >/dev/null 2>&1 &
         wait
     fi

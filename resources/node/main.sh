@@ -23,6 +23,8 @@ Options:
   --no-host-check  With check or install: checks only Java and the installation folder.
   --close-event-ports
                    With restart: a firewall rule keeps clients away until the receiver stores events. Only root can do this.
+  --from FOLDER    The node's current installation folder, if DAS_HOME is a new one with an updated pack and is not beside it.
+  --install        With restart: installs the bundle while the server is stopped.
   --force          With undo: also restores files that were edited, and keeps a copy of them.
   --print          With service: prints the unit instead of installing it.
   --remove         With service: removes the unit.
@@ -66,6 +68,7 @@ read_deployment_value() { # OPTION VALUE
     --time) controller_time=$2 ;;
     --hosts-file) hosts_file=$2 ;;
     --pack) pack=$2 ;;
+    --from) earlier_home=${2%/} ;;
     --run) run_id=$2 ;;
     --job) job_id=$2 ;;
     --by) run_by=$2 ;;
@@ -120,7 +123,7 @@ main() {
     case $command in
     help | -h | --help) print_help ;;
     snapshot) run_snapshot "$@" ;;
-    check | install | start | stop | restart | status | undo | service | lock | unlock | log | stream | standby)
+    check | install | start | stop | restart | status | undo | service | move | lock | unlock | log | stream | standby)
         das_script=${das_script:-$(cat -- "$0")}
         read_options "$@"
         "run_$command"

@@ -25,7 +25,7 @@ create_home() {
     if [ "$user" = 0 ] && [ -n "$wanted_owner" ]; then
         chown -h -- "$wanted_owner:$(id -g -- "$wanted_owner")" "$home" || exit 2
     fi
-    locate_home
+    locate_folder
 }
 
 checksum_of_pack() {
@@ -57,7 +57,8 @@ unpack_home() {
         refuse "the product pack could not be unpacked in $home: $(say "$pack_errors" | sed -n 1p)"
     fi
     report changed yes
-    find_home
+    locate_folder
+    [ -z "$is_missing" ] || refuse "$folder_argument: bin/version.txt is missing: unpack the product pack there"
 }
 
 # Empties the installation folder, or fails if it contains more than the pack, such as logs, data or a patch.

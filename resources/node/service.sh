@@ -11,6 +11,11 @@ unit_word() { # TEXT
     printf '"%s"' "$(unit_text "$1" | sed 's/["\\]/\\&/g')"
 }
 
+# Prints the launcher in the installation folder FOLDER as a word of ExecStart.
+unit_program() { # FOLDER
+    unit_word "$1/$launcher" | sed 's/\$/$$/g'
+}
+
 # Sets `launcher_options` and `spark_setting` from the current start command. The owner can edit that command, so only plain words
 # reach the unit.
 read_start_command() {
@@ -39,7 +44,7 @@ After=network-online.target remote-fs.target time-sync.target
 [Service]
 User=$account
 Environment=$(unit_word "JAVA_HOME=$java_home")${spark_setting:+ $(unit_word "$spark_setting")}
-ExecStart=/bin/sh $(unit_word "$home/$launcher" | sed 's/\$/$$/g')$launcher_options
+ExecStart=/bin/sh $(unit_program "$home")$launcher_options
 Restart=on-failure
 RestartSec=10
 TimeoutStopSec=5min

@@ -83,10 +83,35 @@ snapshot_print_file() { # PATH
     fi
 }
 
+# Prints "SHA256 PATH" for each application, or "- PATH" for a web application and for a file whose hash could help to guess a secret.
+# model/home/applications.cpp lists the same files.
+snapshot_list_applications() {
+    case $configuration in
+    */analytics/conf) server=${configuration%conf} ;;
+    *) server= ;;
+    esac
+    # shellcheck disable=SC2016 # the inner shell expands these
+    as_owner sh -c 'cd -- "$0" || exit
+        for kind in "$1"/*/; do
+            case $kind in
+            */webapps/ | */jaggeryapps/) for path in "$kind"*.war "$kind"*/jaggery.conf; do [ ! -f "$path" ] || printf "%s\n" "- $path"; done ;;
+            */userstores/ | */"*"/) ;;
+            *) find -H "${kind%/}" -name ".*" -prune -o -type f -print | while IFS= read -r path; do
+                digest=-
+                grep -q -i -E "passw|secret|token|credential|(api|access).?key" "$path" ||
+                    digest=$({ sha256sum || shasum -a 256 || openssl dgst -sha256 -r; } <"$path") || digest=-
+                printf "%s %s\n" "${digest%% *}" "$path"
+            done ;;
+            esac
+        done' "$home" "${server}repository/deployment/server" 2>/dev/null
+}
+
 snapshot_print() {
     patterns=$snapshot_files
     [ "$secrets" = kept ] || patterns="$patterns $snapshot_folders"
     { names=$(snapshot_paths "$snapshot_listed") && sent=$(snapshot_paths "$patterns $(snapshot_aliased_files)"); } || snapshot_deny "a folder in $home"
+    applications=$(snapshot_list_applications)
+    [ "$secrets" = kept ] || sent=$(printf '%s\n' "$sent" && printf '%s\n' "$applications" | cut -d ' ' -f 2- | grep -v -E '/server/(web|jaggery)apps/')
     printf 'das-setup-snapshot 1\nhost %s\nhome %s\nsecrets %s\n' "$(uname -n)" "$home" "$secrets"
     snapshot_servers | while read -r process folder; do
         # shellcheck disable=SC3013 # all current shells support -ef
@@ -98,6 +123,8 @@ snapshot_print() {
         echo "running yes"
     done
     printf '%s\n' "$names" | sed -n 's/^./name &/p'
+    echo "applications listed"
+    printf '%s\n' "$applications" | sed -n 's/^./application &/p'
     printf '%s\n' "$sent" | sort -u | grep -v '/patch0000/\|patches/\.' | while IFS= read -r path; do
         snapshot_print_file "$path" </dev/null || exit
     done || exit
@@ -109,7 +136,7 @@ snapshot_print() {
 }
 
 # run_snapshot [--with-secrets] [DAS_HOME]: prints a snapshot of DAS_HOME, or of each running server. It changes nothing.
-# With --with-secrets, the snapshot contains all that a new node needs to copy this one, including passwords, keystores and jars.
+# With --with-secrets, the snapshot contains all that a new node needs to copy this one, including passwords, keystores, jars and applications.
 # Exit codes: 0 done, 2 refused, 4 permission denied, 5 no server found.
 run_snapshot() {
     secrets=kept

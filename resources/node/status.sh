@@ -161,6 +161,10 @@ run_status() {
         exit
     fi
     locate_home
+    if [ -n "$planned_home" ]; then
+        report current_home "$home"
+        [ -z "$is_planned_missing" ] || report planned_installed no
+    fi
     [ ! -d "$home" ] || call_as_owner print_lock
     if [ -z "$is_missing" ]; then
         # A deployment waits for the job of an earlier one that has lost its connection, because it may still change the node.

@@ -16,10 +16,13 @@ find_undo_target() {
     say "$target"
 }
 
+is_after_undo_target() { # NAME
+    [ -n "$1" ] && [ "$1" != "$undo_target" ] && [ "$(printf '%s\n' "$1" "$undo_target" | sort | tail -n 1)" = "$1" ]
+}
+
 has_backup_to_restore() {
     find_backups
-    last=${applied##* }
-    [ -n "$last" ] && [ "$last" != "$undo_target" ] && [ "$(printf '%s\n' "$last" "$undo_target" | sort | tail -n 1)" = "$last" ]
+    is_after_undo_target "${applied##* }"
 }
 
 has_no_backup() {
@@ -129,7 +132,7 @@ prepare_undo() {
     undo_preview=$(call_as_owner list_restorable)
     case $? in
     0) return 1 ;;
-    1) return 0 ;;
+    1) [ -n "$keeps_folder" ] || prepare_move_back ;;
     *) [ -z "$undo_preview" ] || say "$undo_preview" && exit 2 ;;
     esac
 }
@@ -141,7 +144,9 @@ run_undo() {
     [ -n "$only_checks" ] || require_run
     prepare_undo || { say "$undo_preview" && exit 0; }
     [ -z "$only_checks" ] || { say "$undo_preview" && exit 1; }
+    [ -z "$next_home" ] || require_stopped_for_move --undo
     trap : HUP INT TERM # The process that restores the files reports how it has ended.
+    move_node undo || exit 3
     undo_files || exit
     update_hosts_file || exit 3
 }

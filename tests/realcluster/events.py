@@ -36,9 +36,9 @@ class EventCluster(Cluster):
               subprocess.Popen(command, cwd=self.publisher_folder, text=True, stdin=subprocess.PIPE, stdout=log, stderr=log) as process):
             yield lambda batch, size: print(batch, size, file=process.stdin, flush=True)
 
-    def wait_until_events_are_stored(self, receiver):
+    def wait_until_events_are_stored(self, receiver, batch=''):
         """A receiver acknowledges and drops events until all artifacts are active. Only a stored event proves that it is ready."""
-        batch = f'probe-{receiver}'
+        batch = batch or f'probe-{receiver}'
         with self.publisher('thrift', f'tcp://{self.hosts[receiver].address}:7611') as send:
             def send_and_read_back():
                 send(batch, 1)

@@ -71,10 +71,8 @@ class Host:
     def __init__(self, folder, number, java, installation_folder=DEFAULT_HOME):
         self.name = f'node{number}'
         self.address = f'192.0.2.{10 + number}'
-        self.installation_folder = installation_folder
         self.root = folder / self.name
-        self.home = self.root / installation_folder[1:]
-        self.log = self.home / 'repository/logs/wso2carbon.log'
+        self.use_installation_folder(installation_folder)
         self._create_files(folder / 'key.pub')
         self._connect_to_bridge()
         sshd_log = self.root / 'sshd.log'
@@ -83,6 +81,11 @@ class Host:
                               'sh', '-euc', BOOT_SCRIPT, 'sh', self.name, self.root, java, ' '.join(PRIVATE_FOLDERS)],
                              stdin=subprocess.DEVNULL, stdout=log, stderr=log)
         wait_for(f'the SSH server of {self.name} starts', lambda: read_log(sshd_log), lambda text: 'Server listening' in text)
+
+    def use_installation_folder(self, installation_folder):
+        self.installation_folder = installation_folder
+        self.home = self.root / installation_folder[1:]
+        self.log = self.home / 'repository/logs/wso2carbon.log'
 
     def _create_files(self, public_key):
         for name in (*PRIVATE_FOLDERS, 'opt/java', 'run/sshd', 'etc/ssh'):

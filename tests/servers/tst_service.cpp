@@ -203,6 +203,22 @@ private slots:
         m_machine.run({u"systemctl"_s, u"stop"_s, serviceName(m_node)});
     }
 
+    void unit_follows_a_node_that_moves()
+    {
+        const QString next = u"/srv/updated"_s;
+        const QString unit =
+            m_machine.path(u"/etc/systemd/system/%1.service"_s.arg(serviceName(m_node)));
+        const QByteArray before = readFile(unit).value();
+        m_machine.run({u"cp"_s, u"-a"_s, kHome, next});
+        put(next + u"/das-setup-backup/moved-to"_s, kHome.toUtf8() + '\n');
+        m_machine.run({u"chown"_s, u"-R"_s, QString::number(kAccount), next});
+        const QString output = m_machine.run({u"sh"_s, u"/srv/node.sh"_s, u"move"_s, next});
+        QVERIFY2(property(u"ExecStart"_s).contains(next + u"/bin/wso2server.sh -"_s),
+                 qPrintable(output));
+        m_machine.run({u"sh"_s, u"/srv/node.sh"_s, u"undo"_s, next});
+        QCOMPARE(readFile(unit).value(), before);
+    }
+
     void remove_leaves_nothing()
     {
         service({u"--check"_s, u"--remove"_s}, 1);

@@ -156,6 +156,50 @@ private slots:
         sample.driver.saveScreenshot(u"backups-done"_s);
     }
 
+    void node_moves_to_a_new_folder_and_back()
+    {
+        WizardWithHomes sample;
+        sample.givePasswords();
+        sample.write();
+        const QString log = u"/repository/logs/wso2carbon.log"_s;
+        const QString index = u"/repository/data"_s;
+        const QString updated = sample.home(u"updated"_s);
+        QCOMPARE(QProcess::execute(u"cp"_s, {u"-a"_s, sample.home(u"indexer2"_s), updated}), 0);
+        QCOMPARE(test::runCliCommand({u"undo"_s, updated}).exitCode, 0);
+        QVERIFY(QDir().mkpath(QFileInfo(sample.home(u"indexer1"_s) + log).path()));
+        for (const QString &file : {log, index})
+            QVERIFY_OK(writeFile(sample.home(u"indexer1"_s) + file, "old", kPublicFileMode));
+        sample.driver.session().update(u"folder"_s, [&updated](ClusterPlan &plan) {
+            std::ranges::find(plan.nodes, u"indexer1"_s, &NodePlan::id)->home = updated;
+        });
+        QVERIFY(sample.driver.wizard().goToStep(u"review"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(sample.driver.find<QLabel>(u"reviewValues"_s)
+                                     ->text()
+                                     .startsWith(u"indexer1: moves from "_s),
+                                 test::kBackgroundWorkTimeoutMs);
+        sample.driver.saveScreenshot(u"review-move"_s);
+        QVERIFY(sample.driver.wizard().goToStep(u"write"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(sample.detail().contains(u"A node that moves"_s) &&
+                                     sample.page()->isComplete(),
+                                 test::kBackgroundWorkTimeoutMs);
+        sample.driver.saveScreenshot(u"homes-move"_s);
+        QVERIFY(!sample.page()->validatePage());
+        QTRY_VERIFY_WITH_TIMEOUT(sample.headline().startsWith(u"Deployed to 1"_s),
+                                 test::kBackgroundWorkTimeoutMs);
+        QCOMPARE(readFile(updated + index).value_or("missing"), "old");
+
+        QVERIFY_OK(writeFile(updated + index, "new", kPublicFileMode));
+        sample.driver.click(u"writeRemedyButton"_s);
+        const auto *button = sample.driver.find<QPushButton>(u"restoreButton"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(button->isEnabled() && button->text().startsWith(u"&Restore 1"_s),
+                                 test::kBackgroundWorkTimeoutMs);
+        sample.driver.dialogs().shouldAcceptQuestions = true;
+        sample.driver.click(u"restoreButton"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(sample.headline().contains(u"restored"_s),
+                                 test::kBackgroundWorkTimeoutMs);
+        QCOMPARE(readFile(sample.home(u"indexer1"_s) + index).value_or("missing"), "new");
+    }
+
     void next_leads_to_the_deploy_tab_and_restores_nothing()
     {
         WizardWithHomes sample;

@@ -3,6 +3,7 @@
 #include "deploy/backupsmodel.h"
 #include "deploy/homerestore.h"
 #include "deploy/homereviews.h"
+#include "deploy/localdeployment.h"
 #include "review/diffview.h"
 #include "support/text.h"
 #include "widgets/controls.h"
@@ -186,8 +187,9 @@ void BackupsTarget::start()
     sets.removeIf([&homes](const BackupSet &set) { return !homes.contains(set.home); });
     markHomesUnderWay(homes);
     m_fields->setEnabled(false);
-    startWork(
-        [sets, edited](const Progress & /*progress*/) { return undoDeployment(sets, edited); });
+    startWork([sets, edited](const Progress & /*progress*/) {
+        return undoDeployment(sets, edited, undoLocally);
+    });
 }
 
 QString BackupsTarget::showProgress(int /*done*/)

@@ -93,7 +93,7 @@ StepStatus DeployPage::status() const
         return {.summary = tr("Failed"), .state = StepState::Error};
     if (const ClusterPreview &preview = PlannedChanges::of(session()).preview();
         preview.nodes.size() == plan().nodes.size() && !preview.nodes.isEmpty() &&
-        preview.fileCount() == 0)
+        !preview.hasChanges())
         return {.summary = tr("No pending changes")};
     return {.state = StepState::NotVisited};
 }
@@ -303,7 +303,7 @@ void DeployPage::showTab(int tab)
 void DeployPage::followChanges()
 {
     if (!isVisible() && m_target != m_bundles &&
-        PlannedChanges::of(session()).preview().fileCount() > 0)
+        PlannedChanges::of(session()).preview().hasChanges())
         forget(); // The Review page has found something new to deploy.
     if (isVisible() && m_phase == DeployPhase::Ready)
         refresh();

@@ -1,5 +1,7 @@
 #include "deploy/homerestore.h"
 
+#include "deploy/localdeployment.h"
+
 #include <QSettings>
 #include <QtConcurrentRun>
 
@@ -50,7 +52,7 @@ void HomeRestore::offerLeftBehind(Dialogs &dialogs)
 
 void HomeRestore::run(EditedFilePolicy edited)
 {
-    m_watcher.setFuture(QtConcurrent::run(restoreHomes, m_homes, edited));
+    m_watcher.setFuture(QtConcurrent::run(undoLocally, m_homes, edited));
 }
 
 void HomeRestore::show(const Result<RestoreOutcome> &outcome)

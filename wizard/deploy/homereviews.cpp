@@ -50,6 +50,20 @@ Result<> takeChanges(HomeReview &review, const ClusterPreview &preview)
     return node.refusalReason.isEmpty() ? Result<>() : fail(node.refusalReason);
 }
 
+/// Turns the review of the folder that a node is in into the review of its new folder.
+void addMove(HomeReview &review, const FolderMove &move, const ClusterWork &work)
+{
+    review.previousHome = move.from;
+    review.changes.home = move.to;
+    review.needsUnpacking = isMissingOrEmpty(move.to);
+    if (review.server != 0)
+        review.problem = {
+            HomesTarget::tr("Stop the server in %1 before the node moves").arg(move.from)};
+    else if (review.needsUnpacking && !QFileInfo(work.source).isFile())
+        review.problem = {HomesTarget::tr(
+            "Choose the zip of the product pack, which is unpacked into this folder")};
+}
+
 HomeReview reviewOf(const NodeStart &source, const Result<ClusterPreview> &preview,
                     const ClusterWork &work)
 {
@@ -65,6 +79,8 @@ HomeReview reviewOf(const NodeStart &source, const Result<ClusterPreview> &previ
                 return preview.and_then(
                     [&](const ClusterPreview &all) { return takeChanges(review, all); });
             });
+    if (const std::optional<FolderMove> move = localMoveOf(source, work.plan))
+        addMove(review, *move, work);
     if (!checked)
         review.problem = checked.error();
     return review;

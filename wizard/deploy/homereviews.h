@@ -1,6 +1,6 @@
 #pragma once
 
-#include "apply/applyhomes.h"
+#include "deploy/localdeployment.h"
 #include "page/dialogs.h"
 #include "review/changesjob.h"
 
@@ -16,6 +16,7 @@ struct HomeReview {
     HomeChanges changes;
     bool exists = false;         ///< True if the folder exists and was compared with the plan.
     bool needsUnpacking = false; ///< True if the product pack must be unpacked there first.
+    QString previousHome = {};   ///< The folder from which the node moves here, if any.
     bool isInterrupted = false;  ///< True if an earlier deployment was interrupted there.
     std::optional<Error> problem = {}; ///< The reason why the folder cannot be changed.
     qint64 server = 0; ///< The process ID of a server that runs in the folder, or 0.

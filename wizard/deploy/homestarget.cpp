@@ -3,8 +3,6 @@
 #include "deploy/deploymodel.h"
 #include "deploy/homerestore.h"
 #include "pack/packsurvey.h"
-#include "pack/unpack.h"
-#include "plan/planjson.h"
 #include "review/plannedchanges.h"
 #include "widgets/controls.h"
 #include "widgets/plantable.h"
@@ -24,7 +22,7 @@ constexpr int kChooseFolderColumn = 4;
 
 bool isUpToDate(const HomeReview &review)
 {
-    return review.isWritable() && review.changes.files.isEmpty();
+    return review.isWritable() && review.changes.files.isEmpty() && review.previousHome.isEmpty();
 }
 
 bool isBlocked(const HomeReview &review)
@@ -44,6 +42,8 @@ DeployRow plannedRowOf(const HomeReview &review)
         return row(DeployState::Failed, HomesTarget::tr("earlier deployment interrupted"));
     if (review.problem)
         return row(DeployState::Failed, review.problem->text());
+    if (!review.previousHome.isEmpty())
+        return row(DeployState::Planned, HomesTarget::tr("moves from %1").arg(review.previousHome));
     if (review.needsUnpacking)
         return row(DeployState::Planned, HomesTarget::tr("will be unpacked"));
     if (changes.files.isEmpty())
@@ -66,30 +66,22 @@ QList<RowColumn<DeployRow>> folderColumns()
             {.title = {}}};
 }
 
-/// Unpacks the product pack where it is missing, and then writes all folders or none. Returns the
-/// paths of the written files.
+/// Deploys to the folders, and returns the paths of the written files. Stores the notes in `notes`.
 Result<QStringList> writeFolders(const QList<HomeReview> &folders, const ClusterWork &work,
-                                 const Progress &progress)
+                                 const Progress &progress, QStringList &notes)
 {
-    QList<HomeChanges> changes;
-    for (const HomeReview &folder : folders) {
-        const auto isStopped = [&] { return !progress(int(changes.size())); };
-        if (const Result<> unpacked = folder.needsUnpacking
-                                          ? unpackPack(work.source, folder.changes.home, isStopped)
-                                          : Result<>();
-            !unpacked)
-            return tl::unexpected(unpacked.error());
-        changes.append(folder.changes);
-    }
-    return applyToHomes(changes, planToJson(work.plan), progress)
-        .map([](const QList<AppliedHome> &homes) {
-            QStringList paths;
-            for (const AppliedHome &home : homes) {
-                for (const QString &file : home.files)
-                    paths.append(home.home + u'/' + file);
-            }
-            return paths;
-        });
+    QList<LocalFolder> localFolders;
+    for (const HomeReview &folder : folders)
+        localFolders.append({folder.changes, folder.needsUnpacking, folder.previousHome});
+    return deployLocally(work, localFolders, progress).map([&notes](const LocalResult &result) {
+        notes = result.notes;
+        QStringList paths;
+        for (const AppliedHome &home : result.homes) {
+            for (const QString &file : home.files)
+                paths.append(home.home + u'/' + file);
+        }
+        return paths;
+    });
 }
 
 } // namespace
@@ -179,6 +171,9 @@ DeployMessage HomesTarget::plannedMessage() const
     if (const auto unpacked = std::ranges::count_if(m_toWrite, &HomeReview::needsUnpacking))
         sentences.append(
             tr("The product pack is unpacked into %n folders first.", nullptr, int(unpacked)));
+    if (!std::ranges::all_of(m_toWrite, &QString::isEmpty, &HomeReview::previousHome))
+        sentences.append(tr("A node that moves takes its settings, node ID, index and applications "
+                            "along. Its old folder remains for undo."));
     sentences.append(m_toWrite.isEmpty()
                          ? tr("The chosen folders match the plan.")
                          : tr("A backup is kept in das-setup-backup of each installation folder."));
@@ -249,9 +244,10 @@ void HomesTarget::start()
         homes.append(folder.changes.home);
     markHomesUnderWay(homes);
     m_fields->setEnabled(false);
-    startWork([folders = m_toWrite, work = workOf(session())](const Progress &progress) {
-        return writeFolders(folders, work, progress);
-    });
+    startWork(
+        [folders = m_toWrite, work = workOf(session()), notes = m_notes](const Progress &progress) {
+            return writeFolders(folders, work, progress, *notes);
+        });
 }
 
 QString HomesTarget::showProgress(int done)
@@ -343,12 +339,13 @@ void HomesTarget::finishWork(const Result<QStringList> &paths)
     if (paths) {
         m_isResultShown = true;
         m_model->setAll(DeployState::Done);
-        return emit finished(
-            DeployPhase::Written,
-            {u"ok"_s, tr("Deployed to %n nodes", nullptr, count()),
-             tr("%n files changed. You can undo this deployment on the Backups tab.", nullptr,
-                int(paths->size())),
-             tr("&Restore...")});
+        const QString summary =
+            tr("%n files changed. You can undo this deployment on the Backups tab.", nullptr,
+               int(paths->size()));
+        return emit finished(DeployPhase::Written,
+                             {m_notes->isEmpty() ? u"ok"_s : u"warning"_s,
+                              tr("Deployed to %n nodes", nullptr, count()),
+                              (QStringList(summary) + *m_notes).join(u'\n'), tr("&Restore...")});
     }
     m_model->setAll(DeployState::Failed);
     if (isStopAsked())

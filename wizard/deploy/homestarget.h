@@ -53,7 +53,9 @@ private:
     PlanTable *m_table;
     QFutureWatcher<QList<HomeReview>> m_watcher;
     Reading m_reading = Reading::Outdated;
-    QList<HomeReview> m_reviews;  ///< The folders of all nodes, in plan order.
+    QList<HomeReview> m_reviews; ///< The folders of all nodes, in plan order.
+    /// The notes of the last deployment. Its worker thread writes them before it finishes.
+    std::shared_ptr<QStringList> m_notes = std::make_shared<QStringList>();
     QList<HomeReview> m_toWrite;  ///< The folders that will change.
     bool m_isResultShown = false; ///< True while the page shows a successful deployment.
 };

@@ -19,7 +19,8 @@ NodeTask newDiffTask(ClusterPreview &preview, const ChangeReview &review)
             showing = NodeDiffs(PasswordVisibility::Shown)](
                int index, const NodeChanges &changes,
                const CancelCheck & /*isCancelled*/) mutable -> Result<JobEnd> {
-        NodePreview node{changes.nodeId, review.baseline(index), {}, changes.refusalReason};
+        NodePreview node{
+            changes.nodeId, review.baseline(index), {}, changes.refusalReason, review.move(index)};
         for (const FileChange &file : changes.files) {
             const FileDiff masked = masking.cachedUnifiedDiff(changes.nodeId, file);
             const bool hasSecret = masked.unified.contains(kMaskedPassword);
@@ -82,6 +83,12 @@ int ClusterPreview::changedNodeCount() const
 {
     return int(std::ranges::count_if(
         nodes, [](const NodePreview &node) { return !node.files.isEmpty(); }));
+}
+
+int ClusterPreview::movingNodeCount() const
+{
+    return int(std::ranges::count_if(
+        nodes, [](const NodePreview &node) { return node.move.has_value(); }));
 }
 
 int ClusterPreview::lineCount() const

@@ -28,6 +28,7 @@ struct NodePreview {
     Baseline baseline = Baseline::OriginalFiles;
     QList<FilePreview> files;
     QString refusalReason; ///< The reason why the changes cannot be deployed, if there is one.
+    std::optional<FolderMove> move = {}; ///< Set if the node moves to another installation folder.
 };
 
 /// The pending changes of the nodes, in plan order. Without a product pack, nodes that have neither
@@ -40,6 +41,8 @@ struct ClusterPreview {
 
     int fileCount() const;
     int changedNodeCount() const;
+    int movingNodeCount() const;
+    bool hasChanges() const { return fileCount() > 0 || movingNodeCount() > 0; }
     int lineCount() const; ///< Returns the number of added and removed lines.
 };
 

@@ -84,9 +84,9 @@ void ChangeSummary::refresh()
     if (unknownCount > 0)
         values.append(tr("%n nodes were not compared, because the product pack is missing.",
                          nullptr, unknownCount));
-    showText(unknownCount > 0           ? u"warning"_s
-             : preview.fileCount() == 0 ? u"ok"_s
-                                        : QString(),
+    showText(unknownCount > 0        ? u"warning"_s
+             : !preview.hasChanges() ? u"ok"_s
+                                     : QString(),
              pendingChangesHeadline(preview), values,
              QStringList(restartSentence(preview)) + passwordSentences() +
                  baselineSentences(preview));

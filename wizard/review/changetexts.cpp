@@ -72,6 +72,22 @@ QStringList describeChanges(const NodePreview &node)
     return texts;
 }
 
+/// Returns a line for each different move, with the nodes that make it.
+QStringList moveLines(const ClusterPreview &preview)
+{
+    QMap<QString, QStringList> nodesByMove;
+    for (const NodePreview &node : preview.nodes) {
+        if (node.move)
+            nodesByMove[node.move->description()].append(node.nodeId);
+    }
+    QStringList lines;
+    for (const auto &[description, nodes] : nodesByMove.asKeyValueRange())
+        lines.append(nodes.join(u", "_s) + u": "_s + description);
+    if (const qsizetype hidden = lines.size() - kMaxValueLines + 1; hidden > 1)
+        return lines.first(kMaxValueLines - 1) << Text::tr("%n more changes", nullptr, int(hidden));
+    return lines;
+}
+
 QString baselineSentence(Baseline baseline)
 {
     switch (baseline) {
@@ -104,6 +120,8 @@ QString editTitle(const QString &editId)
 
 QString pendingChangesHeadline(const ClusterPreview &preview)
 {
+    if (preview.fileCount() == 0 && preview.movingNodeCount() > 0)
+        return Text::tr("%n nodes will move to new folders", nullptr, preview.movingNodeCount());
     if (preview.fileCount() == 0)
         return Text::tr("No pending changes");
     return Text::tr("%1 on %2 will change", "28 files, 7 nodes")
@@ -127,7 +145,7 @@ QStringList changedValueLines(const ClusterPreview &preview)
         }
     }
     const qsizetype shownCount = texts.size() > kMaxValueLines ? kMaxValueLines - 1 : texts.size();
-    QStringList lines;
+    QStringList lines = moveLines(preview);
     for (const QString &text : texts.first(shownCount)) {
         const QStringList &nodes = nodesByText[text];
         lines.append(Text::tr("%1 (%2)").arg(
@@ -154,6 +172,8 @@ QString restartSentence(const ClusterPreview &preview)
     if (effects.contains(EditEffect::SplitsCluster))
         return Text::tr("Running servers must restart, and servers with the old and the new values "
                         "do not form one cluster.");
+    if (preview.movingNodeCount() > 0)
+        return Text::tr("The server of a node stops while it moves, one node at a time.");
     if (effects.contains(EditEffect::NeedsRestart))
         return Text::tr("Running servers must restart to use the new values.");
     return effects.isEmpty() ? QString() : Text::tr("Running servers need no restart.");

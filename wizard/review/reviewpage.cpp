@@ -4,6 +4,7 @@
 #include "product/jarbutton.h"
 #include "review/changesummary.h"
 #include "review/changesview.h"
+#include "review/changetexts.h"
 #include "review/plannedchanges.h"
 #include "widgets/controls.h"
 
@@ -45,8 +46,8 @@ StepStatus ReviewPage::status() const
         break;
     }
     const int fileCount = m_changes.preview().fileCount();
-    const QString summary =
-        fileCount == 0 ? tr("No pending changes") : tr("%n files will change", nullptr, fileCount);
+    const QString summary = fileCount == 0 ? pendingChangesHeadline(m_changes.preview())
+                                           : tr("%n files will change", nullptr, fileCount);
     return {.summary = summary};
 }
 

@@ -8,7 +8,7 @@
     bundle: "{{ das_bundle }}"
     arguments: "{{ ['lock' if das_needs_restart else 'install'] + das_acquire_options + das_service_option + das_run_options }}"
     passwords: "{{ das_passwords }}"
-    pack: "{{ [playbook_dir, das_pack_zip | expanduser] | path_join if das_is_missing else '' }}"
+    pack: "{{ [playbook_dir, das_pack_zip | expanduser] | path_join if das_is_missing and not das_needs_restart else '' }}"
   register: das_install
   ignore_errors: true
   ignore_unreachable: true

@@ -20,7 +20,7 @@ das_acquire_options: >-
 
 # These variables describe the node as it was at the beginning of the run.
 das_lines: "{{ das_status.output.splitlines() }}"
-das_is_missing: "{{ 'installed=no' in das_lines }}"
+das_is_missing: "{{ 'installed=no' in das_lines or 'planned_installed=no' in das_lines }}"
 das_is_running: "{{ das_status.output is search('^server=.', multiline=true) }}"
 das_last_backup: "{{ das_status.output | regex_findall('^backup=(.+)', multiline=true) | last | default('-') }}"
 das_last_deployment: "{{ das_status.output | regex_findall('^backup_record=id=(.*)', multiline=true) | last | default('') }}"

@@ -1,0 +1,223 @@
+#include "deploy/localdeployment.h"
+
+#include "apply/asowner.h"
+#include "cluster/clusterinspector.h"
+#include "pack/packproduct.h"
+#include "pack/packsurvey.h"
+#include "pack/unpack.h"
+#include "plan/planjson.h"
+#include "profile/profilecatalog.h"
+#include "support/fileio.h"
+#include "support/text.h"
+
+#include <QDir>
+#include <QFileInfo>
+#include <QProcess>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// Runs a command of node.sh for `node` on this computer, and returns its output.
+Result<QList<PorcelainLine>> runLocalCommand(const ProductProfile &profile, const ClusterPlan &plan,
+                                             const NodePlan &node, const QStringList &arguments)
+{
+    const QList<NodeChanges> predicted = predictStartScriptChanges(profile, plan);
+    const NodeChanges &changes = *std::ranges::find(predicted, node.id, &NodeChanges::nodeId);
+    const NodeOutput result =
+        runOnThisComputer({.host = {},
+                           .script = NodeScripts(profile, plan).shortScriptFor(node, changes),
+                           .arguments = arguments + QStringList{u"--porcelain"_s, node.home}},
+                          [] { return false; });
+    if (result.failure)
+        return fail(result.failure->cause, node.home);
+    return parsePorcelain(result.output);
+}
+
+Result<> checkLocalFolders(const ClusterWork &work, const QList<LocalFolder> &folders)
+{
+    QHash<QString, QString> nodeIdByFolder;
+    for (const auto &[changes, needsPack, previousHome] : folders) {
+        QString &nodeId = nodeIdByFolder[QDir::cleanPath(changes.home)];
+        if (!nodeId.isEmpty() && (needsPack || !previousHome.isEmpty()))
+            return fail(Text::tr("%1 and %2 have the same installation folder; choose another one")
+                            .arg(nodeId, changes.nodeId),
+                        changes.home);
+        nodeId = changes.nodeId;
+        if (needsPack && !QFileInfo(work.source).isFile())
+            return fail(Text::tr("%1: unpack the product pack there, or choose its zip")
+                            .arg(changes.nodeId),
+                        changes.home);
+        const Result<std::unique_ptr<PackSource>> previous = openPack(previousHome);
+        if (previous && serverProcessId(**previous, *work.profile) != 0)
+            return fail(Text::tr("stop the server of %1 first: it runs in %2, and moves to %3")
+                            .arg(changes.nodeId, previousHome, changes.home));
+    }
+    return {};
+}
+
+/// A node can only move to a folder of the same user, which matters if root unpacks the pack.
+Result<> unpackLocalFolder(const ClusterWork &work, const LocalFolder &folder,
+                           const CancelCheck &isCancelled)
+{
+    const QString &home = folder.changes.home;
+    return unpackPack(work.source, home, isCancelled).and_then([&]() -> Result<> {
+        const QFileInfo previous(folder.previousHome);
+        if (!previous.exists() || previous.ownerId() == QFileInfo(home).ownerId())
+            return {};
+        const QString owner = u"%1:%2"_s.arg(previous.ownerId()).arg(previous.groupId());
+        if (QProcess::execute(u"chown"_s, {u"-hR"_s, owner, home}) != 0)
+            return fail(Text::tr("cannot be given to the owner of %1; deploy as that user")
+                            .arg(folder.previousHome),
+                        home);
+        return {};
+    });
+}
+
+QList<BackupSet> appliedBackupsOf(const QString &home)
+{
+    QList<BackupSet> backups = listBackups(home).value_or(QList<BackupSet>());
+    backups.removeIf([](const BackupSet &backup) { return backup.state == BackupState::Restored; });
+    return backups;
+}
+
+/// Moves the node, and adds the plan to the backup of that move, because its undo needs the plan.
+Result<> moveLocalNode(const ClusterWork &work, const LocalFolder &folder, QStringList &notes)
+{
+    const NodePlan &node = *work.plan.node(folder.changes.nodeId);
+    const Result<QList<PorcelainLine>> output = runLocalCommand(
+        *work.profile, work.plan, node, {u"move"_s, u"--from"_s, folder.previousHome});
+    if (!output)
+        return tl::unexpected(output.error());
+    for (const QString &file : porcelainValues(*output, "update_notes"_L1))
+        notes.append(node.id + u": "_s + updateNotesMessage(file));
+    const AsOwner ownerScope({node.home});
+    const QList<BackupSet> backups = appliedBackupsOf(node.home);
+    return backups.isEmpty()
+               ? Result<>()
+               : writeMetadataFile(backups.last(), kBackupPlanFileName, planToJson(work.plan));
+}
+
+/// The last deployment to a folder, which has moved a node there.
+struct LastMove {
+    QString previousHome;
+    QString restoreTo; ///< The last backup before that deployment, or "-".
+    Result<ClusterPlan> plan;
+};
+
+/// A deployment that moves a node and also changes files leaves two backups with the same plan.
+std::optional<LastMove> lastMoveTo(const QString &home)
+{
+    const AsOwner ownerScope({home});
+    QList<BackupSet> backups = appliedBackupsOf(home);
+    const auto read = [](const BackupSet &backup, const QString &name) {
+        return readRegularFile(backup.folder() + u'/' + name).value_or(QByteArray());
+    };
+    const QByteArray plan =
+        backups.isEmpty() ? QByteArray() : read(backups.last(), kBackupPlanFileName);
+    for (int i = 0; i < (plan.isEmpty() ? 1 : 2) && !backups.isEmpty(); ++i) {
+        const BackupSet backup = backups.takeLast();
+        const QString from =
+            porcelainValues(parsePorcelain(read(backup, u"deployment"_s)), "from"_L1).value(0);
+        if (!from.isEmpty() && read(backup, kBackupPlanFileName) == plan)
+            return LastMove{from, backups.isEmpty() ? u"-"_s : backups.last().name,
+                            planFromJson(plan, {})};
+    }
+    return std::nullopt;
+}
+
+/// The owner of the folder can forge the plan. That gains nothing, because node.sh changes only
+/// links and units that already lead to this folder.
+Result<> undoLocalMove(const QString &home, const LastMove &move, EditedFilePolicy editedFilePolicy)
+{
+    QStringList arguments{u"undo"_s, u"--to"_s, move.restoreTo};
+    if (editedFilePolicy == EditedFilePolicy::Replace)
+        arguments.append(u"--force"_s);
+    const ProductProfile *profile = move.plan ? profileById(move.plan->product) : nullptr;
+    for (NodePlan node : profile == nullptr ? QList<NodePlan>() : move.plan->nodes) {
+        if (QFileInfo(node.home) != QFileInfo(home))
+            continue;
+        node.home = QFileInfo(home).absoluteFilePath();
+        return runLocalCommand(*profile, *move.plan, node, arguments).map([](const auto &) {});
+    }
+    return fail(Text::tr("the node has moved here from %1; undo that over SSH, or run \"sh "
+                         "das-setup/node.sh undo\" in this folder")
+                    .arg(move.previousHome),
+                home);
+}
+
+Result<> checkNodeIsStillIn(const QString &home)
+{
+    const Result<RecognisedPack> recognised =
+        openPack(home).and_then([](const auto &pack) { return recognisePack(*pack, {}); });
+    const QString successor = recognised && recognised->profile != nullptr
+                                  ? successorOfHome(*recognised->profile, home)
+                                  : QString();
+    if (successor.isEmpty())
+        return {};
+    return fail(Text::tr("the node has moved to %1; use that folder instead").arg(successor), home);
+}
+
+} // namespace
+
+std::optional<FolderMove> localMoveOf(const NodeStart &source, const ClusterPlan &plan)
+{
+    if (source.node.localFolder == plan.node(source.node.id)->localFolder)
+        return std::nullopt;
+    return FolderMove{source.node.localFolder, source.node.home};
+}
+
+Result<LocalResult> deployLocally(const ClusterWork &work, const QList<LocalFolder> &folders,
+                                  const Progress &progress)
+{
+    if (const Result<> checked = checkLocalFolders(work, folders); !checked)
+        return tl::unexpected(checked.error());
+    QList<HomeChanges> changes;
+    for (const LocalFolder &folder : folders) {
+        const auto isStopped = [&] { return progress && !progress(int(changes.size())); };
+        if (const Result<> unpacked =
+                folder.needsUnpacking ? unpackLocalFolder(work, folder, isStopped) : Result<>();
+            !unpacked)
+            return tl::unexpected(unpacked.error());
+        changes.append(folder.changes);
+    }
+    QStringList notes;
+    for (const LocalFolder &folder : folders) {
+        if (const Result<> moved =
+                folder.previousHome.isEmpty() ? Result<>() : moveLocalNode(work, folder, notes);
+            !moved)
+            return tl::unexpected(moved.error());
+    }
+    return applyToHomes(changes, planToJson(work.plan), progress)
+        .map([&notes](const QList<AppliedHome> &homes) {
+            return LocalResult{homes, notes};
+        });
+}
+
+Result<RestoreOutcome> undoLocally(const QStringList &homes, EditedFilePolicy editedFilePolicy)
+{
+    QMap<QString, LastMove> moves;
+    QStringList otherHomes;
+    for (const QString &home : homes) {
+        if (const Result<> checked = checkNodeIsStillIn(home); !checked)
+            return tl::unexpected(checked.error());
+        if (const std::optional<LastMove> move = lastMoveTo(home))
+            moves.insert(home, *move);
+        else
+            otherHomes.append(home);
+    }
+    Result<RestoreOutcome> outcome = restoreHomes(otherHomes, editedFilePolicy);
+    if (!outcome || !outcome->edited.isEmpty())
+        return outcome;
+    for (const auto &[home, move] : moves.asKeyValueRange()) {
+        if (const Result<> undone = undoLocalMove(home, move, editedFilePolicy); !undone)
+            return tl::unexpected(undone.error());
+        outcome->homes.append(
+            {.home = move.previousHome, .backup = {}, .files = {}, .leftHome = home});
+    }
+    return outcome;
+}
+
+} // namespace das

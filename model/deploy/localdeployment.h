@@ -1,0 +1,43 @@
+#pragma once
+
+/// \file
+/// Deploys to installation folders on this computer, and undoes that. The command line and the
+/// window both call these functions. model/apply/ writes the files, and node.sh moves a node to a
+/// new folder, as it does on a host.
+
+#include "apply/applyhomes.h"
+#include "apply/restorehomes.h"
+#include "home/previoushome.h"
+#include "work/clusterwork.h"
+
+namespace das {
+
+/// What a deployment does with one installation folder on this computer.
+struct LocalFolder {
+    HomeChanges changes;
+    bool needsUnpacking = false; ///< True if the product pack must be unpacked there first.
+    QString previousHome = {};   ///< The folder from which the node moves here, if any.
+};
+
+struct LocalResult {
+    QList<AppliedHome> homes; ///< The folders in which files were written.
+    QStringList notes;        ///< What the user should read or do next, each with its node ID.
+};
+
+/// Returns the move of a node that startsAsTheyAre() has found in another folder than its `home`.
+std::optional<FolderMove> localMoveOf(const NodeStart &source, const ClusterPlan &plan);
+
+/// Unpacks the product pack where it is missing, moves nodes one at a time, and then writes the
+/// changes to all folders or to none.
+///
+/// Fails before the first change if the pack is needed and is not a zip, or if the server of a
+/// moving node runs. After a later failure, unpacked folders remain and moved nodes stay moved.
+Result<LocalResult> deployLocally(const ClusterWork &work, const QList<LocalFolder> &folders,
+                                  const Progress &progress = {});
+
+/// Undoes the last deployment like restoreHomes(). If that deployment has moved a node, the node
+/// returns to its previous folder, which RestoredHome::home then names. Also fails if the server of
+/// such a node runs, or if a node has left one of `homes`.
+Result<RestoreOutcome> undoLocally(const QStringList &homes, EditedFilePolicy editedFilePolicy);
+
+} // namespace das

@@ -1,0 +1,408 @@
+# Moves a node to another installation folder of its host, which is how its product pack is updated (facts: files, updated pack).
+#
+# The node takes its settings, applications, data and backups along, and the folder that it leaves stays complete. Until a move is
+# finished, all commands work in the folder that the node is in. Then `home` is that folder, and `planned_home` is the one that the
+# command has named. Only "install" and "undo" move a node. These files in das-setup-backup/ belong to a move:
+#     moved-to          the folder that the node is in instead of this one. A folder also has this file while it is being filled.
+#     pack-files        the files of this folder's own pack, which are neither replaced nor copied as applications
+#     received-files    the applications and jars that moves have copied to this folder
+#     replaced/PATH     a file that a move has replaced or removed
+#     update-notes.txt  the differences that the administrator should review
+
+# Finding the folder that the node is in. model/home/previoushome.cpp follows the same rules.
+
+use_signs="$log ${analytics_folder:-.}/wso2carbon.pid $index_id_files das-setup-backup/pack-files das-setup-backup/received-files"
+
+# Succeeds if FOLDER is or was the folder of a node, and so is more than an unpacked pack.
+is_used() { # FOLDER
+    for sign in $use_signs; do
+        [ ! -e "$1/$sign" ] || return 0
+    done
+    return 1
+}
+
+has_same_owner() { # FOLDER
+    [ "$(stat -L -c %u -- "$1" 2>/dev/null)" = "$owner" ]
+}
+
+# Sets `last_home` to the folder in which the moves from $home end. The owner can forge them, so they never lead to another user.
+follow_moves() {
+    last_home=$home visited=$newline$home$newline
+    while [ -f "$last_home/das-setup-backup/moved-to" ]; do
+        successor=$(as_owner head -n 1 -- "$last_home/das-setup-backup/moved-to")
+        case $visited in
+        *"$newline$successor$newline"*) break ;;
+        esac
+        { [ "$successor" != "${successor#/}" ] && has_same_owner "$successor" && is_used "$successor"; } || break
+        last_home=$successor visited=$visited$successor$newline
+    done
+}
+
+# Succeeds if $home is configured as this member of this cluster. The address can be a variable that the server gets at its start.
+has_identity_of_node() {
+    clustering=$(as_owner cat -- "$home/$configuration/axis2/axis2.xml" | tr -d '[:space:]')
+    say "$clustering" | grep -F -e "\"domain\">$domain<" | grep -F -e "\"localMemberPort\">$cluster_port<" |
+        grep -q -F -e "\"localMemberHost\">$address<" -e '"localMemberHost">$'
+}
+
+# Prints "RANK USER FOLDER" if FOLDER is or was this node's. The rank is 1 if its server runs, 2 if --from names it, and otherwise 3.
+print_predecessor() ( # FOLDER
+    porcelain=''
+    # shellcheck disable=SC3013 # Every current shell has -ef.
+    [ -n "$1" ] && [ ! "$1" -ef "$home" ] && { [ "$1" = "$snapshot_home" ] || is_used "$1"; } || exit
+    home=$(CDPATH='' cd -- "$1" && pwd -P) && find_owner || exit
+    found_version=$(as_owner head -n 1 -- "$home/bin/version.txt") && check_version && has_identity_of_node || exit
+    follow_moves && set_home "$last_home"
+    if [ -n "$(server_process)" ]; then rank=1; elif [ "$1" = "$earlier_home" ]; then rank=2; else rank=3; fi
+    say "$rank $account $home"
+)
+
+print_linked_predecessor() { # LINK KIND
+    [ "$2" = home ] || [ ! -h "$1" ] || print_predecessor "$(readlink -f -- "$1" | sed "s|/$analytics_folder\$||")" || :
+}
+
+# Sets `last_home` and `last_account` if the node is still in another folder than $home, which is missing or was never used.
+find_predecessor() {
+    find_parent "$home"
+    candidates=$({
+        for candidate in "$earlier_home" "$snapshot_home" "$parent"/*; do print_predecessor "$candidate"; done
+        each_link print_linked_predecessor
+    } 2>/dev/null | sort -u)
+    [ -n "$candidates" ] || return 0
+    candidates=$(say "$candidates" | grep "^${candidates%% *} " | cut -d ' ' -f 2-)
+    last_account=${candidates%% *} last_home=${candidates#* }
+    if [ "$candidates" != "${candidates%"$newline"*}" ]; then
+        refuse "several folders contain $node: $(say "$candidates" | cut -d ' ' -f 2- | tr '\n' ' ')- move the outdated ones out of $parent"
+    fi
+    # Any user can create a folder that looks like this node's. It counts only if it has the right owner, or if the caller has named it.
+    if [ -z "$is_missing" ]; then
+        [ "$account" = "$last_account" ] || refuse "$node is in $last_home, which belongs to $last_account. To move it, run: chown -R $last_account: '$home'"
+    elif [ "$user" = 0 ] && [ "$last_home" != "$earlier_home" ] && [ "$last_home" != "$snapshot_home" ]; then
+        [ "${wanted_owner:-$(stat -L -c %U -- "$home" 2>/dev/null || stat -L -c %U -- "$(existing_parent "$home")")}" = "$last_account" ] ||
+            refuse "$node is in $last_home, which belongs to $last_account. To move it, name that user as the owner, with --owner"
+    fi
+}
+
+# A trial installation in another folder than the plan's must leave the node alone.
+is_meant_for_node() {
+    [ -n "$cluster_port" ] || return 1
+    # shellcheck disable=SC3013 # Every current shell has -ef.
+    [ -n "$earlier_home" ] || [ -z "$plan_home" ] || [ "$home" = "${plan_home%/}" ] || [ "$home" -ef "$plan_home" ]
+}
+
+# Continues in the folder that the node is in, if that is not $home.
+enter_current_home() {
+    planned_home='' last_home=$home last_account=${account:-}
+    if [ -z "$is_missing" ] && { is_used "$home" || [ -f "$backups/moved-to" ]; }; then
+        follow_moves
+    elif is_meant_for_node; then
+        find_predecessor
+    fi
+    [ "$last_home" != "$home" ] || return 0
+    planned_home=$home is_planned_missing=$is_missing is_missing=''
+    set_home "$last_home"
+    find_owner
+    [ "$account" = "$last_account" ] || refuse "$home has changed its owner: try again"
+    [ -n "$porcelain" ] || complain "$node is in $home, and not in $planned_home"
+}
+
+# Preparing a move from $home to $next_home, while the server may still run.
+
+verify_link_can_follow() { # LINK KIND
+    ! is_our_link "$1" || [ -w "$(existing_parent "$1")" ] || refuse "the symbolic link $1 must lead to $next_home: run this as root"
+}
+
+is_unit_for_home() {
+    grep -q -s -F -e "ExecStart=/bin/sh $(unit_program "$home")" "$unit"
+}
+
+print_data_megabytes() {
+    du -s -k -- "$server_home"/repository/data* "$server_home/cep_persistence" 2>/dev/null | awk '{ sum += $1 } END { print int(sum / 1024) + 1 }'
+}
+
+# Refuses if the node cannot move.
+verify_move() {
+    case $next_home/ in "$home"/*) refuse "$next_home is inside $home: choose a folder beside it" ;; esac
+    [ -d "$next_home" ] && next_parent=$next_home || next_parent=$(existing_parent "$next_home")
+    [ -w "$next_parent" ] || refuse "$(explain_unwritable "$next_parent")"
+    each_link verify_link_can_follow
+    [ "$user" = 0 ] || ! is_unit_for_home || refuse "the service $service must start the server in $next_home: run this as root"
+    other_service=$(plan_home='' && find_other_service)
+    [ -z "$other_service" ] || refuse "$other_service would start the server in $home at boot: disable it, or change it to $next_home"
+    needed=$(call_as_owner print_data_megabytes) free=$(print_free_megabytes "$next_parent")
+    [ "$free" -gt "$needed" ] || refuse "$next_parent has $free MB free, but the copy of the index needs $needed MB: make room there"
+}
+
+check_move() {
+    if reason=$(porcelain=1 next_home=$planned_home && verify_move); then
+        passed "$node can move from $home to $planned_home"
+    else
+        failed "${reason#error=}"
+    fi
+}
+
+prepare_move() {
+    next_home=$planned_home
+    verify_move
+    [ -z "$is_planned_missing" ] || (folder_argument=$next_home wanted_owner=$account run_id='' && locate_folder && unpack_home) || exit
+    next_home=$(CDPATH='' cd -- "$next_home" && pwd -P) || exit 2
+}
+
+# Prints the folder that the node was in before the backups after `undo_target`, if it has moved since.
+print_home_before_undo() {
+    find_backups
+    for name in $applied; do
+        read_record "$backups/$name" from
+        if [ -n "$value" ] && is_after_undo_target "$name"; then
+            [ "$value" = "$home" ] || say "$value"
+            return
+        fi
+    done
+}
+
+prepare_move_back() {
+    next_home=$(call_as_owner print_home_before_undo)
+    [ -n "$next_home" ] || return 0
+    if [ "$next_home" = "${next_home#/}" ] || ! has_same_owner "$next_home" || ! as_owner test -f "$next_home/bin/version.txt"; then
+        refuse "$node cannot return to $next_home, because that folder no longer contains its server: unpack the earlier pack in a new folder, and deploy to it"
+    fi
+    verify_move
+}
+
+require_stopped_for_move() { # OPTION
+    [ -z "$(server_process)" ] || refuse "the server runs in $home: stop it first, or use \"node.sh restart $1\""
+}
+
+# Copying. These functions run as the owner of both folders, while the server is stopped.
+
+# Prints "CHECKSUM SIZE PATH" for each file, "link 0 PATH" for each symbolic link and "folder MODE PATH" for each folder in PATHS.
+list_files() ( # FOLDER PATHS
+    cd -- "$1" && say "$2" | while IFS= read -r path; do
+        [ ! -e "$path" ] || find "$path" -type f -exec cksum {} + -o -type l -exec printf 'link 0 %s\n' {} + -o \
+            -type d -exec stat -c 'folder %a %n' {} + || exit
+    done
+)
+
+is_listed() { # PATH LIST...
+    listed_path=$1
+    shift
+    cat -- "$@" 2>/dev/null | grep -q -x -F -e "$listed_path"
+}
+
+add_update_note() { # PATH TEXT
+    is_listed "$1: $2" "$next_backups/update-notes.txt" || printf '%s: %s\n' "$1" "$2" >>"$next_backups/update-notes.txt"
+}
+
+# Takes PATH out of the next folder. Its first version is kept.
+set_aside() { # PATH
+    [ -e "$next_home/$1" ] || [ -h "$next_home/$1" ] || return 0
+    replaced=$next_backups/replaced/$1
+    if [ -e "$replaced" ]; then rm -rf -- "${next_home:?}/$1"; else mkdir -p -- "${replaced%/*}" && mv -- "$next_home/$1" "$replaced"; fi &&
+        find "$replaced" -type l -exec rm -f -- {} + # lock_files accepts no link among the backups.
+}
+
+carry_file() { # PATH
+    find_parent "$next_home/$1"
+    set_aside "$1" && make_folder "$parent" && cp -a -- "$home/$1" "$next_home/$1"
+}
+
+# The node's version of a setting always wins. A difference needs no review if deployments have caused all of it.
+carry_setting() { # PATH
+    if is_listed "$1" "$next_backups/pack-files"; then
+        find_original "$1"
+        find_hash "$original"
+        has_hash "$next_home/$1" "$hash" ||
+            add_update_note "$1" "The node keeps its own version. Compare it with the pack's version in das-setup-backup/replaced."
+    elif [ ! -e "$next_home/$1" ] && is_listed "$1" "$backups/pack-files"; then
+        return 0
+    fi
+    ! grep -q -s -F -e "$home/" -- "$home/$1" || add_update_note "$1" "It names $home. Correct that before you delete that folder."
+    carry_file "$1"
+}
+
+# Succeeds if PATH is a jar, and the next folder's pack has the same jar in another version.
+has_other_version() { # PATH
+    jar_name=${1##*/}
+    [ "$1" != "${1%.jar}" ] && sed -n 's/[-_][0-9][^/]*\.jar$//p' "$next_backups/pack-files" 2>/dev/null |
+        grep -q -x -F -e "${1%/*}/${jar_name%%[-_][0-9]*}"
+}
+
+# The pack's version of an application or a jar always wins, because that is what an update corrects.
+carry_addition() { # PATH
+    if is_listed "$1" "$next_backups/pack-files" || has_other_version "$1"; then
+        add_update_note "$1" "The pack's version is used. If you had changed this file, compare it with the one in $home."
+    elif ! is_listed "$1" "$backups/pack-files"; then
+        printf '%s\n' "$1" >>"$next_backups/received-files" && carry_file "$1"
+    fi
+}
+
+# Runs COMMAND PATH for each file in PATHS that the next folder lacks or has in another version.
+each_different_file() { # COMMAND PATHS
+    list_files "$next_home" "$2" >"$backups/new/theirs" && list_files "$home" "$2" >"$backups/new/ours" || return 1
+    awk 'FILENAME == ARGV[1] { known[$0]; next } !($0 in known)' "$backups/new/theirs" "$backups/new/ours" | sort -u -k 3 >"$backups/new/different"
+    while read -r kind folder_mode different_path; do
+        application=${different_path#*/webapps/}
+        # shellcheck disable=SC3013 # Every current shell has -ef.
+        if [ "$home/$different_path" -ef "$next_home/$different_path" ]; then
+            continue # Both folders share it through a link.
+        elif [ -f "$home/${different_path%"$application"}${application%%/*}.war" ]; then
+            continue # The server has unpacked it from that archive.
+        elif [ "$kind" = folder ]; then
+            make_folder "$next_home/$different_path" && chmod "$folder_mode" "$next_home/$different_path" || return 1
+        else
+            "$1" "$different_path" </dev/null || return 1
+        fi
+    done <"$backups/new/different"
+}
+
+# A node that returns to a folder must not find the applications there that were deleted in the meantime.
+drop_deleted_additions() {
+    cat -- "$backups/received-files" "$next_backups/received-files" 2>/dev/null | while IFS= read -r path; do
+        [ -e "$home/$path" ] || [ -h "$home/$path" ] || set_aside "$path" || exit
+    done
+}
+
+note_patches() {
+    [ -e "$next_backups/pack-files" ] || return 0
+    for patch in "$home/$patch_folder"/*/; do
+        patch=${patch#"$home"/}
+        [ ! -d "$home/$patch" ] || [ -d "$next_home/$patch" ] || [ "$patch" = "$patch_folder/patch0000/" ] ||
+            add_update_note "$patch" "This patch is not copied, because it could undo the update. Copy it from $home if you still need it."
+    done
+}
+
+# Copies the index with its queue, the embedded databases and the event processor's state. A folder can be a mount point.
+carry_data() {
+    for data in "$server_home"/repository/data* "$server_home/cep_persistence"; do
+        copy=$next_home${data#"$home"}
+        # shellcheck disable=SC3013 # Every current shell has -ef.
+        if [ ! -e "$data" ] || [ "$data" -ef "$copy" ]; then continue; fi
+        rm -rf -- "$copy" 2>/dev/null
+        if [ -d "$copy" ]; then [ -z "$(ls -A -- "$copy")" ] && cp -a -- "$data/." "$copy"; else cp -a -- "$data" "$copy"; fi && continue
+        rm -rf -- "$copy" # The server needs the disk space to start again.
+        return 1
+    done
+}
+
+carry_backups() {
+    rm -rf -- "$next_backups"/*Z-*
+    for entry in "$backups"/*Z-* "$backups/history" "$backups/cluster.json"; do
+        [ ! -e "$entry" ] || cp -a -- "$entry" "$next_backups/" || return 1
+    done
+}
+
+# The backup of a move has no files. Its record names the folder to which "undo" returns.
+add_backup_of_move() {
+    start_command=$(current_start_command)
+    find_backups
+    backup=$next_backups/$(new_backup_name)
+    mkdir -- "$backup" && touch -- "$backup/list" "$backup/folders" && { print_record && printf 'from=%s\n' "$home"; } >"$backup/deployment"
+}
+
+write_moved_to() { # FOLDER SUCCESSOR
+    mark_file=$1/das-setup-backup/moved-to
+    mkdir -p -- "${mark_file%/*}" && printf '%s\n' "$2" >"$mark_file.tmp" && mv -f -- "$mark_file.tmp" "$mark_file"
+}
+
+list_pack_files() {
+    list_files "$next_home" "$setting_paths$newline$addition_paths" >"$backups/new/theirs" &&
+        sed '/^folder /d; s/^[^ ]* [^ ]* //' "$backups/new/theirs" >"$next_backups/pack-files.tmp" &&
+        mv -- "$next_backups/pack-files.tmp" "$next_backups/pack-files"
+}
+
+# The files of a node can be readable by all, and still be private because of the folders above them.
+copy_modes_of_folders() {
+    for folder in '' "${server_home#"$home"}/repository"; do
+        chmod "$(stat -L -c %a -- "$home$folder")" "$next_home$folder" || return 1
+    done
+}
+
+fill_next_home() { # install|undo
+    next_backups=$next_home/das-setup-backup
+    lock_files
+    find_backups
+    [ ! -e "$backup/open" ] || refuse "a deployment to $home was interrupted: run \"node.sh undo\" first"
+    rm -rf -- "$backups/new" "$backups/moved-to" && mkdir -- "$backups/new" && touch -- "$backups/received-files" &&
+        write_moved_to "$next_home" "$home" || return 1
+    is_used "$next_home" || list_pack_files || return 1
+    copy_modes_of_folders && each_different_file carry_setting "$setting_paths" &&
+        drop_deleted_additions && each_different_file carry_addition "$addition_paths" && note_patches && carry_data && carry_backups || return 1
+    [ "$1" = undo ] || add_backup_of_move || return 1
+    (home=$next_home && flush_to_disk)
+    [ "$1" = undo ] || [ ! -s "$next_backups/update-notes.txt" ] || if [ -n "$porcelain" ]; then
+        report update_notes "$next_backups/update-notes.txt"
+    else
+        say "Some files differ between the node and the new pack. Read $next_backups/update-notes.txt"
+    fi
+}
+
+# Switching.
+
+follow_with_link() { # LINK KIND
+    is_our_link "$1" || return 0
+    link_target=$next_home
+    [ "$2" = home ] || link_target=$next_home${server_home#"$home"}
+    if as_owner test -w "$(existing_parent "$1")"; then as_owner ln -s -f -n -- "$link_target" "$1"; else ln -s -f -n -- "$link_target" "$1"; fi
+}
+
+# Changes only the path of the launcher, so that the unit keeps its Java and its options.
+follow_with_unit() (
+    is_unit_for_home || exit 0
+    umask 022
+    while IFS= read -r line; do
+        case $line in
+        ExecStart=*) line="ExecStart=/bin/sh $(unit_program "$next_home")${line##*\"}" ;;
+        esac
+        printf '%s\n' "$line" || exit
+    done <"$unit" >"$unit.new" && mv -- "$unit.new" "$unit" && systemctl daemon-reload
+)
+
+# The node is in the next folder as soon as that folder has no moved-to. The deployment lock goes along.
+hand_over() {
+    umask 077
+    rm -rf -- "$next_home/das-setup-backup/deployment-lock"
+    [ ! -d "$backups/deployment-lock" ] || cp -a -- "$backups/deployment-lock" "$next_home/das-setup-backup/" || return 1
+    write_moved_to "$home" "$next_home" && rm -f -- "$next_home/das-setup-backup/moved-to" || return 1
+    rm -rf -- "$backups/deployment-lock"
+    flush_to_disk
+}
+
+swap_homes() {
+    left_home=$home planned_home=''
+    set_home "$next_home"
+    next_home=$left_home
+}
+
+# Makes the next folder the node's, without copying. Afterwards `next_home` is the folder that it has left, so a second call returns.
+switch_homes() {
+    if each_link follow_with_link && follow_with_unit && call_as_owner hand_over; then
+        swap_homes
+    else
+        (swap_homes && each_link follow_with_link && follow_with_unit)
+        return 1
+    fi
+}
+
+# Moves the node if `next_home` is set. Sets `has_moved`. After a failure, the node is still in its folder.
+move_node() { # install|undo
+    has_moved=''
+    [ -n "$next_home" ] || return 0
+    if ! move_errors=$(call_as_owner fill_next_home "$1" 2>&1) || ! switch_homes; then
+        complain "$node could not move to $next_home, and stays in $home. $(say "$move_errors" | sed -n '1s/^error=//; 1p')"
+        return 1
+    fi
+    has_moved=1
+    report changed yes
+    [ -z "$move_errors" ] || say "$move_errors"
+    [ -n "$porcelain" ] || say "$node has moved to $home. $next_home remains, but do not start its server."
+}
+
+# The command "move", for deployments into local folders: moves the node, and installs nothing.
+run_move() {
+    find_home
+    [ -n "$planned_home" ] || refuse "no other folder of this computer contains $node"
+    [ -z "$(server_process)" ] || refuse "the server runs in $home: stop it first"
+    prepare_move
+    trap : HUP INT TERM
+    move_node install || exit 3
+}

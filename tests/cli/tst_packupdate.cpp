@@ -1,0 +1,372 @@
+#include "cli/cli.h"
+#include "plan/planjson.h"
+#include "support/clirun.h"
+#include "support/fileio.h"
+#include "support/resultmacros.h"
+#include "support/samplehomes.h"
+#include "support/standinserver.h"
+#include "support/treesnapshot.h"
+
+#include <QDir>
+#include <QProcess>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <unistd.h>
+
+using namespace Qt::StringLiterals;
+
+namespace das {
+
+using test::CliRun;
+using test::runCliCommand;
+
+namespace {
+
+const QString kApps = u"/repository/deployment/server/"_s;
+const QString kApp = kApps + u"carbonapps/my orders.car"_s;
+const QString kIndex = u"/repository/data/index_data/0/segments"_s;
+const QString kNodeId = u"/repository/conf/analytics/my-node-id.dat"_s;
+const QString kOwnSetting = u"/repository/conf/log4j.properties"_s;
+const QString kCarbonXml = u"/repository/conf/carbon.xml"_s;
+const QString kPortal = kApps + u"jaggeryapps/portal/index.jag"_s;
+
+void put(const QString &path, const QByteArray &bytes)
+{
+    QDir().mkpath(QFileInfo(path).path());
+    QVERIFY_OK(writeFile(path, bytes, kPublicFileMode));
+}
+
+QByteArray contentOf(const QString &path)
+{
+    return readFile(path).value_or("missing");
+}
+
+CliRun runProgram(const QString &program, const QStringList &arguments)
+{
+    QProcess process;
+    process.start(program, arguments);
+    process.waitForFinished(-1);
+    return {process.exitCode(), process.readAllStandardOutput(), process.readAllStandardError()};
+}
+
+} // namespace
+
+#define VERIFY_RUN(call, expectedCode)                                                             \
+    do {                                                                                           \
+        m_run = (call);                                                                            \
+        QVERIFY2(m_run.exitCode == (expectedCode), output().constData());                          \
+    } while (false)
+#define VERIFY_OUTPUT(text) QVERIFY2(output().contains(text), output().constData())
+
+/// The sample cluster in local folders. Its node analyzer1 has run, and gets an updated pack.
+class TestPackUpdate : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+    ClusterPlan m_plan;
+    QString m_old;
+    QString m_new;
+    CliRun m_run;
+
+    QByteArray output() const { return m_run.out + m_run.err; }
+    QString path(const QString &name) const { return m_folder->filePath(name); }
+    NodePlan &node(const QString &id = u"analyzer1"_s)
+    {
+        return *std::ranges::find(m_plan.nodes, id, &NodePlan::id);
+    }
+    CliRun run(const QString &command, const QStringList &options = {u"--local"_s}) const
+    {
+        put(test::samplePlanPath(m_folder->path()), planToJson(m_plan));
+        return runCliCommand(QStringList{command, test::samplePlanPath(m_folder->path())} +
+                             options);
+    }
+    void unpackUpdatedPack() const
+    {
+        QDir().mkpath(QFileInfo(m_new).path());
+        QCOMPARE(runProgram(u"cp"_s, {u"-a"_s, path(u"stock"_s), m_new}).exitCode, 0);
+        put(m_new + kPortal, "corrected");
+        put(m_new + kApps + u"webapps/analytics.war"_s, "corrected");
+        put(m_new + kOwnSetting, "of the new pack");
+        put(m_new + u"/repository/components/lib/common-1.1.jar"_s, "corrected");
+    }
+    void takeSnapshot(const QString &id, const QStringList &options = {})
+    {
+        put(path(u"snapshot.sh"_s), runCliCommand({u"snapshot-script"_s}).out);
+        node(id).snapshot = path(id + u".snapshot"_s);
+        put(node(id).snapshot,
+            runProgram(u"sh"_s, QStringList{path(u"snapshot.sh"_s)} + options << node(id).home)
+                .out);
+    }
+    void unzipBundle(const QString &id = u"analyzer1"_s)
+    {
+        VERIFY_RUN(run(u"bundle"_s, {u"--out"_s, path(u"bundles"_s)}), ExitDone);
+        QCOMPARE(runProgram(u"python3"_s, {u"-m"_s, u"zipfile"_s, u"-e"_s,
+                                           path(u"bundles/%1.zip"_s.arg(id)), path(u"bundle"_s)})
+                     .exitCode,
+                 0);
+    }
+    CliRun runBundle(const QStringList &arguments) const
+    {
+        return runProgram(u"sh"_s, QStringList{path(u"bundle/das-setup/node.sh"_s)} + arguments
+                                       << u"--no-host-check"_s);
+    }
+    void verifyNodeIsIn(const QString &home) const
+    {
+        QCOMPARE(contentOf(home + kNodeId), "the ID");
+        QCOMPARE(contentOf(home + kIndex), "index");
+        QCOMPARE(contentOf(home + kApp), "orders");
+        QCOMPARE(contentOf(home + kOwnSetting), "own");
+        QVERIFY(contentOf(home + u"/repository/conf/datasources/master-datasources.xml"_s)
+                    .contains("db-secret"));
+        QCOMPARE(QFileInfo(m_plan.spark.symbolicLink).symLinkTarget(), home);
+    }
+
+private slots:
+    void init()
+    {
+        m_folder = std::make_unique<QTemporaryDir>();
+        qputenv("DAS_SETUP_MYSQL_PASSWORD", "db-secret");
+        qputenv("DAS_SETUP_SVN_PASSWORD", "svn-secret");
+        m_plan = test::samplePlanWithHomes(m_folder->path());
+        m_plan.nodes.removeIf([](const NodePlan &other) {
+            return other.id == "analyzer2"_L1 || other.id == "indexer2"_L1;
+        });
+        m_plan.spark.masterCount = 1;
+        m_plan.spark.symbolicLink = path(u"link"_s);
+        m_plan.deploymentSync = {};
+        m_plan.deploymentSync.kind = SyncKind::None;
+        m_plan.source = path(u"sample/wso2das-3.0.0-sample.zip"_s);
+        VERIFY_RUN(runCliCommand({u"sample"_s, u"--out"_s, path(u"sample"_s)}), ExitDone);
+        m_old = node().home;
+        m_new = path(u"homes/updated"_s);
+        QCOMPARE(runProgram(u"cp"_s, {u"-a"_s, m_old, path(u"stock"_s)}).exitCode, 0);
+        VERIFY_RUN(run(u"deploy"_s), ExitDone);
+        QVERIFY(QFile::link(m_old, m_plan.spark.symbolicLink));
+        put(m_old + u"/repository/logs/wso2carbon.log"_s, "started");
+        put(m_old + kNodeId, "the ID");
+        put(m_old + kIndex, "index");
+        put(m_old + kApp, "orders");
+        put(m_old + kOwnSetting, "own");
+        put(m_old + kPortal, "vulnerable");
+    }
+
+    void local_deployment_moves_the_node_and_leaves_the_old_folder()
+    {
+        unpackUpdatedPack();
+        const test::FolderSnapshot before = test::snapshotTree(m_old + u"/repository"_s);
+        node().home = m_new;
+        VERIFY_RUN(run(u"diff"_s, {}), ExitIssuesFound);
+        VERIFY_OUTPUT("analyzer1: moves from " + m_old.toUtf8() + " to " + m_new.toUtf8());
+        VERIFY_RUN(run(u"deploy"_s), ExitDone);
+        VERIFY_OUTPUT("analyzer1: has moved to");
+        verifyNodeIsIn(m_new);
+        QCOMPARE(test::firstDifference(test::snapshotTree(m_old + u"/repository"_s), before),
+                 QString());
+        VERIFY_RUN(run(u"diff"_s, {}), ExitDone);
+    }
+
+    void corrections_of_the_pack_are_kept_and_differences_are_listed()
+    {
+        put(m_old + kApps + u"webapps/analytics.war"_s, "vulnerable");
+        put(m_old + kApps + u"webapps/analytics/index.jsp"_s, "vulnerable");
+        put(m_old + u"/repository/components/lib/common-1.0.jar"_s, "vulnerable");
+        put(m_old + u"/repository/components/patches/patch0007/core.jar"_s, "outdated");
+        put(m_old + u"/repository/conf/own.xml"_s, m_old.toUtf8() + "/own.jks");
+        QVERIFY(
+            QFile::setPermissions(m_old, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner));
+        unpackUpdatedPack();
+        node().home = m_new;
+        VERIFY_RUN(run(u"deploy"_s), ExitDone);
+        VERIFY_OUTPUT("update-notes.txt");
+        QCOMPARE(runProgram(u"grep"_s, {u"-r"_s, u"-l"_s, u"-x"_s, u"-e"_s, u"vulnerable"_s,
+                                        u"-e"_s, u"outdated"_s, m_new})
+                     .out,
+                 "");
+        QCOMPARE(QFileInfo(m_new).permissions(), QFileInfo(m_old).permissions());
+        QCOMPARE(contentOf(m_new + u"/das-setup-backup/replaced"_s + kOwnSetting),
+                 "of the new pack");
+        QStringList listed;
+        for (const QByteArray &line :
+             contentOf(m_new + u"/das-setup-backup/update-notes.txt"_s).trimmed().split('\n'))
+            listed.append(QString::fromUtf8(line)
+                              .section(u':', 0, 0)
+                              .section(u'/', -1, -1, QString::SectionSkipEmpty));
+        listed.sort();
+        QCOMPARE(listed.join(u' '),
+                 u"analytics.war common-1.0.jar index.jag log4j.properties own.xml patch0007"_s);
+    }
+
+    void undo_returns_with_the_current_index_and_applications()
+    {
+        const QByteArray carbonXml = contentOf(m_old + kCarbonXml);
+        put(m_old + kApps + u"carbonapps/deleted.car"_s, "deleted later");
+        unpackUpdatedPack();
+        node().home = m_new;
+        node().managementHostName = u"changed.example.com"_s;
+        const QStringList options{u"--local"_s, u"--node"_s, u"analyzer1"_s};
+        VERIFY_RUN(run(u"deploy"_s, options), ExitDone);
+        QVERIFY(contentOf(m_new + kCarbonXml).contains("changed.example.com"));
+        put(m_new + kIndex + u'2', "newer");
+        put(m_new + kApps + u"eventstreams/newer.json"_s, "newer");
+        QVERIFY(QFile::remove(m_new + kApps + u"carbonapps/deleted.car"_s));
+        VERIFY_RUN(runCliCommand({u"undo"_s, m_new}), ExitDone);
+        verifyNodeIsIn(m_old);
+        QCOMPARE(contentOf(m_old + kCarbonXml), carbonXml);
+        QCOMPARE(contentOf(m_old + kIndex + u'2'), "newer");
+        QCOMPARE(contentOf(m_old + kApps + u"eventstreams/newer.json"_s), "newer");
+        QCOMPARE(contentOf(m_old + kApps + u"carbonapps/deleted.car"_s), "missing");
+        QCOMPARE(contentOf(m_old + kPortal), "vulnerable");
+        QCOMPARE(contentOf(m_old + kApps + u"webapps/analytics.war"_s), "missing");
+        VERIFY_RUN(runCliCommand({u"undo"_s, m_new}), ExitFailure);
+        VERIFY_OUTPUT("the node has moved to " + m_old.toUtf8());
+
+        put(m_old + kIndex + u'2', "newest");
+        VERIFY_RUN(run(u"deploy"_s, options), ExitDone);
+        verifyNodeIsIn(m_new);
+        QCOMPARE(contentOf(m_new + kIndex + u'2'), "newest");
+    }
+
+    void undo_refuses_if_the_old_folder_is_gone()
+    {
+        node().home = m_new;
+        VERIFY_RUN(run(u"deploy"_s), ExitDone);
+        QVERIFY(QDir(m_old).removeRecursively());
+        VERIFY_RUN(runCliCommand({u"undo"_s, m_new}), ExitFailure);
+        VERIFY_OUTPUT("cannot return to");
+        verifyNodeIsIn(m_new);
+    }
+
+    void running_server_prevents_a_local_move()
+    {
+        const test::StandInServer server(m_old);
+        node().home = m_new;
+        VERIFY_RUN(run(u"deploy"_s, {u"--local"_s, u"--yes"_s}), ExitUsage);
+        VERIFY_OUTPUT("stop the server of analyzer1 first");
+        QVERIFY(!QFileInfo::exists(m_new));
+    }
+
+    void folder_of_another_cluster_is_left_alone()
+    {
+        node().home = m_new;
+        m_plan.cluster.domain = u"another.domain"_s;
+        VERIFY_RUN(run(u"deploy"_s), ExitDone);
+        VERIFY_OUTPUT("the product pack was unpacked in " + m_new.toUtf8());
+        QVERIFY(contentOf(m_new + kCarbonXml).contains(node().hostName.toUtf8()));
+        QCOMPARE(contentOf(m_new + kIndex), "missing");
+    }
+
+    void outdated_copy_of_the_node_is_not_guessed_at()
+    {
+        QCOMPARE(runProgram(u"cp"_s, {u"-a"_s, m_old, m_old + u".copy"_s}).exitCode, 0);
+        unpackUpdatedPack();
+        node().home = m_new;
+        unzipBundle();
+        VERIFY_RUN(runBundle({u"install"_s}), 2);
+        VERIFY_OUTPUT("several folders contain analyzer1");
+        VERIFY_RUN(runBundle({u"install"_s, u"--from"_s, m_old}), 0);
+        verifyNodeIsIn(m_new);
+    }
+
+    void bundle_from_a_snapshot_updates_a_folder_elsewhere()
+    {
+        QVERIFY(QDir(m_old + u"/das-setup-backup"_s).removeRecursively());
+        QVERIFY(QDir(m_old + u"/repository/logs"_s).removeRecursively());
+        takeSnapshot(u"analyzer1"_s);
+        m_new = path(u"elsewhere/updated"_s);
+        unpackUpdatedPack();
+        node().home = m_new;
+        unzipBundle();
+        VERIFY_OUTPUT("analyzer1: moves from");
+        QVERIFY(contentOf(path(u"bundle/das-setup/README.md"_s)).contains("restart --install"));
+        VERIFY_RUN(runBundle({u"install"_s, QDir::current().relativeFilePath(m_new)}), 0);
+        verifyNodeIsIn(m_new);
+        VERIFY_RUN(runBundle({u"install"_s, u"--check"_s}), 0);
+        VERIFY_RUN(runProgram(u"sh"_s, {m_new + u"/das-setup/node.sh"_s, u"undo"_s}), 0);
+        verifyNodeIsIn(m_old);
+    }
+
+    void failed_copy_leaves_the_node_in_its_folder()
+    {
+        unpackUpdatedPack();
+        put(m_new + kApps + u"carbonapps"_s, "in the way of a folder");
+        node().home = m_new;
+        unzipBundle();
+        VERIFY_RUN(runBundle({u"install"_s}), 3);
+        VERIFY_OUTPUT("could not move");
+        verifyNodeIsIn(m_old);
+        QVERIFY(QFile::remove(m_new + kApps + u"carbonapps"_s));
+        VERIFY_RUN(runBundle({u"install"_s}), 0);
+        verifyNodeIsIn(m_new);
+    }
+
+    void forged_move_does_not_lead_to_the_folder_of_another_user()
+    {
+        if (::geteuid() != 0)
+            QSKIP("only root can give a folder to another user");
+        unzipBundle();
+        const QString other = node(u"indexer1"_s).home;
+        put(other + u"/repository/logs/wso2carbon.log"_s, "started");
+        put(m_old + u"/das-setup-backup/moved-to"_s, other.toUtf8() + '\n');
+        const QStringList status{u"status"_s, u"--porcelain"_s};
+        VERIFY_RUN(runBundle(status), 0);
+        VERIFY_OUTPUT("current_home=");
+        QCOMPARE(runProgram(u"chmod"_s, {u"755"_s, m_folder->path()}).exitCode, 0);
+        QCOMPARE(runProgram(u"chown"_s, {u"-R"_s, u"daemon"_s, m_old}).exitCode, 0);
+        VERIFY_RUN(runBundle(status), 0);
+        QVERIFY(!output().contains("current_home="));
+    }
+
+    void new_node_gets_the_applications_of_its_peer_data()
+    {
+        QTest::addColumn<bool>("usesSnapshot");
+        QTest::newRow("folder") << false;
+        QTest::newRow("snapshot") << true;
+    }
+    void new_node_gets_the_applications_of_its_peer()
+    {
+        QFETCH(const bool, usesSnapshot);
+        put(node(u"receiver2"_s).home + kApp, "orders");
+        put(node(u"receiver2"_s).home + kApps + u"webapps/own.war"_s, "large");
+        if (usesSnapshot)
+            takeSnapshot(u"receiver2"_s, {u"--with-secrets"_s});
+        QVERIFY(QDir(node(u"receiver1"_s).home).removeRecursively());
+        node(u"receiver1"_s).templateNodeId = u"receiver2"_s;
+        VERIFY_RUN(run(u"deploy"_s), ExitDone);
+        QCOMPARE(contentOf(node(u"receiver1"_s).home + kApp), "orders");
+        VERIFY_OUTPUT("webapps/own.war is not copied; copy it from receiver2");
+    }
+
+    void import_reports_different_applications_data()
+    {
+        new_node_gets_the_applications_of_its_peer_data();
+    }
+    void import_reports_different_applications()
+    {
+        QFETCH(const bool, usesSnapshot);
+        put(node(u"receiver2"_s).home + kApp, "orders");
+        QStringList arguments{u"import"_s};
+        for (const QString &id : {u"receiver1"_s, u"receiver2"_s}) {
+            put(node(id).home + kApps + u"eventstreams/same.json"_s, "same");
+            put(node(id).home + kApps + u"eventstreams/orders.json"_s, id.toUtf8());
+            put(node(id).home + kApps + u"eventreceivers/jms.xml"_s, "password=guessable");
+            if (usesSnapshot)
+                takeSnapshot(id);
+            arguments.append(node(id).snapshotOrHomePath());
+        }
+        m_run = runCliCommand(arguments);
+        VERIFY_OUTPUT("receiver1 lacks applications that receiver2 has: carbonapps/my orders.car");
+        VERIFY_OUTPUT("receiver2 and receiver1 have different versions of applications: "
+                      "eventstreams/orders.json");
+        QVERIFY(!output().contains("same.json"));
+        if (usesSnapshot)
+            QVERIFY(
+                contentOf(arguments.last())
+                    .contains("application - repository/deployment/server/eventreceivers/jms.xml"));
+    }
+};
+
+} // namespace das
+
+QTEST_GUILESS_MAIN(das::TestPackUpdate)
+#include "tst_packupdate.moc"

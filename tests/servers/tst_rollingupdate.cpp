@@ -1,0 +1,153 @@
+#include "cli/cli.h"
+#include "plan/planjson.h"
+#include "plan/secrets.h"
+#include "support/clirun.h"
+#include "support/fileio.h"
+#include "support/networksandbox.h"
+#include "support/resultmacros.h"
+#include "support/sshcluster.h"
+
+#include <QDir>
+#include <QTest>
+
+#include <unistd.h>
+
+using namespace Qt::StringLiterals;
+
+namespace das {
+
+/// Updates the product pack of a running cluster over SSH. Root deploys, and another user owns the
+/// installation folders.
+class TestRollingUpdate : public QObject {
+    Q_OBJECT
+
+    test::NetworkSandbox m_network;
+    test::SshCluster m_cluster;
+    ClusterPlan &m_plan = m_cluster.plan;
+    qsizetype m_seenCount = 0;
+    QByteArray m_output;
+
+    int run(const QString &command, const QStringList &options = {u"--no-databases"_s})
+    {
+        m_cluster.createFile(u"cluster.dasplan"_s, planToJson(m_plan));
+        const test::CliRun result =
+            test::runCliCommand(QStringList{command, m_cluster.path(u"cluster.dasplan"_s),
+                                            u"--settings"_s, m_cluster.path(u"settings.yml"_s)} +
+                                options);
+        m_output = result.out + result.err;
+        return result.exitCode;
+    }
+
+    /// Returns the stops and starts since the last call, such as "-homes/dashboard +new/dashboard".
+    QString newEvents()
+    {
+        const QStringList history = m_cluster.java.startStopHistory();
+        QStringList events;
+        for (const QString &line : history.mid(std::exchange(m_seenCount, history.size())))
+            events.append(line.first(1) + line.section(u'/', -2));
+        return events.join(u' ');
+    }
+
+    void setParentFolder(const QString &parent)
+    {
+        for (NodePlan &node : m_plan.nodes)
+            node.home = m_cluster.path(parent + u'/' + node.id);
+    }
+
+    void writeIndex(const QString &parent, const QByteArray &content) const
+    {
+        m_cluster.createFile(parent + u"/analyzer1/repository/data/index"_s, content);
+        test::SshCluster::chownToServerUser(m_cluster.path(parent + u"/analyzer1"_s));
+    }
+
+    void verifyAnalyzerIsIn(const QString &parent, const QByteArray &index) const
+    {
+        const QString home = m_cluster.path(parent + u"/analyzer1"_s);
+        QCOMPARE(readFile(home + u"/repository/data/index"_s).value_or("missing"), index);
+        QCOMPARE(QFileInfo(home + u"/repository/data/index"_s).owner(),
+                 QString::fromLatin1(test::kServerUserName));
+        QCOMPARE(QFileInfo(m_plan.spark.symbolicLink).symLinkTarget(), home);
+        QCOMPARE(m_cluster.java.runningServerCount(), 2);
+        QVERIFY(!QFileInfo::exists(home + u"/das-setup-backup/deployment-lock"_s));
+    }
+
+private slots:
+    void initTestCase()
+    {
+        DAS_NEEDS_PROGRAM("ansible-playbook");
+        DAS_NEEDS_PROGRAM("sshd");
+        if (::geteuid() != 0 && !qEnvironmentVariableIsSet("DAS_REQUIRE_SERVERS"))
+            QSKIP("only root can start the SSH hosts");
+        if (!m_network.enter())
+            DAS_SKIP_UNPRIVILEGED("no network of its own may be made here");
+        m_network.writeHostsFile("127.0.0.1 localhost\n");
+        m_cluster.start({u"receiver1"_s, u"analyzer1"_s});
+        m_plan.pattern = Pattern::Custom;
+        m_plan.nodes[0].roles = Role::Receiver | Role::Indexer | Role::Dashboard;
+        m_plan.deploymentSync.autoCommitNode = u"receiver1"_s;
+        m_cluster.writeAnsibleAndSshSettings();
+        qputenv(kDatabasePasswordVariable, "mysql-Passw0rd");
+        qputenv(kSvnPasswordVariable, "svn-Passw0rd");
+        QVERIFY2(run(u"deploy"_s) == ExitDone, m_output.constData());
+        writeIndex(u"homes"_s, "first");
+        newEvents();
+        setParentFolder(u"new"_s);
+    }
+
+    void dry_run_announces_the_move()
+    {
+        QVERIFY2(run(u"deploy"_s, {u"--dry-run"_s}) == ExitDone, m_output.constData());
+        QVERIFY2(m_output.contains("analyzer1  moves from " +
+                                   m_cluster.path(u"homes/analyzer1"_s).toUtf8()),
+                 m_output.constData());
+        QVERIFY(!QFileInfo::exists(m_cluster.path(u"new"_s)));
+    }
+
+    void node_that_fails_in_the_new_folder_runs_in_the_old_one_again()
+    {
+        m_cluster.java.setFault(u"port-taken"_s, m_plan.node(u"analyzer1"_s)->home);
+        QVERIFY2(run(u"deploy"_s) == ExitIssuesFound, m_output.constData());
+        m_cluster.java.setFault(u"port-taken"_s, {});
+        QVERIFY2(m_output.contains("running again with its previous files"), m_output.constData());
+        QVERIFY(newEvents().endsWith(u"+homes/analyzer1"_s));
+        verifyAnalyzerIsIn(u"homes"_s, "first");
+    }
+
+    void nodes_move_one_at_a_time()
+    {
+        writeIndex(u"homes"_s, "second");
+        QVERIFY2(run(u"deploy"_s) == ExitDone, m_output.constData());
+        QCOMPARE(newEvents(), u"-homes/analyzer1 +new/analyzer1 -homes/receiver1 +new/receiver1"_s);
+        verifyAnalyzerIsIn(u"new"_s, "second");
+        QVERIFY2(run(u"deploy"_s) == ExitDone, m_output.constData());
+        QCOMPARE(newEvents(), QString());
+    }
+
+    void undo_returns_to_the_old_folders()
+    {
+        writeIndex(u"new"_s, "third");
+        QVERIFY2(run(u"undo"_s, {u"--yes"_s}) == ExitDone, m_output.constData());
+        QCOMPARE(newEvents(), u"-new/analyzer1 +homes/analyzer1 -new/receiver1 +homes/receiver1"_s);
+        verifyAnalyzerIsIn(u"homes"_s, "third");
+        run(u"status"_s, {u"--user"_s, u"root"_s});
+        QVERIFY2(
+            m_output.contains("The node is in " + m_cluster.path(u"homes/analyzer1"_s).toUtf8()),
+            m_output.constData());
+    }
+
+    void earlier_plan_also_returns_to_the_old_folders()
+    {
+        QVERIFY2(run(u"deploy"_s) == ExitDone, m_output.constData());
+        writeIndex(u"new"_s, "fourth");
+        newEvents();
+        setParentFolder(u"homes"_s);
+        QVERIFY2(run(u"deploy"_s) == ExitDone, m_output.constData());
+        QCOMPARE(newEvents(), u"-new/analyzer1 +homes/analyzer1 -new/receiver1 +homes/receiver1"_s);
+        verifyAnalyzerIsIn(u"homes"_s, "fourth");
+    }
+};
+
+} // namespace das
+
+QTEST_GUILESS_MAIN(das::TestRollingUpdate)
+#include "tst_rollingupdate.moc"
