@@ -136,7 +136,7 @@ QString missingJars(const ProductProfile &profile, const ClusterPlan &plan)
             hints.append(wrapMarkdown(u"- Copy %3 to `%1`. Its driver class must be %2.%4"_s.arg(
                 profile.driverFolder, markdownCode(connection.driverClass),
                 driverTitle(plan, connection),
-                unsupportedJdbcScheme(plan, connection).isEmpty()
+                driverTypeOf(plan, connection) == connection.type
                     ? QString(connection.type->driverVersionAdvice)
                     : QString())));
     }

@@ -233,8 +233,7 @@ void addJarToPlan(ClusterPlan &plan, const QString &path)
     if (type == nullptr)
         return plan.deploymentSync.clientJars.append(path);
     for (DatabaseConnection &connection : plan.connections) {
-        if (connection.type->name == type->name && connection.driverJar.isEmpty() &&
-            unsupportedJdbcScheme(plan, connection).isEmpty()) {
+        if (driverTypeOf(plan, connection) == type && connection.driverJar.isEmpty()) {
             connection.driverJar = path;
             connection.driverClass = type->driverClassNames.front();
         }

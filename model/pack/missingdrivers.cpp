@@ -56,7 +56,8 @@ QStringList missingDriverNames(const ClusterPlan &plan, const QStringList &jarFi
         if (type == nullptr) {
             // The products include the driver for H2.
             const QString scheme = url.section(u':', 1, 1).toUpper();
-            if (scheme != "H2"_L1 && std::ranges::none_of(jarFileNames, couldBeUnknownDriver))
+            if (scheme != "H2"_L1 && jarFileNames.filter(scheme, Qt::CaseInsensitive).isEmpty() &&
+                std::ranges::none_of(jarFileNames, couldBeUnknownDriver))
                 titles.append(scheme + " JDBC"_L1);
             continue;
         }

@@ -114,6 +114,34 @@ void assignUrlCredentials(const ClusterPlan &plan, const DatabaseWithUrl &databa
         server.secrets.remove(kDatabasePasswordName);
 }
 
+/// Returns the JDBC URLs of the databases on `connection`, including the local registries.
+QStringList urlsOnConnection(const ClusterPlan &plan, const DatabaseConnection &connection)
+{
+    QStringList urls;
+    for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
+        const Database &database = plan.databases.*sharedDatabase.member;
+        if (sharedDatabase.isNeededBy(plan) && plan.connectionOf(database).name == connection.name)
+            urls.append(jdbcUrl(plan, database));
+    }
+    const Database &local = plan.databases.local;
+    if (urls.isEmpty() && !local.isEmbedded && plan.connectionOf(local).name == connection.name) {
+        for (const NodePlan &node : plan.nodes)
+            urls.append(jdbcUrl(plan, node));
+    }
+    return urls;
+}
+
+/// Returns the scheme of an unknown driver, such as "jdbc:db2", if all URLs of the connection need
+/// one.
+QString unknownDriverScheme(const ClusterPlan &plan, const DatabaseConnection &connection)
+{
+    const QStringList urls = urlsOnConnection(plan, connection);
+    const bool areAllUnknown = std::ranges::all_of(urls, [](const QString &url) {
+        return url.startsWith("jdbc:"_L1) && databaseTypeOfUrl(url) == nullptr;
+    });
+    return areAllUnknown ? urls.value(0).section(u':', 0, 1) : QString();
+}
+
 } // namespace
 
 ClusterPlan withConnectionsForUrls(const ClusterPlan &plan)
@@ -148,16 +176,24 @@ QList<DatabaseServer> databaseServers(const ClusterPlan &plan, const Secrets &se
 
 QString unsupportedJdbcScheme(const ClusterPlan &plan, const DatabaseConnection &connection)
 {
-    QString scheme;
-    for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
-        const Database &database = plan.databases.*sharedDatabase.member;
-        if (!sharedDatabase.isNeededBy(plan) || plan.connectionOf(database).name != connection.name)
-            continue;
-        scheme = jdbcUrl(plan, database).section(u':', 0, 1);
-        if (scheme != "jdbc:db2"_L1 && scheme != "jdbc:h2"_L1)
-            return {};
-    }
-    return scheme;
+    const QString scheme = unknownDriverScheme(plan, connection);
+    if (scheme.isEmpty())
+        return {};
+    // Another driver for a supported server names that server, as in jdbc:jtds:sqlserver.
+    const QString prefix = urlsOnConnection(plan, connection).first().section(u'/', 0, 0);
+    const bool isForPlannedServer = prefix.contains(connection.type->name) ||
+                                    (isMySql(*connection.type) && prefix.contains("mariadb"_L1));
+    return isForPlannedServer ? QString() : scheme;
+}
+
+const DatabaseType *driverTypeOf(const ClusterPlan &plan, const DatabaseConnection &connection)
+{
+    if (!unknownDriverScheme(plan, connection).isEmpty())
+        return nullptr;
+    const QStringList urls = urlsOnConnection(plan, connection);
+    const DatabaseType *type = databaseTypeOfUrl(urls.value(0));
+    const auto hasType = [type](const QString &url) { return databaseTypeOfUrl(url) == type; };
+    return type != nullptr && std::ranges::all_of(urls, hasType) ? type : connection.type;
 }
 
 QString serverTitle(const ClusterPlan &plan, const DatabaseConnection &connection)
@@ -168,24 +204,26 @@ QString serverTitle(const ClusterPlan &plan, const DatabaseConnection &connectio
 
 QString driverTitle(const ClusterPlan &plan, const DatabaseConnection &connection)
 {
-    return unsupportedJdbcScheme(plan, connection).isEmpty()
-               ? QString(connection.type->driverDisplayName)
-               : serverTitle(plan, connection) + " JDBC"_L1;
+    const DatabaseType *type = driverTypeOf(plan, connection);
+    return type != nullptr
+               ? QString(type->driverDisplayName)
+               : unknownDriverScheme(plan, connection).section(u':', 1).toUpper() + " JDBC"_L1;
 }
 
 QList<DatabaseConnection> connectionsWithoutDriver(const ClusterPlan &plan)
 {
-    QStringList seenServerTypes;
+    QList<const DatabaseType *> seenTypes{nullptr};
     for (const DatabaseConnection &connection : plan.connections) {
         if (!connection.driverJar.isEmpty())
-            seenServerTypes.append(connection.type->name);
+            seenTypes.append(driverTypeOf(plan, connection));
     }
     QList<DatabaseConnection> connections;
-    for (const DatabaseConnection &connection : plan.connections) {
-        if (seenServerTypes.contains(connection.type->name) ||
-            !unsupportedJdbcScheme(plan, connection).isEmpty())
+    for (DatabaseConnection connection : plan.connections) {
+        const DatabaseType *type = driverTypeOf(plan, connection);
+        if (seenTypes.contains(type))
             continue;
-        seenServerTypes.append(connection.type->name);
+        seenTypes.append(type);
+        connection.type = type;
         connections.append(connection);
     }
     return connections;

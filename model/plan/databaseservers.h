@@ -24,9 +24,13 @@ struct DatabaseServer {
 /// user. If that password is unknown, the server gets no password.
 QList<DatabaseServer> databaseServers(const ClusterPlan &plan, const Secrets &secrets = {});
 
-/// Returns "jdbc:db2" or "jdbc:h2" if the shared databases of the connection all use DB2 or H2,
-/// which DAS Setup does not support. Otherwise returns an empty string.
+/// Returns a scheme such as "jdbc:db2" if all databases of the connection are on a kind of server
+/// that DAS Setup does not support. Otherwise returns an empty string.
 QString unsupportedJdbcScheme(const ClusterPlan &plan, const DatabaseConnection &connection);
+
+/// Returns the type whose driver the connection's JDBC URLs need, which may differ from the type in
+/// the plan. Returns nullptr if they need a driver that DAS Setup does not know, such as jTDS.
+const DatabaseType *driverTypeOf(const ClusterPlan &plan, const DatabaseConnection &connection);
 
 /// Returns the display name of the connection's server type, such as "PostgreSQL". Returns "DB2" or
 /// "H2" if the connection has an unsupportedJdbcScheme().
@@ -36,7 +40,8 @@ QString serverTitle(const ClusterPlan &plan, const DatabaseConnection &connectio
 /// "PostgreSQL JDBC" or "DB2 JDBC".
 QString driverTitle(const ClusterPlan &plan, const DatabaseConnection &connection);
 
-/// Returns the first connection of each supported server type for which the plan has no driver jar.
+/// Returns the first connection for each known driver of which the plan has no jar. The type of
+/// each connection is its driverTypeOf().
 QList<DatabaseConnection> connectionsWithoutDriver(const ClusterPlan &plan);
 
 /// Returns the server's location for display, such as "db1, port 3306". Returns the JDBC URL if the

@@ -366,7 +366,10 @@ const DatabaseType *serverTypeOfDriverClass(const ConnectionRuleContext &context
 
 void checkDriverClassMatchesServer(const ConnectionRuleContext &context)
 {
-    const DatabaseType &connectionType = *context.connection.type;
+    const DatabaseType *driverType = driverTypeOf(context.input.plan, context.connection);
+    if (driverType == nullptr)
+        return;
+    const DatabaseType &connectionType = *driverType;
     if (const DatabaseType *type = serverTypeOfDriverClass(context);
         type != nullptr && type != &connectionType)
         context.addIssue(
@@ -380,6 +383,7 @@ void checkUnknownDriverClass(const ConnectionRuleContext &context)
 {
     const QString name = context.connection.driverClass.trimmed();
     if (name.isEmpty() || serverTypeOfDriverClass(context) != nullptr ||
+        driverTypeOf(context.input.plan, context.connection) != context.connection.type ||
         name.contains("mariadb"_L1, Qt::CaseInsensitive))
         return;
     context.addIssue(
@@ -415,15 +419,18 @@ void checkDriverClassIsInJar(const ConnectionRuleContext &context)
 
 void checkMissingDriverJar(const ConnectionRuleContext &context)
 {
-    if (connectionsWithoutDriver(context.input.plan).contains(context.connection) &&
-        !context.input.areInstalledJarsKnown())
-        context.addIssue(
-            "driverJar"_L1,
-            Text::tr("The %1 driver is missing").arg(context.connection.type->driverDisplayName),
-            Text::tr(
-                "Product packs do not include the %1 driver. Without it, no datasource connects.")
-                .arg(context.connection.type->title),
-            missingDriverFix(context.input, context.connection));
+    if (context.input.areInstalledJarsKnown())
+        return;
+    for (const DatabaseConnection &connection : connectionsWithoutDriver(context.input.plan)) {
+        if (connection.name == context.connection.name)
+            context.addIssue(
+                "driverJar"_L1,
+                Text::tr("The %1 driver is missing").arg(connection.type->driverDisplayName),
+                Text::tr("Product packs do not include the %1 driver. Without it, no datasource "
+                         "connects.")
+                    .arg(connection.type->title),
+                missingDriverFix(context.input, connection));
+    }
 }
 
 void checkDriverFileExtension(const ConnectionRuleContext &context)
