@@ -67,6 +67,7 @@ set(sources
     home/applications.cpp
     home/home.cpp
     home/previoushome.cpp
+    change/adminpassword.cpp
     change/cipheraliases.cpp
     change/clusterkey.cpp
     change/computechanges.cpp
@@ -160,6 +161,7 @@ set(sources
     import/homeroles.cpp
     import/homesettings.cpp
     import/importhomes.cpp
+    import/remainingchanges.cpp
     remote/remoteimport.cpp
     remote/remoteshell.cpp
     remote/runfolder.cpp

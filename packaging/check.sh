@@ -24,7 +24,7 @@ pair() { sh packaging/testcluster.sh pair; }
 
 # Runs the real-server scenarios that the steps "cluster" and "pair" do not cover.
 more_clusters() {
-    for scenario in seven-one-folder keys update imported-pair first-hour sandbox; do
+    for scenario in seven-one-folder keys update imported-pair first-hour sandbox administrator; do
         sh packaging/testcluster.sh "$scenario"
     done
 }

@@ -209,6 +209,8 @@ das_add_test(cli/tst_bundlecommand das_testcli LABELS cli)
 das_add_test(cli/tst_checkcommand das_testcli LABELS cli)
 das_add_test(cli/tst_completion das_testcli LABELS cli)
 # The label "broad" marks a test that repeats the same work for every product.
+das_add_test(cli/tst_adminpassword das_testcli LABELS cli broad)
+das_add_test(cli/tst_importedplans das_testcli LABELS cli broad)
 das_add_test(cli/tst_everyproduct das_testcli LABELS cli broad)
 das_add_test(cli/tst_goldens das_testcli LABELS cli broad)
 das_add_test(cli/tst_help das_testcli LABELS cli)

@@ -124,6 +124,7 @@ void runDiff(CommandContext &context)
     const std::optional<PackSurveys> packs = inspectNodeSources(nodeSources, *work, context);
     if (!packs)
         return;
+    work->isPreview = true;
     if (!loadPlanSecrets(*work, haveOwnPasswords(nodeSources, *work->profile), context))
         return;
     qsizetype changedFileCount = 0;

@@ -4,6 +4,7 @@
 #include "pack/packsource.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
+#include "plan/secretsfile.h"
 #include "profile/profilecatalog.h"
 #include "support/text.h"
 
@@ -24,7 +25,13 @@ void writeSample(ClusterPlan plan, const QString &folder, CommandContext &contex
     const QString planPath = folder + u"/sample.dasplan"_s;
     if (!context.write(planPath, planToJson(plan)))
         return;
-    context.printWrittenPaths({*zipPath, planPath});
+    if (!QFileInfo::exists(secretsFileBeside(planPath))) {
+        if (const Result<> saved =
+                saveSecretBeside(planPath, kAdminPasswordName, generatePassword());
+            !saved)
+            return context.reportError(ExitFailure, saved.error());
+    }
+    context.printWrittenPaths({*zipPath, planPath, secretsFileBeside(planPath)});
     context.printNextCommand(u"check"_s, planPath);
 }
 
@@ -53,7 +60,8 @@ void runSample(CommandContext &context)
                                             .arg(profile->title, name, names.join(u", "_s))});
         return;
     }
-    const ClusterPlan plan = samplePlan(*pattern, productId);
+    ClusterPlan plan = samplePlan(*pattern, productId);
+    plan.security.ownAdminPassword = true;
     if (context.text(u"--out"_s).isEmpty())
         return context.printJson(planToJson(plan));
     if (productId != kSamplePackProductId)

@@ -51,8 +51,8 @@ void printSandboxSummary(const Sandbox &sandbox, const CommandContext &context)
         printRow(node.id, u"%1 (%2)"_s.arg(shortSandboxPath(node.home),
                                            roleNames(node.roles).join(u", "_s)));
     context.print(sandbox.packContainsServer()
-                      ? Text::tr("The nodes have started. They accept the default user admin on "
-                                 "all network interfaces.")
+                      ? Text::tr("The nodes have started, and listen on all network interfaces. "
+                                 "Sign in as admin, with admin.password from the file above.")
                       : Text::tr("This pack contains no server, so no jars were downloaded and "
                                  "the nodes cannot start. To start them, use --pack with the zip "
                                  "from WSO2."));

@@ -1,11 +1,13 @@
 #include "cli/secretsource.h"
 
 #include "change/computechanges.h"
+#include "deploy/deploymentrecords.h"
 #include "keyring/keyring.h"
 #include "keyring/keyringkeys.h"
 #include "plan/databases.h"
 #include "plan/secretsfile.h"
 #include "support/text.h"
+#include "work/nodepasswords.h"
 
 #include <QEventLoop>
 #include <QTimer>
@@ -215,13 +217,50 @@ bool loadSecrets(ClusterWork &work, const QStringList &requiredNames, CommandCon
     return secrets.has_value();
 }
 
+namespace {
+
+/// Returns the administrator's password for a plan that needs one, when no source has it. It is
+/// generated, unless the cluster has one already.
+Result<QString> obtainAdminPassword(const ClusterWork &work, const CommandContext &context)
+{
+    if (!hasAdminPasswordAlready(work.plan, *work.profile)) {
+        const bool writesNothing = work.isPreview || context.hasFlag(u"--dry-run"_s);
+        return writesNothing ? generatePassword()
+                             : generateAndSavePassword(kAdminPasswordName, context);
+    }
+    if (const std::optional<QString> password = promptForPassword(kAdminPasswordName, context))
+        return *password;
+    return fail(Text::tr("%1 is missing, and the cluster has one already. Restore %2, or use "
+                         "--secrets FILE or %3")
+                    .arg(kAdminPasswordName, secretsFileBeside(context.planFile()),
+                         QLatin1StringView(kAdminPasswordVariable)));
+}
+
+} // namespace
+
 bool loadPlanSecrets(ClusterWork &work, bool arePasswordsOptional, CommandContext &context)
 {
-    const QStringList requiredPasswordNames = missingSecrets(work.plan, {});
-    return arePasswordsOptional
-               ? loadSecrets(work, {}, context,
-                             requiredPasswordNames + optionalSecretNames(work.plan))
-               : loadSecrets(work, requiredPasswordNames, context, optionalSecretNames(work.plan));
+    QStringList requiredNames;
+    QStringList optionalNames{kAdminPasswordName};
+    for (const QString &name : missingSecrets(work.plan, {})) {
+        const bool isOptional = arePasswordsOptional && !isGeneratedFor(work.plan, name);
+        if (name != kAdminPasswordName)
+            (isOptional ? optionalNames : requiredNames).append(name);
+    }
+    if (!loadSecrets(work, requiredNames, context, optionalNames + optionalSecretNames(work.plan)))
+        return false;
+    if (work.secrets.contains(kAdminPasswordName))
+        return true;
+    const std::optional<QString> deployedPassword = deployedAdminPassword(work);
+    if (!deployedPassword && !work.plan.security.ownAdminPassword)
+        return true;
+    const Result<QString> password =
+        deployedPassword ? *deployedPassword : obtainAdminPassword(work, context);
+    if (password)
+        work.secrets.insert(kAdminPasswordName, *password);
+    else
+        context.reportError(ExitUsage, password.error());
+    return password.has_value();
 }
 
 } // namespace das

@@ -31,7 +31,10 @@ bool loadSecrets(ClusterWork &work, const QStringList &requiredNames, CommandCon
                  const QStringList &optionalPasswordNames = {});
 
 /// Collects all passwords that the plan needs and stores them in `work`. Returns false on failure.
-/// If `arePasswordsOptional` is true, a missing password is not a failure.
+/// If `arePasswordsOptional` is true, a missing database or Subversion password is not a failure.
+///
+/// The administrator's password of a new cluster is generated if the plan needs one and no source
+/// has it. It is saved beside the plan, except for a preview and with --dry-run.
 bool loadPlanSecrets(ClusterWork &work, bool arePasswordsOptional, CommandContext &context);
 
 /// Prompts for a password without echoing it. Returns nothing if there is no terminal or no input.

@@ -1,5 +1,6 @@
 #include "change/computechanges.h"
 
+#include "change/adminpassword.h"
 #include "change/cipheraliases.h"
 #include "change/leftbehind.h"
 #include "change/peerfiles.h"
@@ -129,6 +130,21 @@ Result<> checkPasswordCharacters(const QString &password, const QString &key)
     return {};
 }
 
+/// Fails if the administrator's password is to be written and cannot work. The user store of an
+/// existing cluster may have another rule for passwords than that of the product pack.
+Result<> checkAdminPassword(const Facts &templateVariables, const HomeNames &installedSettings)
+{
+    if (!templateVariables.satisfies(u"admin.setsPassword"_s))
+        return {};
+    const QString password = templateVariables.texts.value(kAdminPasswordName);
+    Result<> result = checkPasswordCharacters(password, kAdminPasswordName);
+    if (result && (password.isEmpty() || !installedSettings.administrator.belongsToExistingCluster))
+        result = checkAdminPasswordRule(password);
+    if (!result)
+        return failAtPlanSetting(planKeyForPassword(kAdminPasswordName), result.error());
+    return {};
+}
+
 /// Fails if the plan changes a database's user or server, but no password was entered for it.
 /// Any change of a JDBC URL that contains a password also requires a new password.
 Result<> checkDatabasePasswords(const Facts &templateVariables, const HomeNames &installedSettings)
@@ -248,6 +264,8 @@ void NodeChangeCalculator::setPack(const PackSource &pack)
 Result<NodeChanges> NodeChangeCalculator::changesFor(const NodePlan &node)
 {
     for (const auto &[name, password] : m_secrets.asKeyValueRange()) {
+        if (name == kAdminPasswordName)
+            continue; // checkAdminPassword() checks it, because it is not always written.
         if (const Result<> validationResult = checkPasswordCharacters(password, name);
             !validationResult)
             return failAtPlanSetting(planKeyForPassword(name), validationResult.error());
@@ -277,6 +295,8 @@ Result<NodeChanges> NodeChangeCalculator::applyEdits(const NodePlan &node)
         if (files.error())
             return tl::unexpected(*files.error());
         m_installedSettings = home.names;
+        if (m_secrets.contains(kAdminPasswordName))
+            m_installedSettings->administrator = readAdministrator(files, m_profile, m_plan);
         m_nodeFactsBuilder.emplace(m_profile, m_plan, m_secrets, *m_installedSettings);
     }
     Facts templateVariables = m_nodeFactsBuilder->forNode(node);
@@ -285,6 +305,8 @@ Result<NodeChanges> NodeChangeCalculator::applyEdits(const NodePlan &node)
                 .and_then([&] {
                     return checkSharedDatasourcesAgree(templateVariables, *m_installedSettings);
                 })
+                .and_then(
+                    [&] { return checkAdminPassword(templateVariables, *m_installedSettings); })
                 .and_then([&] { return prepareKeyEdits(templateVariables); });
         !validationResult)
         return tl::unexpected(validationResult.error());
@@ -483,6 +505,8 @@ QStringList missingSecrets(const ClusterPlan &plan, const Secrets &secrets)
         missingPasswordNames.append(kDatabasePasswordName);
     if (plan.deploymentSync.kind == SyncKind::Svn && !secrets.contains(kSvnPasswordName))
         missingPasswordNames.append(kSvnPasswordName);
+    if (plan.security.ownAdminPassword && !secrets.contains(kAdminPasswordName))
+        missingPasswordNames.append(kAdminPasswordName);
     if (hasKeystoreFile(plan) && !secrets.contains(kKeystorePasswordName))
         missingPasswordNames.append(kKeystorePasswordName);
     return missingPasswordNames;

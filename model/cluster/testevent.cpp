@@ -134,7 +134,8 @@ NodeFailure TestEventRun::accessDenied() const
                 Text::tr("Enter the administrator's password (%1)").arg(kAdminPasswordName)};
     return {Text::tr("Access denied for %1").arg(m_credentials.user),
             Text::tr("Check the administrator's password (%1), and that this user has the "
-                     "permission to publish events")
+                     "permission to publish events. After the cluster's first start, only the "
+                     "management console can change the password")
                 .arg(kAdminPasswordName)};
 }
 

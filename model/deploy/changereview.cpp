@@ -69,8 +69,10 @@ void describeEditsOfFolder(NodeChanges &changes, const NodeStart &source, const 
 /// Returns `work` with a plan that was deployed earlier. Jars that no longer exist are left out.
 ClusterWork workOfEarlierPlan(const ClusterPlan &plan, ClusterWork work, const Secrets &secrets)
 {
-    work.plan = plan;
     work.secrets = secrets;
+    if (work.plan.security.ownAdminPassword && !plan.security.ownAdminPassword)
+        work.secrets.remove(kAdminPasswordName);
+    work.plan = plan;
     const auto isGone = [](const QString &jar) { return !QFileInfo::exists(jar); };
     work.plan.deploymentSync.clientJars.removeIf(isGone);
     for (DatabaseConnection &connection : work.plan.connections) {

@@ -1,5 +1,6 @@
 #include "deploy/deploymentrecords.h"
 
+#include "change/adminpassword.h"
 #include "plan/planjson.h"
 #include "support/fileio.h"
 #include "support/sha256.h"
@@ -91,6 +92,22 @@ QList<DeploymentRecord> deploymentRecords(const ClusterPlan &plan)
             records.append(*record);
     }
     return records;
+}
+
+bool hasAdminPasswordAlready(const ClusterPlan &plan, const ProductProfile &profile)
+{
+    const auto hasOwnPassword = [&profile](const NodePlan &node) {
+        const Result<std::unique_ptr<PackSource>> pack = openPack(node.snapshotOrHomePath());
+        if (node.snapshotOrHomePath().isEmpty() || !pack)
+            return false;
+        PackFiles files(**pack, profile);
+        return customAdminPassword(files).has_value();
+    };
+    const auto hasSetPassword = [](const DeploymentRecord &record) {
+        return record.plan.security.ownAdminPassword;
+    };
+    return std::ranges::any_of(plan.nodes, hasOwnPassword) ||
+           std::ranges::any_of(deploymentRecords(plan), hasSetPassword);
 }
 
 void recordDeployment(const ClusterPlan &plan, DeploymentKind kind,

@@ -24,6 +24,10 @@ QString keystoreHashOf(const ClusterPlan &plan);
 /// Returns the records of the clusters that share a node with `plan`, newest first.
 QList<DeploymentRecord> deploymentRecords(const ClusterPlan &plan);
 
+/// Returns true if a node of `plan` is known to have an administrator's password of its own, from
+/// its files on this computer or from a recorded deployment. A generated one would not be that one.
+bool hasAdminPasswordAlready(const ClusterPlan &plan, const ProductProfile &profile);
+
 /// Records which nodes a run has changed or restored. A failure to save is only logged.
 void recordDeployment(const ClusterPlan &plan, DeploymentKind kind,
                       const QList<NodeProgress> &nodes);

@@ -1,5 +1,6 @@
 #include "deploy/pendingchanges.h"
 
+#include "change/adminpassword.h"
 #include "pack/packfiles.h"
 #include "profile/startline.h"
 #include "support/fileio.h"
@@ -159,10 +160,12 @@ Result<PendingChanges> pendingChangesOf(NodeChanges bundle, NodePlan node, const
                                         const ClusterWork &work)
 {
     node.templateNodeId.clear();
+    // The snapshot is of a configured node, which gets this password only if the plan says so.
+    ClusterPlan plan = work.plan;
+    plan.security.ownAdminPassword |= std::ranges::any_of(bundle.files, setsAdminPassword);
     const Result<NodeChanges> edits =
-        state.snapshot
-            ? computeChanges(*work.profile, work.plan, node, work.secrets, *state.snapshot)
-            : NodeChanges();
+        state.snapshot ? computeChanges(*work.profile, plan, node, work.secrets, *state.snapshot)
+                       : NodeChanges();
     if (!edits)
         return tl::unexpected(edits.error());
     const QStringList paths = bundle.unchangedFiles ? dropUnchangedFiles(bundle, *edits)
@@ -170,6 +173,10 @@ Result<PendingChanges> pendingChangesOf(NodeChanges bundle, NodePlan node, const
     PendingChanges pending{bundle};
     for (const QString &path : paths)
         pending.files.append(describeFileChange(path, *edits, bundle));
+    pending.replacesAdminPassword =
+        std::ranges::any_of(edits->files, [&paths](const FileChange &file) {
+            return paths.contains(file.path) && replacesAdminPassword(file);
+        });
     const QString currentCommand =
         state.history.backups.isEmpty() ? QString() : state.history.backups.last().startCommand;
     pending.changesStartCommand =

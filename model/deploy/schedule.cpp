@@ -1,5 +1,6 @@
 #include "deploy/schedule.h"
 
+#include "change/adminpassword.h"
 #include "deploy/indexowners.h"
 #include "profile/startline.h"
 #include "support/text.h"
@@ -366,6 +367,21 @@ Result<> announceMoves(ScheduleBuilder &builder, const NodesByNeed &nodes, bool 
     return {};
 }
 
+/// Adds the advice to each node whose administrator's password changes.
+void announceAdminPasswordChange(Schedule &schedule, const QList<PendingChanges> &allPending)
+{
+    for (const PendingChanges &pending : allPending) {
+        if (!pending.replacesAdminPassword)
+            continue;
+        const auto announcement =
+            std::ranges::find(schedule.announcements, pending.bundle.nodeId, &Announcement::node);
+        if (announcement == schedule.announcements.end())
+            schedule.announcements.append({pending.bundle.nodeId, 0, adminPasswordChangeAdvice()});
+        else
+            announcement->text += u". "_s + adminPasswordChangeAdvice();
+    }
+}
+
 /// Returns the former nodes that must stop. Explains why the others are left alone.
 QList<KnownNode> findLeavingNodes(ScheduleBuilder &builder, const QList<KnownNode> &formerNodes,
                                   const ClusterState &state)
@@ -524,6 +540,7 @@ Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
     nameDeployment(naming, state);
     Schedule result = builder.take(naming.resumesDeployment || !input.formerNodes.isEmpty() ||
                                    needsRecording(plan, state));
+    announceAdminPasswordChange(result, input.pending);
     result.deployment = naming.deployment;
     result.resumesDeployment = naming.resumesDeployment;
     result.removedNodes = input.formerNodes;

@@ -3,6 +3,7 @@
 #include "change/computechanges.h"
 #include "export/nodefiles.h"
 #include "plan/databases.h"
+#include "plan/secretsfile.h"
 #include "profile/ports.h"
 #include "profile/startline.h"
 #include "support/shellquote.h"
@@ -118,6 +119,12 @@ QStringList portLines(const ProductProfile &profile, const ClusterPlan &plan, co
     return lines;
 }
 
+/// Returns the names of the passwords that have no variable of their own.
+QStringList furtherPasswordNames(const ClusterPlan &plan)
+{
+    return optionalSecretNames(plan) + generatedPasswordNames(plan);
+}
+
 /// Returns the Jinja expression for an optional password, which an older vault may not contain.
 QString furtherPassword(const QString &name)
 {
@@ -137,7 +144,7 @@ QString passwordExpression(const ClusterPlan &plan, const DatabaseConnection &co
 /// gets the password of the connection.
 void addFurtherPasswords(YAML::Emitter &yaml, const ClusterPlan &plan)
 {
-    const QStringList further = optionalSecretNames(plan);
+    const QStringList further = furtherPasswordNames(plan);
     if (further.isEmpty())
         return;
     yaml << YAML::Newline
@@ -244,7 +251,7 @@ QByteArray ansibleVault(const ClusterPlan &plan, const Secrets &secrets)
     addVariable(yaml, "vault_mysql_password", secrets.value(kDatabasePasswordName));
     if (plan.deploymentSync.kind == SyncKind::Svn)
         addVariable(yaml, "vault_svn_password", secrets.value(kSvnPasswordName));
-    if (const QStringList further = optionalSecretNames(plan); !further.isEmpty()) {
+    if (const QStringList further = furtherPasswordNames(plan); !further.isEmpty()) {
         yaml << YAML::Key << "vault_further_passwords" << YAML::Value << YAML::BeginMap;
         for (const QString &name : further)
             addVariable(yaml, name.toLatin1().constData(), secrets.value(name));

@@ -110,6 +110,8 @@ QString prerequisites(const ProductProfile &profile, const ClusterPlan &plan)
            "server, 2 GB more for Spark on analyzers.\n"
            "- The product pack of exactly this version, unpacked into the installation "
            "folder and **never started**%1.\n"
+           "- Apply WSO2's security updates to the pack first, because the pack as it was "
+           "downloaded has known critical vulnerabilities.\n"
            "- Synchronized clocks (NTP), also on the database and Hadoop hosts.\n"
            "- The host names in the bundle's `das-setup/hosts`, in DNS or `/etc/hosts`.\n"
            "%3- %4 in `%2`. The bundle contains it if the plan contains the jar.\n"
@@ -378,17 +380,27 @@ QString keyPairText(const ClusterPlan &plan)
                 : QString());
 }
 
+/// Returns the paragraph about the administrator's password (facts: registry, administrator).
+QString adminPasswordText(const ClusterPlan &plan)
+{
+    const QString source =
+        plan.security.ownAdminPassword
+            ? u"The bundles set the administrator's password. Whoever created them has it as the "
+              "secret `admin.password`."_s
+            : u"Unless the bundles were created with the secret `admin.password`, new nodes have "
+              "the administrator password `admin`. To replace it, set `security/ownAdminLogin` in "
+              "the plan and create the bundles again."_s;
+    return source + u" The cluster takes this password at its first start. After that, or if the "
+                    "user database was used before, only the management console can change it."_s;
+}
+
 /// Returns the section that replaces the pack's password and keys. It ends with Secure Vault,
 /// which must encrypt with the new key (facts: vault, new key).
 QString replaceDefaults(const ProductProfile &profile, const ClusterPlan &plan,
                         const QList<RunbookStep> &steps)
 {
-    const QString text =
-        u"\n## 4. Replace password and keys\n\n"
-        "Every pack has the same administrator password. Before the first start, change "
-        "`AdminUser` in `%1/user-mgt.xml`, the same on every node. After the first start, change "
-        "it in the management console instead.\n\n"_s.arg(profile.configuration) +
-        keyPairText(plan);
+    const QString text = u"\n## 4. Replace password and keys\n\n"_s + adminPasswordText(plan) +
+                         u"\n\n"_s + keyPairText(plan);
     return text + sections(plan, steps, {RunbookTopic::Passwords}) + vaultHint(profile, plan);
 }
 
@@ -406,6 +418,15 @@ QString renewCertificate()
            "authority has issued the certificate, request a new one for the same key with "
            "`keytool -certreq` instead.\n"_s.arg(QString::number(kCertificateValidityDays),
                                                  QString::number(kExpiryWarningDays));
+}
+
+QString clientSignInText(const ClusterPlan &plan)
+{
+    if (!plan.security.ownAdminPassword)
+        return {};
+    return u"\nThe cluster refuses the default password `admin`, which WSO2's clients and samples "
+           "use. Give each client the secret `admin.password` instead, or create a user for it in "
+           "the management console.\n"_s;
 }
 
 } // namespace
@@ -431,7 +452,7 @@ QString clientNotes(const ProductProfile &profile, const ClusterPlan &plan)
                  "How to connect clients and load balancers to the cluster %2. If you use your own "
                  "keystores, both sides must trust each other's certificate.\n"_s.arg(
                      profile.title, markdownCode(plan.cluster.domain)) +
-                     sections(plan, steps, {RunbookTopic::Clients});
+                     clientSignInText(plan) + sections(plan, steps, {RunbookTopic::Clients});
 }
 
 } // namespace das

@@ -68,6 +68,16 @@ void reportMissingDatasource(ImportState &state, const HomeReading &home,
                          Text::tr("Enter an existing datasource")});
 }
 
+QString sharedDatasourceAdvice(const HomeReading &home, const QString &databaseKey)
+{
+    const DataSource *unused = databaseKey == "users"_L1 ? home.unusedUserDatasource() : nullptr;
+    if (unused == nullptr)
+        return Text::tr("Enter the datasource that all nodes share");
+    return Text::tr("Enter %1 there. The datasource %2 is defined but not used. Users who exist "
+                    "only in the node's own database must be created again")
+        .arg(unused->jndiName, unused->name);
+}
+
 void checkDatasourceReferences(ImportState &state, const HomeReading &home)
 {
     const DataSource *localRegistryDatasource = home.datasourceForDatabase(kLocalRegistryJsonKey);
@@ -85,7 +95,7 @@ void checkDatasourceReferences(ImportState &state, const HomeReading &home)
                             Text::tr("%1 keeps %2 in its own database")
                                 .arg(home.id, Text::tr(sharedDatabase.nameInMessages)),
                             Text::tr("\"%1\" is what this node's registry uses.").arg(name.text),
-                            Text::tr("Enter the datasource that all nodes share")});
+                            sharedDatasourceAdvice(home, sharedDatabase.key)});
     }
 }
 

@@ -129,7 +129,10 @@ void collectDatasourceFields(ImportState &state, ImportedDatabase &importedDatab
 {
     NodeValues embeddedDatasources;
     for (const HomeReading &home : std::as_const(state.homes)) {
-        const DataSource *source = home.datasourceForDatabase(importedDatabase.key);
+        const DataSource *unused =
+            importedDatabase.key == "users"_L1 ? home.unusedUserDatasource() : nullptr;
+        const DataSource *source =
+            unused != nullptr ? unused : home.datasourceForDatabase(importedDatabase.key);
         if (source == nullptr || (importedDatabase.key != kLocalRegistryJsonKey &&
                                   source == home.datasourceForDatabase(kLocalRegistryJsonKey)))
             continue;

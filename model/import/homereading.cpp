@@ -1,6 +1,11 @@
 #include "import/homereading.h"
 
 #include "document/propertiesedit.h"
+#include "plan/databases.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
 
 namespace das {
 
@@ -62,6 +67,26 @@ bool HomeReading::isSettingUnused(const QString &settingId) const
            (settingIdPrefix == "store"_L1 && !settingValue(settingId).exists) ||
            (settingIdPrefix == "ha"_L1 && !isHaWorker) ||
            (settingIdPrefix == "spark"_L1 && !roles.testFlag(Role::Analyzer));
+}
+
+const DataSource *HomeReading::unusedUserDatasource() const
+{
+    const DataSource *current = datasourceForDatabase(u"users"_s);
+    if (current == nullptr || current != datasourceForDatabase(kLocalRegistryJsonKey))
+        return nullptr;
+    // Matches the names in WSO2's guides and Puppet modules, such as WSO2_DAS_UM and WSO2UM_DB.
+    static const QRegularExpression namePattern(u"(?i)user|(?<![a-z])um(?:db)?(?![a-z])"_s);
+    QList<const DataSource *> candidates;
+    for (const DataSource &source : sources) {
+        const auto usesSource = [&](const QString &key) {
+            return datasourceForDatabase(key) == &source;
+        };
+        if (source.url.startsWith("jdbc:"_L1) && !isEmbeddedUrl(source.url) &&
+            (source.name + u' ' + source.jndiName).contains(namePattern) &&
+            std::ranges::none_of(datasourceNamesByDatabase.keys(), usesSource))
+            candidates.append(&source);
+    }
+    return candidates.size() == 1 ? candidates.first() : nullptr;
 }
 
 Result<HomeReading> readHomeForImport(const OpenedHome &opened, const ProductProfile &profile)

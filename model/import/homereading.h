@@ -38,6 +38,9 @@ struct HomeReading : Home {
     ConfigValue settingValue(const QString &settingId) const { return values.value(settingId); }
     QString nodeKey() const { return u"nodes/%1"_s.arg(nodeIndex); }
     bool listsMember(const QString &member) const { return names.members.contains(member); }
+    /// Returns the datasource that was evidently defined for a shared user store although
+    /// user-mgt.xml uses the node's own database, or nullptr if there is not exactly one.
+    const DataSource *unusedUserDatasource() const;
     /// Returns true if the node ignores this setting because its feature is disabled or missing.
     bool isSettingUnused(const QString &settingId) const;
 };
@@ -133,5 +136,8 @@ void compareApplications(ImportState &state);
 /// The issue is an error if the product profile defines an issue ID for the setting, and a hint
 /// otherwise.
 void reportPlannedChanges(ImportState &state);
+/// Computes the changes as `das-setup diff` does, and adds a hint for each file with changes that
+/// no issue mentions. This step must be the last one, because it needs the final plan.
+void reportRemainingChanges(ImportState &state);
 
 } // namespace das

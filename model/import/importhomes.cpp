@@ -221,6 +221,7 @@ Result<ImportedCluster> importHomes(const OpenedHomes &opened)
         readDeployedRoles(*home, planCache);
         state.homes.append(*std::move(home));
     }
+    state.plan.security.ownAdminPassword = planCache.plan.security.ownAdminPassword;
     omitTieBreakerServer(state);
     const PackSurveys folderSurveys = addNodes(state);
     if (!state.homes.isEmpty()) {
@@ -232,6 +233,7 @@ Result<ImportedCluster> importHomes(const OpenedHomes &opened)
         addValidationIssues(state, folderSurveys);
         reportPlannedChanges(state);
         dropClusterIssuesIfStandalone(state);
+        reportRemainingChanges(state);
     }
     std::ranges::stable_sort(state.issues, std::ranges::greater{}, &Issue::severity);
     return static_cast<ImportedCluster>(state);

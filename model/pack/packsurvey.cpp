@@ -140,6 +140,7 @@ PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile)
     survey.productId = profile.id;
     survey.missingFiles = missingFiles(pack, profile);
     survey.editedFiles = files.editedFiles();
+    survey.customUserStores = customUserStores(pack, profile);
     survey.containsNodeBundle = containsFile(pack, u"das-setup/manifest.json"_s);
     survey.nodeId = readNodeIdFile(pack, profile);
     survey.processId = readPidFile(pack, profile);
@@ -173,6 +174,23 @@ PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile)
     if (!pack.fileNames(profile.osgiBundleFolder).filter(svnKitJarPattern).isEmpty())
         survey.installedJarNames.append(kSvnKit.name);
     return survey;
+}
+
+QStringList customUserStores(const PackSource &pack, const ProductProfile &profile)
+{
+    QStringList stores =
+        pack.fileNames(pathInServerFolder(profile, u"repository/deployment/server/userstores"_s));
+    stores.removeIf([](const QString &name) { return !name.endsWith(".xml"_L1); });
+    stores.sort();
+    PackFiles files(pack, profile);
+    const QString className = files.value(u"users.store"_s).text.trimmed();
+    const PackElement document = files.xml(u"user-mgt.xml"_s);
+    const QString property = u"/UserManager/Realm/UserStoreManager/Property[@name='%1']"_s;
+    if (className != "org.wso2.carbon.user.core.jdbc.JDBCUserStoreManager"_L1 ||
+        document.value(property.arg("dataSource"_L1)).exists ||
+        document.value(property.arg("url"_L1)).exists)
+        stores.prepend(className.section(u'.', -1));
+    return stores;
 }
 
 bool hasEditedSettings(const QString &path, const ProductProfile &profile)

@@ -74,6 +74,8 @@ struct PackSurvey {
     /// True if the config registry and the governance registry use the same <remoteInstance>
     /// element in registry.xml.
     bool registryMountsShareInstance = false;
+    /// The result of customUserStores().
+    QStringList customUserStores;
     /// True if the administrator still has the default password.
     bool hasDefaultAdminPassword = false;
     /// True if the keystore still has the default password.
@@ -106,6 +108,10 @@ qint64 serverProcessId(const PackSource &pack, const ProductProfile &profile);
 
 /// Inspects a pack of a known product. It blocks on file access, so avoid it in the GUI thread.
 PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile);
+
+/// Returns how the user stores differ from the product's, which keeps all users in the plan's user
+/// database: the class or own database of the primary store, and the files of the secondary stores.
+QStringList customUserStores(const PackSource &pack, const ProductProfile &profile);
 
 /// Returns whether `path` can be opened as a pack and has settings that differ from the originals.
 bool hasEditedSettings(const QString &path, const ProductProfile &profile);

@@ -325,8 +325,8 @@ constexpr Setting kSecuritySettings[]{
      .accessor = kPlainFieldAccessor<&SecurityPlan::ownAdminPassword>,
      .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "Set the administrator's pass&word"),
-     .help = QT_TRANSLATE_NOOP("das", "Otherwise each node keeps the password that it has. In the "
-                                      "product pack, that is admin.")},
+     .help = QT_TRANSLATE_NOOP(
+         "das", "Otherwise new nodes have the password of the product pack, which is admin.")},
     {.key = "keystore"_L1,
      .accessor = kPlainFieldAccessor<&SecurityPlan::keystore>,
      .presence = OmittedIfDefault,

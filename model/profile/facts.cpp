@@ -147,6 +147,17 @@ void addKeystoreVariables(Facts &facts, const Secrets &secrets)
     facts.texts[u"keystore.password"_s] = secrets.value(kKeystorePasswordName);
 }
 
+void addAdministratorVariables(Facts &facts, const ClusterPlan &plan, const Secrets &secrets,
+                               const AdministratorInfo &administrator)
+{
+    facts.texts[u"admin.password"_s] = secrets.value(kAdminPasswordName);
+    facts.flags[u"admin.setsPassword"_s] =
+        secrets.contains(kAdminPasswordName) &&
+        (plan.security.ownAdminPassword || !administrator.belongsToExistingCluster);
+    facts.flags[u"admin.isInVault"_s] = administrator.isInVault;
+    facts.flags[u"admin.isUsedByDataApi"_s] = administrator.isUsedByDataApi;
+}
+
 } // namespace
 
 bool Facts::satisfies(const QString &condition) const
@@ -211,6 +222,7 @@ NodeFactsBuilder::NodeFactsBuilder(const ProductProfile &profile, const ClusterP
     addJarListVariables(m_clusterWideFacts, plan);
     addKeystoreVariables(m_clusterWideFacts, secrets);
     addDeploymentSyncVariables(m_clusterWideFacts, plan, secrets, installedSettings);
+    addAdministratorVariables(m_clusterWideFacts, plan, secrets, installedSettings.administrator);
     // cipher-tool.properties needs the configuration folder without the prefix "wso2/analytics/"
     // that it has in Enterprise Integrator.
     const QString folder = profile.analyticsFolder();

@@ -35,6 +35,16 @@ struct RegistryInstanceInfo {
     bool hasStandardCacheId = true;
 };
 
+/// Describes where the files of a node keep the administrator's password.
+struct AdministratorInfo {
+    /// True if the files are those of an existing cluster, which keeps its password unless the plan
+    /// asks for a change.
+    bool belongsToExistingCluster = false;
+    bool isInVault = false; ///< True if user-mgt.xml has a Secure Vault alias for the password.
+    /// True if analytics-data-config.xml has the administrator's password for the node itself.
+    bool isUsedByDataApi = false;
+};
+
 /// The datasource names and other settings that already exist in an installation folder. A
 /// deployment reuses them, so that a manually configured server keeps its names.
 struct HomeNames {
@@ -70,13 +80,12 @@ struct HomeNames {
     /// True if ciphertool.sh has already encrypted the passwords in Secure Vault.
     bool hasCipherToolRun = false;
     bool hasSvnVaultAlias = false;
+    AdministratorInfo administrator;
     /// The taskServerCount in tasks-config.xml, or -1 if it is not set.
     int taskServerCount = -1;
 
     // The remaining members describe installations that are already part of a cluster.
 
-    /// True if someone has edited the configuration files, as in an imported cluster.
-    bool isConfigured = false;
     /// True if the node's address in axis2.xml is a placeholder that is filled in at startup, as is
     /// common in containers.
     bool hasPlaceholderMemberHost = false;

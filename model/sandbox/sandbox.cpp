@@ -178,14 +178,23 @@ Result<> Sandbox::writePlanAndSecrets()
     // The installation folders contain the passwords of the previous start, so they are kept.
     QJsonObject secrets =
         QJsonDocument::fromJson(readFile(secretsFile()).value_or(QByteArray())).object();
-    for (const QLatin1StringView name : {kDatabasePasswordName, kSvnPasswordName}) {
+    QStringList names{kDatabasePasswordName, kSvnPasswordName};
+    if (m_work.plan.security.ownAdminPassword)
+        names.append(kAdminPasswordName);
+    for (const QString &name : std::as_const(names)) {
         if (secrets.value(name).toString().isEmpty())
             secrets.insert(name, generatePassword());
         m_work.secrets.insert(name, secrets.value(name).toString());
     }
     return writeFile(secretsFile(), QJsonDocument(secrets).toJson(), kPrivateFileMode)
-        .and_then([this] {
-            return writeFile(m_work.planFile, planToJson(m_work.plan), kPublicFileMode);
+        .and_then(
+            [this] { return writeFile(m_work.planFile, planToJson(m_work.plan), kPublicFileMode); })
+        .and_then([this]() -> Result<> {
+            // Commands without --secrets, and the window, look for this password beside the plan.
+            const auto password = m_work.secrets.constFind(kAdminPasswordName);
+            if (password == m_work.secrets.cend())
+                return {};
+            return saveSecretBeside(m_work.planFile, kAdminPasswordName, *password);
         });
 }
 

@@ -389,17 +389,23 @@ void checkInvalidHeapSize(const ClusterPlan &plan, qsizetype index, Issues &issu
 /// node. The new node would lack the cluster's keystores, jars and custom settings.
 void checkMissingTemplateNode(const RuleInput &input, Issues &issues)
 {
-    QList<NodePlan> nodesWithSnapshot = input.plan.nodes;
-    nodesWithSnapshot.removeIf([](const NodePlan &node) { return node.snapshot.isEmpty(); });
-    for (qsizetype i = 0; i < input.plan.nodes.size() && !nodesWithSnapshot.isEmpty(); ++i) {
+    const auto surveyOf = [&input](const NodePlan &node) {
+        return input.packs.homes.value(node.snapshotOrHomePath());
+    };
+    const QStringList storesOfPack = input.packs.source.value_or(PackSurvey()).customUserStores;
+    QList<NodePlan> peers = input.plan.nodes;
+    peers.removeIf([&](const NodePlan &node) {
+        const QStringList stores = surveyOf(node).customUserStores;
+        return node.snapshot.isEmpty() && (stores.isEmpty() || stores == storesOfPack);
+    });
+    for (qsizetype i = 0; i < input.plan.nodes.size() && !peers.isEmpty(); ++i) {
         const NodePlan &node = input.plan.nodes[i];
-        if (!node.snapshot.isEmpty() || !node.templateNodeId.isEmpty())
+        if (!node.templateNodeId.isEmpty() || peers.contains(node) ||
+            !surveyOf(node).editedFiles.isEmpty())
             continue;
-        const auto nodeWithSameRoles =
-            std::ranges::find(nodesWithSnapshot, node.roles, &NodePlan::roles);
-        const QString suggestedNodeId = nodeWithSameRoles == nodesWithSnapshot.end()
-                                            ? nodesWithSnapshot.first().id
-                                            : nodeWithSameRoles->id;
+        const auto nodeWithSameRoles = std::ranges::find(peers, node.roles, &NodePlan::roles);
+        const QString suggestedNodeId =
+            nodeWithSameRoles == peers.end() ? peers.first().id : nodeWithSameRoles->id;
         issues.add(nodeKey(i, "like"_L1),
                    Text::tr("%1 would start from the original files").arg(nodeLabel(input.plan, i)),
                    Text::tr("It would lack the keystores, user stores and jars of the others."),

@@ -4,6 +4,8 @@
 
 #include <QLocale>
 
+#include <algorithm>
+
 namespace das {
 
 namespace {
@@ -29,17 +31,51 @@ void addIssueForAffectedNodes(const RuleInput &input, Issues &issues, Predicate 
         issues.add(planKey, message.arg(joinFirstFewNames(nodes)), detail, manualFix(fix));
 }
 
+Fix ownAdminPasswordFix()
+{
+    return {Text::tr("Set security/ownAdminLogin, so that a password is generated"),
+            [](ClusterPlan &plan) { plan.security.ownAdminPassword = true; }};
+}
+
+/// Reports a plan whose new nodes get the password of the product pack.
+void checkPlanKeepsDefaultAdminPassword(const RuleInput &input, Issues &issues)
+{
+    const auto isNewWithDefault = [](const PackSurvey &pack) {
+        return pack.hasDefaultAdminPassword && pack.editedFiles.isEmpty();
+    };
+    const auto getsDefault = [&](const NodePlan &node) {
+        const auto home = input.packs.homes.constFind(node.snapshotOrHomePath());
+        return home != input.packs.homes.constEnd()
+                   ? isNewWithDefault(*home)
+                   : input.packs.source && isNewWithDefault(*input.packs.source);
+    };
+    if (!input.plan.security.ownAdminPassword && !input.plan.nodes.isEmpty() &&
+        std::ranges::all_of(input.plan.nodes, getsDefault))
+        issues.add(u"security/ownAdminLogin"_s,
+                   Text::tr("The plan keeps the default administrator password, admin"),
+                   Text::tr("Anyone can sign in to the management console, unless you supply "
+                            "admin.password with every deployment."),
+                   ownAdminPasswordFix());
+}
+
+/// Reports configured nodes with the default password in their files. This is only a hint, because
+/// the password may have been changed in the management console.
 void checkDefaultAdminPassword(const RuleInput &input, Issues &issues)
 {
     addIssueForAffectedNodes(
-        input, issues, [](const PackSurvey &home) { return home.hasDefaultAdminPassword; },
-        Text::tr("The default administrator password, admin, is still used on %1"),
-        Text::tr("Anyone could sign in to the management console."),
-        Text::tr("Before the first start, change it in AdminUser of user-mgt.xml on all nodes; "
-                 "later, also in the console"));
+        input, issues,
+        [](const PackSurvey &home) {
+            return home.hasDefaultAdminPassword && !home.editedFiles.isEmpty();
+        },
+        Text::tr("user-mgt.xml contains the default administrator password, admin, on %1"),
+        Text::tr("Anyone can sign in with it, unless it was changed after the first start."),
+        Text::tr("Change it in the management console, under Configure, Users and Roles, Change My "
+                 "Password"));
 }
 
 constexpr Rule kInsecureDefaultsRules[] = {
+    {"security.admin-password", Severity::Warning, checkPlanKeepsDefaultAdminPassword,
+     "registry, administrator"},
     {"pack.administrator", Severity::Hint, checkDefaultAdminPassword, "registry, administrator"},
 };
 

@@ -3,6 +3,7 @@
 #include "apply/backupset.h"
 #include "apply/homechanges.h"
 #include "apply/writtenfiles.h"
+#include "change/adminpassword.h"
 #include "home/previoushome.h"
 #include "pack/packproduct.h"
 #include "pack/packsurvey.h"
@@ -30,6 +31,12 @@ bool isDeployedHere(const NodePlan &node)
     return snapshot && snapshot->host == QSysInfo::machineHostName();
 }
 
+QStringList userStoresAt(const QString &path, const ProductProfile &profile)
+{
+    const Result<std::unique_ptr<PackSource>> pack = path.isEmpty() ? fail({}) : openPack(path);
+    return pack ? customUserStores(**pack, profile) : QStringList();
+}
+
 } // namespace
 
 WorkChanges::WorkChanges(const ClusterWork &work)
@@ -42,9 +49,36 @@ Result<NodeChanges> WorkChanges::of(const NodeStart &start)
 {
     Result<NodeChanges> changes =
         start.path == start.node.folderOnThisComputer() ? ofHome(start.node) : ofPack(start);
+    if (changes && changes->refusalReason.isEmpty())
+        changes->refusalReason = userStoreRefusal(start);
     if (changes && !changes->refusalReason.isEmpty() && !m_work.isPreview)
         return fail(changes->refusalReason);
+    if (changes && std::ranges::any_of(changes->files, replacesAdminPassword))
+        changes->notes.append(adminPasswordChangeAdvice());
     return changes;
+}
+
+/// Returns why a new node must not be deployed if it would get other user stores than its peers.
+QString WorkChanges::userStoreRefusal(const NodeStart &start)
+{
+    const ProductProfile &profile = *m_work.profile;
+    if (!start.node.templateNodeId.isEmpty())
+        return {};
+    if (!m_nodeWithUserStores) {
+        const auto peer = std::ranges::find_if(m_work.plan.nodes, [&profile](const NodePlan &node) {
+            return !userStoresAt(node.snapshotOrHomePath(), profile).isEmpty();
+        });
+        m_nodeWithUserStores = peer == m_work.plan.nodes.end() ? NodePlan() : *peer;
+    }
+    if (m_nodeWithUserStores->id.isEmpty() ||
+        hasEditedSettings(start.node.snapshotOrHomePath(), profile))
+        return {};
+    const QStringList stores = userStoresAt(m_nodeWithUserStores->snapshotOrHomePath(), profile);
+    if (stores == userStoresAt(start.path, profile))
+        return {};
+    return Text::tr("%1 would lack the user stores of %2 (%3). Choose the node whose settings it "
+                    "takes (\"like\")")
+        .arg(start.node.id, m_nodeWithUserStores->id, stores.join(u", "_s));
 }
 
 Result<NodeChanges> WorkChanges::ofHome(const NodePlan &node)

@@ -65,11 +65,14 @@ public:
 private:
     Result<NodeChanges> ofHome(const NodePlan &node);
     Result<NodeChanges> ofPack(const NodeStart &start);
+    QString userStoreRefusal(const NodeStart &start);
 
     const ClusterWork &m_work;
     NodeChangeCalculator m_changes;
     std::unique_ptr<PackSource> m_pack; ///< that m_changes is turned to; null after a home
     QString m_path;                     ///< of that pack
+    /// The first node that has custom user stores, or an empty node. It is looked for only once.
+    std::optional<NodePlan> m_nodeWithUserStores;
 };
 
 /// What is to be done with the changes of the node of that number. It runs beside others; what it

@@ -1,9 +1,12 @@
 #include "work/nodepasswords.h"
 
+#include "apply/backupset.h"
 #include "apply/writtenfiles.h"
+#include "change/adminpassword.h"
 #include "home/home.h"
 #include "plan/databases.h"
 
+#include <QFileInfo>
 #include <QSet>
 
 #include <algorithm>
@@ -123,12 +126,39 @@ QStringList addPlaceholders(Secrets &secrets, const ClusterPlan &plan)
 
 } // namespace
 
+std::optional<QString> deployedAdminPassword(const ClusterWork &work)
+{
+    const QString path = work.profile->configuration + u"/user-mgt.xml"_s;
+    for (const NodePlan &node : work.plan.nodes) {
+        const QString &home = node.folderOnThisComputer();
+        if (home.isEmpty() || !QFileInfo::exists(backupFolder(home)))
+            continue;
+        const Result<std::unique_ptr<PackSource>> folder = openPack(home);
+        if (!folder)
+            continue;
+        PackFiles files(**folder, *work.profile);
+        const QString password = customAdminPassword(files).value_or(QString());
+        if (password.isEmpty())
+            continue;
+        const QList<DeployedFile> deployed =
+            readDeployedFiles(home).value_or(QList<DeployedFile>());
+        if (std::ranges::find(deployed, path, &DeployedFile::path) != deployed.end())
+            return password;
+    }
+    return std::nullopt;
+}
+
 DeploymentPasswords choosePasswords(const ClusterWork &work, const QList<NodeStart> &sources,
                                     const QStringList &replacedNames)
 {
     Secrets installed = passwordsOfFolders(work);
     for (const QString &name : replacedNames)
         installed.remove(name);
+    // The administrator's password is entered only in order to set it, so an entered one is used.
+    if (!work.secrets.contains(kAdminPasswordName)) {
+        if (const std::optional<QString> password = deployedAdminPassword(work))
+            installed.insert(kAdminPasswordName, *password);
+    }
     ClusterWork complete = work;
     complete.secrets.insert(installed);
     DeploymentPasswords chosen;

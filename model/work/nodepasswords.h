@@ -18,6 +18,10 @@ struct DeploymentPasswords {
     QStringList differing;
 };
 
+/// Returns the administrator's password that a deployment has written into a node's folder on this
+/// computer. Without it, the next deployment would restore the default password.
+std::optional<QString> deployedAdminPassword(const ClusterWork &work);
+
 /// Returns the passwords for configuring the nodes from `sources`.
 ///
 /// `work.secrets` are the passwords that the user has entered. One of them is used only if

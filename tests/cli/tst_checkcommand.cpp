@@ -64,7 +64,9 @@ void TestCheckCommand::sample_prints_the_default_plan()
 {
     const Run result = run({u"sample"_s});
     QCOMPARE(result.exitCode, int(ExitDone));
-    QCOMPARE(result.out, planToJson(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s)));
+    ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
+    plan.security.ownAdminPassword = true;
+    QCOMPARE(result.out, planToJson(plan));
     QCOMPARE(result.err, QByteArray());
 }
 
@@ -73,7 +75,9 @@ void TestCheckCommand::sample_accepts_pattern_and_product()
     const Run result =
         run({u"sample"_s, u"--pattern"_s, u"minimum-ha"_s, u"--product"_s, u"wso2das-3.1.0"_s});
     QCOMPARE(result.exitCode, int(ExitDone));
-    QCOMPARE(result.out, planToJson(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s)));
+    ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+    plan.security.ownAdminPassword = true;
+    QCOMPARE(result.out, planToJson(plan));
 }
 
 void TestCheckCommand::invalid_sample_option_is_a_usage_error_data()

@@ -380,13 +380,18 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
             home(p, packs, 1);
             home(p, packs, 2); // no receiver
         });
-    row("administrator as it came", {u"hint pack.administrator nodes/0/home"_s},
-        u"still used on intake1, evaluation1"_s, [home](ClusterPlan &p, PackSurveys &packs) {
-            home(p, packs, 0).hasDefaultAdminPassword = true;
+    row("default password in configured folders", {u"hint pack.administrator nodes/0/home"_s},
+        u"admin, on intake1, evaluation1"_s, [home](ClusterPlan &p, PackSurveys &packs) {
             home(p, packs, 1);
-            home(p, packs, 2).hasDefaultAdminPassword = true;
-            packs.source->hasDefaultAdminPassword = true; // as every pack
+            for (const int index : {0, 2}) {
+                PackSurvey &configured = home(p, packs, index);
+                configured.hasDefaultAdminPassword = true;
+                configured.editedFiles = QStringList{u"repository/conf/user-mgt.xml"_s};
+            }
         });
+    row("default password in a new plan",
+        {u"warning security.admin-password security/ownAdminLogin"_s}, u"default administrator"_s,
+        [](ClusterPlan &, PackSurveys &packs) { packs.source->hasDefaultAdminPassword = true; });
     row("key store as it came",
         {u"warning pack.key nodes/1/home"_s, u"hint pack.key-password nodes/2/home"_s},
         u"intake2"_s, [home](ClusterPlan &p, PackSurveys &packs) {

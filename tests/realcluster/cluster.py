@@ -78,6 +78,10 @@ class Cluster:
         self.plan['connections']['main']['user'] = name
         self.password = password
 
+    def admin_password(self):
+        """Returns the password that the first deployment has generated."""
+        return json.loads(self.plan_file.with_suffix('.secrets.json').read_text())['admin.password']
+
     def save_plan(self):
         self.plan_file.write_text(json.dumps(self.plan, indent=1))
         return self.plan_file

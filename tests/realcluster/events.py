@@ -3,6 +3,7 @@ import base64
 import contextlib
 import http.client
 import json
+import os
 import shutil
 import ssl
 import subprocess
@@ -33,7 +34,8 @@ class EventCluster(Cluster):
         command = [self.store.java / 'bin/java', *JAVA_OPTIONS.split(), '-Xmx128m', '-cp', '.:*', '-Djavax.net.ssl.trustStore=client-truststore.jks',
                    '-Djavax.net.ssl.trustStorePassword=wso2carbon', 'Publisher', 'data-agent-config.xml', protocol.capitalize(), url]
         with ((self.folder / 'publisher.log').open('a') as log,
-              subprocess.Popen(command, cwd=self.publisher_folder, text=True, stdin=subprocess.PIPE, stdout=log, stderr=log) as process):
+              subprocess.Popen(command, cwd=self.publisher_folder, text=True, stdin=subprocess.PIPE, stdout=log, stderr=log,
+                               env={**os.environ, 'ADMIN_PASSWORD': self.admin_password()}) as process):
             yield lambda batch, size: print(batch, size, file=process.stdin, flush=True)
 
     def wait_until_events_are_stored(self, receiver, batch=''):
@@ -58,7 +60,7 @@ class EventCluster(Cluster):
         context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
         with contextlib.closing(http.client.HTTPSConnection(self.hosts[self.REST_NODE].address, 9443, timeout=TIME_LIMIT, context=context)) as server:
             server.request('POST' if body else 'GET', f'/analytics/{path}', body and json.dumps(body),
-                           {'Authorization': f'Basic {base64.b64encode(b"admin:admin").decode()}'})
+                           {'Authorization': 'Basic ' + base64.b64encode(f'admin:{self.admin_password()}'.encode()).decode()})
             response = server.getresponse()
             if response.status != 200:
                 raise Failure(f'The REST API failed to execute {path} {body or ""}:\n{response.read().decode()}')

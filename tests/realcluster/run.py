@@ -9,6 +9,7 @@ import tempfile
 import traceback
 from pathlib import Path
 
+from administrator import AdministratorPassword
 from checks import Failure, report
 from hosts import read_log
 from keys import SecuredPair
@@ -20,6 +21,7 @@ from seven import SevenNodes, SevenNodesInOneFolder
 from update import UpdatedPair
 
 SCENARIOS = {'seven': SevenNodes, 'seven-one-folder': SevenNodesInOneFolder, 'keys': SecuredPair, 'update': UpdatedPair,
+             'administrator': AdministratorPassword,
              'pair': DeployedPair, 'imported-pair': ImportedPair, 'first-hour': FirstHour, 'sandbox': Sandbox}
 # The logs of MySQL and the publisher, of Hadoop, of the servers, and of Spark's executors.
 LOG_PATTERNS = ('*.log', 'node*/opt/*.log', 'node*/opt/**/logs/wso2carbon.log', 'node*/opt/**/work/app-*/*/std*',

@@ -7,7 +7,9 @@
 #include "topology/primitives.h"
 #include "widgets/controls.h"
 #include "widgets/elidedlabel.h"
+#include "widgets/fieldhelp.h"
 #include "widgets/panel.h"
+#include "widgets/passwordfield.h"
 #include "widgets/screenreader.h"
 
 #include <QHBoxLayout>
@@ -69,7 +71,10 @@ QList<IssueRow> rowsOfAddresses(const ProductProfile &profile, const ClusterPlan
     if (const QString url = dashboardUrl(profile, plan); !url.isEmpty())
         lines.append(ClusterPanel::tr("Dashboard: %1").arg(url));
     lines.append(ClusterPanel::tr("Management console: %1").arg(consoleUrl(profile, plan)));
-    lines.append(ClusterPanel::tr("The default user is admin, with the password admin."));
+    lines.append(plan.security.ownAdminPassword
+                     ? ClusterPanel::tr("Sign in as the administrator, usually admin. The password "
+                                        "is under Nodes, Security.")
+                     : ClusterPanel::tr("The default user is admin, with the password admin."));
     return {plainRow(u"hint"_s, lines.first(), lines.sliced(1).join(QChar::LineSeparator))};
 }
 
@@ -83,6 +88,7 @@ ClusterPanel::ClusterPanel(PlanSession &session, LiveCluster &cluster)
       m_control(newButton({}, u"controlServerButton"_s)),
       m_copySettings(
           newButton(tr("Copy settings for &publishers"), u"copyPublishersButton"_s, u"copy"_s)),
+      m_copyPassword(newButton(tr("Copy password"), u"copyAdminPasswordButton"_s, u"copy"_s)),
       m_rows(new IssuesView(u"clusterDetails"_s, tr("Details")))
 {
     m_title->setObjectName(u"clusterDetailsTitle"_s);
@@ -91,7 +97,7 @@ ClusterPanel::ClusterPanel(PlanSession &session, LiveCluster &cluster)
     auto *column = newLayout<QVBoxLayout>(this, 1.0 / 4);
     auto *head = newLayout<QHBoxLayout>();
     head->addWidget(m_title, 1);
-    for (QPushButton *button : {m_showLog, m_control, m_copySettings})
+    for (QPushButton *button : {m_showLog, m_control, m_copyPassword, m_copySettings})
         head->addWidget(button);
     column->addLayout(head);
     auto *card = new Panel; // It has the same edge as the drawing above it.
@@ -104,6 +110,10 @@ ClusterPanel::ClusterPanel(PlanSession &session, LiveCluster &cluster)
     connect(m_control, &QPushButton::clicked, this,
             [this] { emit controlRequested(m_node, m_offeredCommand); });
     connect(m_copySettings, &QPushButton::clicked, this, &ClusterPanel::copyPublisherSettings);
+    setHelp(*m_copyPassword, tr("Copies the administrator's password to the clipboard."));
+    connect(m_copyPassword, &QPushButton::clicked, this,
+            [this] { copyPasswordToClipboard(m_session.secrets().value(kAdminPasswordName)); });
+    connect(&session, &PlanSession::secretsChanged, this, &ClusterPanel::updatePasswordButton);
     connect(m_rows, &IssuesView::chosen, this, &ClusterPanel::goToFieldRequested);
 }
 
@@ -113,6 +123,7 @@ void ClusterPanel::showNode(const QString &node)
     m_showLog->setVisible(!node.isEmpty());
     m_control->setVisible(!node.isEmpty());
     m_copySettings->setVisible(node.isEmpty());
+    updatePasswordButton();
     if (node.isEmpty())
         return showCluster();
 
@@ -153,6 +164,12 @@ void ClusterPanel::showCluster()
     m_title->setText(title);
     m_rows->setRows(rows);
     m_copySettings->setEnabled(hasAddresses);
+}
+
+void ClusterPanel::updatePasswordButton()
+{
+    m_copyPassword->setVisible(m_node.isEmpty() &&
+                               m_session.secrets().contains(kAdminPasswordName));
 }
 
 void ClusterPanel::copyPublisherSettings()

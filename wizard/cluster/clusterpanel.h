@@ -26,6 +26,7 @@ signals:
 
 private:
     void showCluster();
+    void updatePasswordButton();
     void copyPublisherSettings();
 
     PlanSession &m_session;
@@ -36,6 +37,7 @@ private:
     QPushButton *m_showLog;
     QPushButton *m_control;
     QPushButton *m_copySettings;
+    QPushButton *m_copyPassword;
     IssuesView *m_rows;
 };
 

@@ -1,6 +1,7 @@
 #include "connections/connectionstatus.h"
 
 #include "plan/databases.h"
+#include "plan/secrets.h"
 #include "support/text.h"
 
 namespace das {
@@ -9,6 +10,10 @@ QString serviceTitlesForPasswords(const ClusterPlan &plan, const QStringList &pa
 {
     QStringList titles;
     for (const QString &name : passwordNames) {
+        if (name == kAdminPasswordName) {
+            titles.append(Text::tr("administrator"));
+            continue;
+        }
         const auto usesPassword = [&](const DatabaseConnection &connection) {
             return passwordName(plan, connection) == name;
         };

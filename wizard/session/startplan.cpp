@@ -60,6 +60,7 @@ ClusterPlan createInitialPlan(Pattern pattern, const QString &productId)
     plan.cluster.domain = kNewPlanDomain;
     if (findKeytool())
         plan.security.keystore = kNewKeystore;
+    plan.security.ownAdminPassword = true;
     plan.eventStore.kind = sample.eventStore.kind;
     plan.eventStore.dfsDataDir = sample.eventStore.dfsDataDir;
     plan.deploymentSync.kind =

@@ -5,6 +5,7 @@
     <use part="clustering"/>
     <use part="server"/>
     <use part="registry-and-users"/>
+    <use part="administrator"/>
     <use part="record-stores"/>
     <use part="other-databases"/>
     <use part="event-processor"/>

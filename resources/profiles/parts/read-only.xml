@@ -24,7 +24,8 @@
           default="org.wso2.carbon.user.core.jdbc.JDBCUserStoreManager" what="the user store"/>
     <read id="admin.name" file="user-mgt.xml" at="/UserManager/Realm/Configuration/AdminUser/UserName"
           default="admin" what="the administrator"/>
-    <read id="admin.password" file="user-mgt.xml" at="/UserManager/Realm/Configuration/AdminUser/Password" secret="true"/>
+    <read id="dataApiUser" file="analytics/analytics-data-config.xml" at="/AnalyticsDataConfiguration/Username" optional="true"/>
+    <read id="dataApiUrl" file="analytics/analytics-data-config.xml" at="/AnalyticsDataConfiguration/URL" optional="true"/>
     <read id="keystore.location" file="carbon.xml" at="/Server/Security/KeyStore/Location"
           default="${carbon.home}/repository/resources/security/wso2carbon.jks" what="the keystore"/>
     <read id="keystore.alias" file="carbon.xml" at="/Server/Security/KeyStore/KeyAlias"/>

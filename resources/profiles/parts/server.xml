@@ -9,7 +9,7 @@
         <uncomment id="sync.enabled" at="/Server/DeploymentSynchronizer/Enabled" value="${sync.enabled}" default="false"
              why="Turns the deployment synchronizer on or off" stock="false"
                    issue="import.sync" what="the use of the deployment synchronizer"/>
-        <uncomment id="sync.autoCommit" at="/Server/DeploymentSynchronizer/AutoCommit" value="${sync.autoCommit}" default="false"
+        <uncomment id="sync.autoCommit" at="/Server/DeploymentSynchronizer/AutoCommit" value="${sync.autoCommit}" default="false" when="sync.isSvn"
              why="Only one node commits"/>
         <uncomment id="sync.autoCheckout" at="/Server/DeploymentSynchronizer/AutoCheckout" value="true" when="sync.isSvn"
              why="Every node checks out the artifacts" issue="import.sync.checkout"/>

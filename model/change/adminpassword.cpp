@@ -1,0 +1,77 @@
+#include "change/adminpassword.h"
+
+#include "document/secretvalues.h"
+#include "plan/secrets.h"
+#include "support/text.h"
+
+#include <QRegularExpression>
+#include <QUrl>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+const QString kAdminPasswordRuleId = u"admin.password"_s;
+
+} // namespace
+
+AdministratorInfo readAdministrator(PackFiles &files, const ProductProfile &profile,
+                                    const ClusterPlan &plan)
+{
+    // An imported plan has no product pack until the user adds one for a new node. With a pack,
+    // only user-mgt.xml counts, so that an edit of another file does not take the password away
+    // again.
+    const QStringList editedFiles = files.editedFiles();
+    const bool isConfigured =
+        plan.source.isEmpty() ? !editedFiles.isEmpty()
+                              : editedFiles.contains(profile.configuration + u"/user-mgt.xml"_s);
+    const ConfigValue dataApiPassword = files.value(u"dataApi.password"_s);
+    return {.belongsToExistingCluster = isConfigured,
+            .isInVault = !files.value(kAdminPasswordRuleId).alias.isEmpty(),
+            .isUsedByDataApi =
+                dataApiPassword.exists && dataApiPassword.alias.isEmpty() &&
+                files.value(u"dataApiUser"_s).text == files.value(u"admin.name"_s).text &&
+                QUrl(files.value(u"dataApiUrl"_s).text.trimmed()).host() == "localhost"_L1};
+}
+
+std::optional<QString> customAdminPassword(PackFiles &files)
+{
+    const ConfigValue password = files.value(kAdminPasswordRuleId);
+    return !password.exists || password.text == "admin"_L1 ? std::nullopt
+                                                           : std::optional(password.text);
+}
+
+Result<> checkAdminPasswordRule(const QString &password)
+{
+    // PasswordJavaRegEx of every product pack (facts: registry, administrator).
+    static const QRegularExpression rule(uR"(\A\S{5,30}\z)"_s);
+    if (rule.match(password).hasMatch())
+        return {};
+    return fail(Text::tr("%1 must have 5 to 30 characters and no spaces; the server refuses to "
+                         "sign in with any other password")
+                    .arg(kAdminPasswordName));
+}
+
+bool setsAdminPassword(const FileChange &file)
+{
+    return std::ranges::find(file.changes, kAdminPasswordRuleId, &Change::editId) !=
+           file.changes.end();
+}
+
+bool replacesAdminPassword(const FileChange &file)
+{
+    // The first deployment also changes the datasource of the user store in this file.
+    return setsAdminPassword(file) && withPasswordsMasked(QString::fromUtf8(file.before)) ==
+                                          withPasswordsMasked(QString::fromUtf8(file.after));
+}
+
+QString adminPasswordChangeAdvice()
+{
+    return Text::tr("After the cluster's first start, the administrator's password in user-mgt.xml "
+                    "has no effect. Change it in the management console too, under Configure, "
+                    "Users and Roles, Change My Password");
+}
+
+} // namespace das

@@ -1,0 +1,81 @@
+#include "import/homereading.h"
+
+#include "apply/backupset.h"
+#include "document/secretvalues.h"
+#include "support/text.h"
+#include "work/nodepasswords.h"
+
+#include <QFileInfo>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// Returns true if `file` differs in more than its passwords, which an import does not know.
+bool changesMoreThanPasswords(const FileChange &file)
+{
+    return file.isBinary || withPasswordsMasked(QString::fromUtf8(file.before)) !=
+                                withPasswordsMasked(QString::fromUtf8(file.after));
+}
+
+void reportFileChange(ImportState &state, const HomeReading &home, const FileChange &file)
+{
+    const QString path = home.snapshot == nullptr ? home.path + u'/' + file.path
+                                                  : home.snapshot->describe(file.path);
+    // An error or warning already sends the user to this file, and its correction takes further
+    // edits.
+    const auto isAboutFile = [&path](const Issue &issue) {
+        return issue.place.file == path && issue.severity != Severity::Hint;
+    };
+    if (std::ranges::any_of(state.issues, isAboutFile) ||
+        std::ranges::count(state.secondaryIssuePlaces, path, &FileLocation::file) > 0)
+        return;
+    // After a deployment, the edits lead from the original file instead of from the current one.
+    const bool areEditsCurrent =
+        home.snapshot != nullptr || !QFileInfo::exists(backupFolder(home.path));
+    const auto isMentioned = [&](const Change &change) {
+        const FileLocation place = home.settingValue(change.editId).place;
+        return change.secret || (place.line > 0 && state.hasIssueAt(place));
+    };
+    QStringList reasons;
+    for (const Change &change : file.changes) {
+        if (areEditsCurrent && !isMentioned(change))
+            reasons.append(change.reason);
+    }
+    reasons.removeDuplicates();
+    const bool hasHint = std::ranges::any_of(state.issues, [&path](const Issue &issue) {
+        return issue.place.file == path && issue.id.startsWith("import."_L1);
+    });
+    if (reasons.isEmpty() && hasHint)
+        return;
+    state.addIssue(
+        home, {path, 0},
+        {u"import.change"_s,
+         Text::tr("%1: a deployment would change %2").arg(home.id, file.path.section(u'/', -1)),
+         reasons.isEmpty() ? QString() : reasons.join(u". "_s) + u'.',
+         Text::tr("Review the change with `das-setup diff`"), Severity::Hint});
+}
+
+} // namespace
+
+void reportRemainingChanges(ImportState &state)
+{
+    ClusterWork work{state.plan, {}, {}, &state.profile};
+    work.isPreview = true;
+    const QList<NodeStart> sources = startsAsTheyAre(work);
+    work.secrets = choosePasswords(work, sources, {}).secrets;
+    WorkChanges changesOfNodes(work);
+    for (const HomeReading &home : std::as_const(state.homes)) {
+        // If the changes cannot be computed, `das-setup diff` fails too and changes nothing.
+        const NodeChanges changes =
+            changesOfNodes.of(sources[home.nodeIndex]).value_or(NodeChanges());
+        for (const FileChange &file : changes.files) {
+            if (changesMoreThanPasswords(file))
+                reportFileChange(state, home, file);
+        }
+    }
+}
+
+} // namespace das

@@ -1,0 +1,170 @@
+#include "cli/cli.h"
+#include "plan/secretsfile.h"
+#include "profile/profilecatalog.h"
+#include "support/localpair.h"
+#include "support/resultmacros.h"
+
+#include <QTest>
+
+using namespace das;
+using namespace das::test;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QByteArray kPassword = "Own-Passw0rd";
+const QByteArray kElement = "<Password>" + kPassword + "</Password>";
+const QString kUserFile = u"user-mgt.xml"_s;
+
+} // namespace
+
+class TestAdminPassword : public QObject {
+    Q_OBJECT
+
+private slots:
+    void init()
+    {
+        qputenv(kDatabasePasswordVariable, "db-secret");
+        qunsetenv(kAdminPasswordVariable);
+    }
+
+    void supplied_password_reaches_the_files_of_each_product_data()
+    {
+        QTest::addColumn<QString>("product");
+        for (const ProductProfile &profile : builtInProfiles())
+            QTest::newRow(qPrintable(profile.id)) << profile.id;
+    }
+
+    void supplied_password_reaches_the_files_of_each_product()
+    {
+        QFETCH(QString, product);
+        qputenv(kAdminPasswordVariable, kPassword);
+        LocalPair pair(product);
+        pair.plan.cluster.secureVault = profileById(product)->traits.hasCipherTool;
+        const CliRun diff = pair.run(u"diff"_s);
+        QVERIFY2(diff.exitCode == ExitIssuesFound, diff.err.constData());
+        const CliRun deployment = pair.deploy();
+        QVERIFY2(deployment.exitCode == ExitDone, deployment.err.constData());
+        QVERIFY(!(diff.out + diff.err + deployment.out + deployment.err).contains(kPassword));
+        QVERIFY(!deployment.err.contains("management console"));
+        QVERIFY(pair.file(kUserFile, u"node2"_s).contains(kElement));
+        const QByteArray dataApi = pair.file(u"analytics/analytics-data-config.xml"_s);
+        QVERIFY(dataApi.isEmpty() || dataApi.contains(kElement));
+        const QByteArray vault = pair.file(u"security/cipher-text.properties"_s);
+        QCOMPARE(vault.contains("AdminUser.Password=[" + kPassword), pair.plan.cluster.secureVault);
+        QVERIFY(!QFileInfo::exists(pair.path(u"pair.secrets.json"_s)));
+    }
+
+    void first_deployment_generates_and_saves_the_password()
+    {
+        LocalPair pair;
+        QVERIFY(pair.run(u"check"_s).out.contains("warning  security.admin-password"));
+        pair.plan.security.ownAdminPassword = true;
+        QVERIFY(!pair.run(u"check"_s).out.contains("security.admin-password"));
+        const QString file = pair.path(u"pair.secrets.json"_s);
+        QCOMPARE(pair.run(u"diff"_s).exitCode, int(ExitIssuesFound));
+        QVERIFY(!QFileInfo::exists(file));
+        const CliRun deployment = pair.deploy();
+        QVERIFY2(deployment.err.contains(file.toUtf8()), deployment.err.constData());
+        const Result<Secrets> saved = readSecretsFile(file);
+        QVERIFY_OK(saved);
+        const QByteArray password = saved->value(kAdminPasswordName).toUtf8();
+        QCOMPARE(password.size(), 20);
+        QVERIFY(!(deployment.out + deployment.err).contains(password));
+        QVERIFY(pair.file(kUserFile).contains(password));
+        QCOMPARE(pair.run(u"diff"_s).exitCode, int(ExitDone));
+    }
+
+    void nothing_is_deployed_if_the_password_cannot_be_saved()
+    {
+        LocalPair pair;
+        pair.plan.security.ownAdminPassword = true;
+        QVERIFY(QFile::link(pair.path(u"missing/file"_s), pair.path(u"pair.secrets.json"_s)));
+        const QByteArray original = pair.file(kUserFile);
+        QCOMPARE(pair.deploy().exitCode, int(ExitUsage));
+        QCOMPARE(pair.file(kUserFile), original);
+    }
+
+    void password_that_the_server_would_refuse_is_an_error()
+    {
+        const LocalPair pair;
+        for (const char *password : {"four", "with a space", "0123456789012345678901234567890"}) {
+            qputenv(kAdminPasswordVariable, password);
+            const CliRun deployment = pair.deploy();
+            QVERIFY2(deployment.err.contains("5 to 30 characters"), deployment.err.constData());
+            QVERIFY(pair.file(kUserFile).contains("<Password>admin<"));
+        }
+    }
+
+    void deployed_folders_keep_their_password_without_the_secret()
+    {
+        LocalPair pair;
+        qputenv(kAdminPasswordVariable, kPassword);
+        QCOMPARE(pair.deploy().exitCode, int(ExitDone));
+        qunsetenv(kAdminPasswordVariable);
+        QCOMPARE(pair.run(u"diff"_s).out, QByteArray());
+        pair.import();
+        const CliRun diff = pair.run(u"diff"_s);
+        QVERIFY2(diff.exitCode == ExitDone, (diff.out + diff.err).constData());
+    }
+
+    void second_password_comes_with_the_advice_to_use_the_console()
+    {
+        const LocalPair pair;
+        QCOMPARE(pair.deploy().exitCode, int(ExitDone));
+        qputenv(kAdminPasswordVariable, kPassword);
+        QVERIFY(pair.run(u"diff"_s).err.contains("management console"));
+        QVERIFY(pair.deploy().err.contains("management console"));
+    }
+
+    void imported_cluster_keeps_its_password_until_the_plan_asks()
+    {
+        LocalPair pair;
+        pair.configureByHand();
+        pair.edit(kUserFile, u"<Password>admin<"_s, u"<Password>theirs<"_s);
+        pair.import();
+        qputenv(kAdminPasswordVariable, "only for the test event ${");
+        QCOMPARE(pair.run(u"diff"_s).exitCode, int(ExitDone));
+
+        pair.plan.security.ownAdminPassword = true;
+        qunsetenv(kAdminPasswordVariable);
+        QVERIFY(pair.deploy().err.contains("the cluster has one already"));
+        qputenv(kAdminPasswordVariable, kPassword);
+        QVERIFY(pair.deploy().err.contains("management console"));
+        QVERIFY(pair.file(kUserFile).contains(kElement));
+    }
+
+    void encrypted_password_stays_in_the_vault()
+    {
+        LocalPair pair;
+        pair.plan.cluster.secureVault = true;
+        pair.plan.security.ownAdminPassword = true;
+        qputenv(kAdminPasswordVariable, kPassword);
+        QCOMPARE(pair.deploy().exitCode, int(ExitDone));
+        // These edits are those of ciphertool.sh.
+        pair.edit(u"security/cipher-text.properties"_s, uR"(=\[[^\n]*\])"_s, u"=Y2lwaGVy"_s);
+        pair.edit(kUserFile, u"<UserManager>"_s,
+                  uR"(<UserManager xmlns:svns="http://org.wso2.securevault/configuration">)"_s);
+        pair.edit(
+            kUserFile, QString::fromUtf8(kElement),
+            uR"(<Password svns:secretAlias="UserManager.AdminUser.Password">password</Password>)"_s);
+        const CliRun deployment = pair.deploy();
+        QVERIFY2(deployment.exitCode == ExitDone, deployment.err.constData());
+        QVERIFY(!pair.file(kUserFile).contains(kPassword));
+        QVERIFY(!pair.file(u"security/cipher-text.properties"_s).contains(kPassword));
+    }
+
+    void exported_playbook_takes_the_password_from_its_vault()
+    {
+        LocalPair pair;
+        pair.plan.security.ownAdminPassword = true;
+        const CliRun run = pair.run(u"ansible"_s, {u"--out"_s, pair.path(u"ansible"_s)});
+        QVERIFY2(run.exitCode == ExitDone, run.err.constData());
+        for (const QString &name : {u"vault.yml"_s, u"plan.yml"_s})
+            QVERIFY(readFile(pair.path(u"ansible/group_vars/all/"_s + name))
+                        ->contains("admin.password"));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestAdminPassword)
+#include "tst_adminpassword.moc"

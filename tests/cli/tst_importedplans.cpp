@@ -1,0 +1,156 @@
+#include "cli/cli.h"
+#include "plan/databaseservers.h"
+#include "plan/secrets.h"
+#include "support/localpair.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QTest>
+
+using namespace das;
+using namespace das::test;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString kMasterDatasources = u"datasources/master-datasources.xml"_s;
+
+} // namespace
+
+/// Tests what the user is told about a cluster that someone else has configured.
+class TestImportedPlans : public QObject {
+    Q_OBJECT
+
+private slots:
+    void initTestCase() { qputenv(kDatabasePasswordVariable, "db-secret"); }
+
+    void import_names_each_file_that_diff_changes_data()
+    {
+        QTest::addColumn<QString>("file");
+        QTest::addColumn<QString>("pattern");
+        QTest::addColumn<QString>("replacement");
+        QTest::addColumn<bool>("changesFiles");
+        const auto row = [](const char *name, const QString &file, const QString &pattern,
+                            const QString &replacement, bool changesFiles = true) {
+            QTest::newRow(name) << file << pattern << replacement << changesFiles;
+        };
+        row("unused AutoCommit", u"carbon.xml"_s, u"<AutoCommit>false"_s, u"<AutoCommit>true"_s,
+            false);
+        row("no members", u"axis2/axis2.xml"_s, u"<member>.*?</member>"_s, {});
+        row("no mount", u"registry.xml"_s, u"<mount path=\"/_system/governance\".*?</mount>"_s, {});
+        row("no Spark master count", u"analytics/spark/spark-defaults.conf"_s,
+            u"\ncarbon.spark.master.count[^\n]*"_s, {});
+        row("space around a value", u"user-mgt.xml"_s, u"(name=\"dataSource\">)"_s, u"\\1 "_s);
+    }
+
+    void import_names_each_file_that_diff_changes()
+    {
+        QFETCH(QString, file);
+        QFETCH(QString, pattern);
+        QFETCH(QString, replacement);
+        QFETCH(bool, changesFiles);
+        LocalPair pair;
+        pair.configureByHand();
+        pair.edit(file, pattern, replacement);
+        const CliRun import = pair.import();
+        const CliRun diff = pair.run(u"diff"_s, {u"--json"_s});
+        const QJsonArray changes = QJsonDocument::fromJson(diff.out).array();
+        QVERIFY2(changesFiles || (diff.exitCode == ExitDone && changes.isEmpty()),
+                 diff.out.constData());
+        for (const QJsonValue &change : changes) {
+            const QString path = change[u"node"_s].toString() + u'/' + change[u"path"_s].toString();
+            QVERIFY2((import.out + import.err).contains(path.toUtf8()),
+                     (path.toUtf8() + import.out).constData());
+        }
+    }
+
+    void import_names_the_launcher_options_that_a_deployment_adds()
+    {
+        LocalPair pair(u"wso2ei-6.1.1"_s);
+        const QString launcher = u"/wso2/analytics/bin/wso2server.sh"_s;
+        const QByteArray original =
+            StandInPack(pair.plan.product).read(launcher.mid(1))->value().bytes;
+        pair.configureByHand();
+        for (const NodePlan &node : std::as_const(pair.plan.nodes)) {
+            QVERIFY(QDir().mkpath(QFileInfo(node.home + launcher).path()));
+            QVERIFY(writeFile(node.home + launcher, original, kPublicFileMode));
+        }
+        const CliRun import = pair.import();
+        QVERIFY(pair.run(u"diff"_s).out.contains("wso2server.sh"));
+        QVERIFY2((import.out + import.err).contains("would change wso2server.sh"),
+                 import.out.constData());
+    }
+
+    void unused_user_database_is_named_and_taken()
+    {
+        LocalPair pair;
+        pair.configureByHand();
+        pair.edit(u"user-mgt.xml"_s, u"(name=\"dataSource\">)[^<]*"_s, u"\\1jdbc/WSO2CarbonDB"_s);
+        pair.edit(kMasterDatasources, u"/userdb"_s, u"/people"_s);
+        const CliRun import = pair.import();
+        QVERIFY2((import.out + import.err).contains("WSO2_DAS_UM is defined but not used"),
+                 import.out.constData());
+        QVERIFY(!(import.out + import.err).contains("userdb"));
+        QCOMPARE(pair.plan.databases.users.name, u"people"_s);
+    }
+
+    void new_node_does_not_get_another_user_store()
+    {
+        LocalPair pair;
+        pair.configureByHand();
+        pair.edit(u"user-mgt.xml"_s, u"jdbc.JDBCUserStoreManager"_s,
+                  u"ldap.ReadOnlyLDAPUserStoreManager"_s);
+        pair.import();
+        pair.plan.source = pair.path(u"pack"_s);
+        pair.plan.pattern = Pattern::Custom;
+        NodePlan added = pair.plan.nodes.first();
+        added.id = added.database = added.hostName = added.managementHostName = u"node3"_s;
+        added.ip = u"192.0.2.99"_s;
+        added.roles = Role::Indexer;
+        added.home = pair.unpack(added.id);
+        pair.plan.nodes.append(added);
+        QVERIFY(pair.run(u"check"_s).out.contains("node.like.missing  nodes/2/like"));
+        for (const CliRun &run :
+             {pair.deploy(), pair.run(u"bundle"_s, {u"--out"_s, pair.path(u"out"_s)})})
+            QVERIFY2(run.err.contains("node3 would lack the user stores of node1"),
+                     run.err.constData());
+
+        pair.plan.nodes.last().templateNodeId = u"node1"_s;
+        const CliRun deployment = pair.deploy();
+        QVERIFY2(deployment.exitCode == ExitDone, deployment.err.constData());
+        QCOMPARE(pair.file(u"user-mgt.xml"_s, u"node3"_s), pair.file(u"user-mgt.xml"_s));
+    }
+
+    void driver_advice_follows_the_url_data()
+    {
+        QTest::addColumn<QString>("scheme");
+        QTest::addColumn<QString>("driverClass");
+        QTest::addColumn<QString>("title");
+        QTest::newRow("Informix") << u"informix-sqli"_s << u"com.informix.jdbc.IfxDriver"_s
+                                  << u"INFORMIX-SQLI JDBC"_s;
+        QTest::newRow("jTDS") << u"jtds:sqlserver"_s << u"net.sourceforge.jtds.jdbc.Driver"_s
+                              << u"JTDS JDBC"_s;
+        QTest::newRow("MariaDB") << u"mariadb"_s << u"org.mariadb.jdbc.Driver"_s
+                                 << u"MARIADB JDBC"_s;
+        QTest::newRow("PostgreSQL")
+            << u"postgresql"_s << u"org.postgresql.Driver"_s << u"PostgreSQL JDBC"_s;
+    }
+
+    void driver_advice_follows_the_url()
+    {
+        QFETCH(QString, scheme);
+        QFETCH(QString, driverClass);
+        QFETCH(QString, title);
+        LocalPair pair;
+        DatabaseConnection &connection = pair.plan.connection(); // Its type stays MySQL.
+        connection.url = u"jdbc:%1://192.0.2.53:1234/{database}"_s.arg(scheme);
+        connection.driverClass = driverClass;
+        QCOMPARE(driverTitle(pair.plan, connection), title);
+        const QByteArray issues = pair.run(u"check"_s).out;
+        for (const char *wrong : {"mysql-connector", "Connector/J", "com.mysql", "MySQL driver"})
+            QVERIFY2(!issues.contains(wrong), issues.constData());
+    }
+};
+
+QTEST_GUILESS_MAIN(TestImportedPlans)
+#include "tst_importedplans.moc"

@@ -1,0 +1,98 @@
+#pragma once
+
+#include "plan/planjson.h"
+#include "plan/sampleplan.h"
+#include "support/clirun.h"
+#include "support/fileio.h"
+#include "support/standinpack.h"
+#include "support/stock.h"
+
+#include <QDir>
+#include <QProcess>
+#include <QRegularExpression>
+#include <QTemporaryDir>
+
+namespace das::test {
+
+/// A plan for two nodes, with a product pack and both installation folders in a temporary folder.
+/// WSO2's original files are used if they are available.
+struct LocalPair {
+    explicit LocalPair(const QString &product = u"wso2das-3.1.0"_s)
+        : plan(samplePlan(Pattern::MinimumHa, product)),
+          configuration(StandInPack(product).configurationFolder())
+    {
+        plan.source = unpack(u"pack"_s);
+        plan.deploymentSync = {};
+        for (NodePlan &node : plan.nodes)
+            node.home = unpack(node.id);
+    }
+
+    /// Creates the folder `name` with the original files, and returns its path.
+    QString unpack(const QString &name) const
+    {
+        const QString original = unpackedPacksFolder() + u'/' + plan.product;
+        const bool isWritten = QFileInfo(original).isDir()
+                                   ? QProcess::execute(u"cp"_s, {u"-r"_s, u"--no-preserve=mode"_s,
+                                                                 original, path(name)}) == 0
+                                   : StandInPack(plan.product).writeTo(path(name)).has_value();
+        if (!isWritten)
+            qFatal("The product pack cannot be unpacked.");
+        return path(name);
+    }
+    QString path(const QString &name) const { return folder.filePath(name); }
+    /// Returns the content of a file in the configuration folder of `node`.
+    QByteArray file(const QString &name, const QString &node = u"node1"_s) const
+    {
+        return readFile(path(node + u'/' + configuration + u'/' + name)).value_or(QByteArray());
+    }
+    /// Replaces each match of `pattern` in a configuration file of the first two nodes.
+    void edit(const QString &name, const QString &pattern, const QString &replacement) const
+    {
+        for (const QString &node : {u"node1"_s, u"node2"_s}) {
+            const QRegularExpression expression(pattern,
+                                                QRegularExpression::DotMatchesEverythingOption);
+            QString text = QString::fromLatin1(file(name, node));
+            if (!text.contains(expression) ||
+                !writeFile(path(node + u'/' + configuration + u'/' + name),
+                           text.replace(expression, replacement).toLatin1(), kPublicFileMode))
+                qFatal("%s cannot be edited at %s.", qPrintable(name), qPrintable(pattern));
+        }
+    }
+    /// Saves the plan as pair.dasplan, and runs `command` on it.
+    CliRun run(const QString &command, const QStringList &options = {}) const
+    {
+        if (!writeFile(path(u"pair.dasplan"_s), planToJson(plan), kPublicFileMode))
+            qFatal("The plan cannot be saved.");
+        return runCliCommand(QStringList{command, path(u"pair.dasplan"_s)} + options);
+    }
+    CliRun deploy() const { return run(u"deploy"_s, {u"--local"_s}); }
+    /// Configures the folders and removes the traces of DAS Setup, as if someone else had done it.
+    void configureByHand() const
+    {
+        if (const CliRun deployment = deploy(); deployment.exitCode != 0)
+            qFatal("%s", deployment.err.constData());
+        for (const NodePlan &node : plan.nodes)
+            QDir(node.home + u"/das-setup-backup"_s).removeRecursively();
+    }
+    /// Replaces the plan with the one that `das-setup import` creates from `sources`.
+    CliRun import(const QStringList &sources = {u"node1"_s, u"node2"_s})
+    {
+        const QString planFile = path(u"imported.dasplan"_s);
+        QStringList arguments{u"import"_s, u"--product"_s, plan.product, u"--out"_s, planFile};
+        for (const QString &source : sources)
+            arguments.append(path(source));
+        const CliRun result = runCliCommand(arguments);
+        const Result<ClusterPlan> imported =
+            planFromJson(readFile(planFile).value_or(QByteArray()), planFile);
+        if (!imported)
+            qFatal("%s", result.err.constData());
+        plan = *imported;
+        return result;
+    }
+
+    QTemporaryDir folder;
+    ClusterPlan plan;
+    QString configuration;
+};
+
+} // namespace das::test
