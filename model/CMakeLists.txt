@@ -24,6 +24,7 @@ set(sources
     plan/secrets.cpp
     plan/secretsfile.cpp
     document/ciphertext.cpp
+    document/jsonedit.cpp
     document/planedit.cpp
     document/propertiesedit.cpp
     document/secretvalues.cpp

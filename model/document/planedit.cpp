@@ -1,6 +1,7 @@
 #include "document/planedit.h"
 
 #include "document/ciphertext.h"
+#include "document/jsonedit.h"
 #include "document/propertiesedit.h"
 #include "document/shelledit.h"
 #include "document/xmledit.h"
@@ -25,6 +26,7 @@ constexpr std::array kFormatEditors{
     FormatEditor{decodeProperties, planPropertiesEdit, currentPropertiesValue},
     FormatEditor{decodeShell, planShellEdit, currentShellValue},
     FormatEditor{decodeProperties, planCipherTextEdit, currentCipherText},
+    FormatEditor{decodeJsonDocument, planJsonEdit, currentJsonValue},
 };
 
 const FormatEditor &editorFor(DocumentKind kind)

@@ -1,7 +1,7 @@
 #pragma once
 
 /// \file
-/// Edits XML files, Java properties files and shell scripts while preserving every other byte.
+/// Edits XML, JSON, Java properties files and shell scripts while preserving every other byte.
 ///
 /// decodeDocument() turns bytes into a SourceText, planEdit() translates an EditOp into text
 /// replacements, and SourceText::withEdits() applies them. model/change uses these functions to
@@ -19,7 +19,7 @@
 namespace das {
 
 /// The file format, which determines how a file is decoded and edited.
-enum class DocumentKind : quint8 { Xml, Properties, Shell, CipherText };
+enum class DocumentKind : quint8 { Xml, Properties, Shell, CipherText, Json };
 
 /// The operation that an EditOp performs.
 enum class EditVerb : quint8 {
@@ -56,8 +56,8 @@ struct EditOp {
     /// The ID of the product profile's rule that produced this edit. See productprofile.h.
     QString id;
     EditVerb verb = EditVerb::Set;
-    /// The entry to edit: an XML path (see xmlpath.h), a property key, a shell variable or a Java
-    /// option, depending on the file format.
+    /// The entry to edit: an XML path (see xmlpath.h), a JSON path such as "/host/port", a property
+    /// key, a shell variable or a Java option, depending on the file format.
     QString location;
     /// The new value. For EditVerb::Ensure, this is a well-formed XML fragment.
     QString value;
@@ -86,9 +86,9 @@ inline constexpr qsizetype kMaxEditableFileBytes = qsizetype(1024) * 1024;
 
 /// Decodes the contents of a file. `file` is the name used in error messages.
 ///
-/// XML files are decoded with their declared encoding, properties files as ISO-8859-1, and shell
-/// scripts as UTF-8. Fails if the file is larger than kMaxEditableFileBytes, contains a NUL byte or
-/// is invalid in its encoding, or if XmlIndex::build() rejects an XML file.
+/// XML files are decoded with their declared encoding, properties files as ISO-8859-1, and other
+/// files as UTF-8. Fails if the file is larger than kMaxEditableFileBytes, contains a NUL byte or
+/// is invalid in its encoding, or if an XML or JSON file is malformed.
 Result<SourceText> decodeDocument(DocumentKind kind, const QByteArray &bytes, const QString &file);
 
 /// Returns the text replacements that apply `op` to `source`, or an empty list if the file already
