@@ -13,6 +13,7 @@ set(sources
     plan/databaseservers.cpp
     plan/databasetypes.cpp
     plan/databaseurls.cpp
+    plan/hostnames.cpp
     plan/issue.cpp
     plan/jsontree.cpp
     plan/planjson.cpp
@@ -48,6 +49,7 @@ set(sources
     profile/productprofile.cpp
     profile/profilecatalog.cpp
     profile/profilereader.cpp
+    profile/purging.cpp
     profile/startline.cpp
     profile/strictxmlreader.cpp
     pack/jardownloads.cpp
@@ -155,13 +157,17 @@ set(sources
     verify/startchecks.cpp
     import/applicationchecks.cpp
     import/differences.cpp
+    import/filesettings.cpp
+    import/homebalancer.cpp
     import/homechecks.cpp
     import/homedatabases.cpp
     import/homemembers.cpp
+    import/homepurging.cpp
     import/homereading.cpp
     import/homeroles.cpp
     import/homesettings.cpp
     import/importhomes.cpp
+    import/peercomparison.cpp
     import/remainingchanges.cpp
     remote/remoteimport.cpp
     remote/remoteshell.cpp

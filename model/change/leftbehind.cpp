@@ -1,6 +1,7 @@
 #include "change/leftbehind.h"
 
 #include "change/peerfiles.h"
+#include "profile/purging.h"
 #include "support/text.h"
 
 #include <QRegularExpression>
@@ -92,6 +93,30 @@ QStringList userStoresSharingHost(const QList<DatasourceInfo> &datasources,
     return filesWithDatabaseHost;
 }
 
+/// Returns notes about settings of a load balancer or of purging that the plan does not change,
+/// although the user may expect it to.
+QStringList keptFeatureNotes(const ProductProfile &profile, const Facts &templateVariables,
+                             const HomeNames &installedSettings)
+{
+    QStringList notes;
+    if (!installedSettings.proxyPort.isEmpty() &&
+        templateVariables.satisfies(u"node.hostName !balancer.configuresNode"_s) &&
+        templateVariables.texts.value(u"node.hostName"_s) != installedSettings.hostName)
+        notes.append(Text::tr("proxyPort in catalina-server.xml and the host in the portal's "
+                              "designer.json are not changed; reset them if the node is no longer "
+                              "behind a load balancer"));
+    const bool hasPlannedTables = installedSettings.purgedTables == purgedTablesOf(profile);
+    if (templateVariables.satisfies(u"eventStore.keepDays purging.hasOwnTables"_s) &&
+        !hasPlannedTables)
+        notes.append(Text::tr("analytics-config.xml has its own list of tables to purge, which is "
+                              "not changed"));
+    if (templateVariables.satisfies(u"!eventStore.keepDays"_s) && installedSettings.isPurgingOn &&
+        hasPlannedTables)
+        notes.append(Text::tr("Purging stays on and deletes old events; to stop it, set "
+                              "purging-enable to false in analytics-config.xml of all nodes"));
+    return notes;
+}
+
 } // namespace
 
 bool isSameServer(const QString &firstUrl, const QString &secondUrl)
@@ -112,7 +137,7 @@ QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &p
         return file.path.endsWith("-datasources.xml"_L1) &&
                std::ranges::any_of(file.changes, &Change::secret);
     });
-    QStringList notes;
+    QStringList notes = keptFeatureNotes(profile, templateVariables, installedSettings);
     for (const DatasourceInfo &datasource :
          datasourcesToUpdateManually(templateVariables, installedSettings, isPasswordChanged))
         notes.append(

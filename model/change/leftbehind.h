@@ -11,7 +11,8 @@ namespace das {
 bool isSameServer(const QString &firstUrl, const QString &secondUrl);
 
 /// Returns translated warnings about settings that will still contain an old address or password
-/// after `changes` are applied, such as custom datasources, user stores and bind addresses.
+/// after `changes` are applied, such as custom datasources, user stores and bind addresses. It also
+/// mentions purging and load balancer settings that stay in effect.
 QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &pack,
                               const Facts &templateVariables, const HomeNames &installedSettings,
                               const NodeChanges &changes);

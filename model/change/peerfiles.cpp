@@ -133,6 +133,8 @@ void replaceTemplateNodeAddresses(Snapshot &files, const ClusterPlan &plan,
         if ((templateNode.*addressMember).isEmpty() ||
             templateNode.*addressMember == "localhost"_L1 ||
             (addressMember != &NodePlan::ip &&
+             templateNode.*addressMember == plan.cluster.publicName) ||
+            (addressMember != &NodePlan::ip &&
              std::ranges::any_of(plan.nodes, sharesAddressWithTemplate)))
             // Keep an address that does not identify the template node: an empty one, "localhost",
             // or a host name that several nodes share, such as a load balancer's.
@@ -257,6 +259,7 @@ bool isFileWithNodeAddress(const QString &path)
                                                     u"carbon.xml"_s,
                                                     u"catalina-server.xml"_s,
                                                     u"data-bridge-config.xml"_s,
+                                                    u"designer.json"_s,
                                                     u"event-processor.xml"_s,
                                                     u"hazelcast.properties"_s,
                                                     u"jmx.xml"_s,
@@ -278,14 +281,17 @@ QString userStoreFolder(const ProductProfile &profile)
 
 QStringList pathsCopiedFromTemplateNode(const ProductProfile &profile)
 {
-    return {profile.configuration,
-            pathInAnalyticsServer(profile, u"repository/resources/security"_s),
-            userStoreFolder(profile),
-            pathInAnalyticsServer(profile, u"bin/load-spark-env-vars.sh"_s),
-            profile.driverFolder,
-            profile.osgiBundleFolder,
-            QDir::cleanPath(profile.osgiBundleFolder + u"/../patches"_s),
-            profile.launcher};
+    return {
+        profile.configuration,
+        pathInAnalyticsServer(profile, u"repository/resources/security"_s),
+        userStoreFolder(profile),
+        pathInAnalyticsServer(
+            profile, u"repository/deployment/server/jaggeryapps/portal/configs/designer.json"_s),
+        pathInAnalyticsServer(profile, u"bin/load-spark-env-vars.sh"_s),
+        profile.driverFolder,
+        profile.osgiBundleFolder,
+        QDir::cleanPath(profile.osgiBundleFolder + u"/../patches"_s),
+        profile.launcher};
 }
 
 Result<NodeChanges> changesFromTemplateNode(const ProductProfile &profile, const ClusterPlan &plan,

@@ -6,6 +6,8 @@
 #include "support/text.h"
 #include "work/keypair.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 #include <array>
 
@@ -52,16 +54,6 @@ QString publisherUrls(const ProductProfile &profile, const ClusterPlan &plan)
            lines(kFailOver);
 }
 
-/// The one name of all dashboards, or a word to fill in.
-QString dashboardName(const ClusterPlan &plan)
-{
-    const QList<NodePlan> dashboards = plan.nodesWith(Role::Dashboard);
-    const QString name = dashboards.first().hostName;
-    const bool isShared = std::ranges::all_of(
-        dashboards, [&name](const NodePlan &node) { return node.hostName == name; });
-    return isShared && !name.isEmpty() ? name : u"NAME"_s;
-}
-
 /// A line for each dashboard with ADDRESS and NUMBER filled in.
 QString dashboardLines(const ProductProfile &profile, const ClusterPlan &plan, const QString &line)
 {
@@ -75,9 +67,36 @@ QString dashboardLines(const ProductProfile &profile, const ClusterPlan &plan, c
     return lines;
 }
 
-/// Who signed in at one node is not known to the others, so each browser stays with its node.
+/// A regular expression for the paths that the dashboards need (facts: clients, load balancers).
+const QString kDashboardPaths = u"^/(portal|shindig|outputui)(/|$)"_s;
+/// A regular expression for the paths of the management console, which nobody may use by default.
+const QString kConsolePaths = u"^/(carbon|fileupload|filedownload)(/|$)"_s;
+/// The service that the portal calls, through the load balancer, to sign a user in.
+const QString kSignInServicePath = u"/services/AuthenticationAdmin"_s;
+/// A regular expression for two dots. Tomcat would resolve them to a path that is not published.
+const QString kParentFolderPattern = u"([.]|%2e)([.]|%2e)"_s;
+
+/// Returns the addresses of the dashboard nodes, each only once.
+QStringList dashboardAddresses(const ClusterPlan &plan)
+{
+    QStringList addresses;
+    for (const NodePlan &node : plan.nodesWith(Role::Dashboard))
+        addresses.append(node.ip);
+    addresses.removeDuplicates();
+    return addresses;
+}
+
+/// Returns the configuration of nginx. The nodes do not share sessions, so each browser must stay
+/// with its node.
 QString nginxLines(const ProductProfile &profile, const ClusterPlan &plan)
 {
+    static const QRegularExpression ipv4Address(u"\\A[\\d.]+\\z"_s);
+    QString allowedNodes;
+    for (const QString &address : dashboardAddresses(plan))
+        allowedNodes +=
+            address.contains(ipv4Address)
+                ? u"        allow %1;\n"_s.arg(address)
+                : u"        # Add \"allow\" with the IP address of %1.\n"_s.arg(address);
     return u"upstream das_dashboards {\n"
            "    ip_hash;\n"
            "%1"
@@ -87,24 +106,51 @@ QString nginxLines(const ProductProfile &profile, const ClusterPlan &plan)
            "    server_name %2;\n"
            "    ssl_certificate /etc/nginx/%2.pem;\n"
            "    ssl_certificate_key /etc/nginx/%2.key;\n"
-           "    location / {\n"
+           "    proxy_http_version 1.1;\n"
+           "    proxy_set_header Host $host;\n"
+           "    proxy_set_header Upgrade $http_upgrade;\n"
+           "    proxy_set_header Connection \"upgrade\";\n"
+           "    proxy_read_timeout 5m;\n"
+           "    if ($request_uri ~* \"^[^?]*%3\") { return 403; }\n"
+           "    location = / { return 302 /portal/; }\n"
+           "    location ~ %4 { proxy_pass https://das_dashboards; }\n"
+           "    # The portal calls this service to sign a user in.\n"
+           "    location = %5 {\n"
+           "%6"
+           "        deny all;\n"
            "        proxy_pass https://das_dashboards;\n"
-           "        proxy_http_version 1.1;\n"
-           "        proxy_set_header Host $host;\n"
-           "        proxy_set_header Upgrade $http_upgrade;\n"
-           "        proxy_set_header Connection \"upgrade\";\n"
-           "        proxy_read_timeout 5m;\n"
            "    }\n"
+           "    location ~ %7 {\n"
+           "        # For the management console, add: allow ADMINISTRATOR_IP;\n"
+           "        deny all;\n"
+           "        proxy_pass https://das_dashboards;\n"
+           "    }\n"
+           "    location / { return 403; }\n"
            "}\n"_s.arg(dashboardLines(profile, plan, u"    server ADDRESS;\n"_s),
-                       dashboardName(plan));
+                       plan.cluster.publicName, kParentFolderPattern, kDashboardPaths,
+                       kSignInServicePath, allowedNodes, kConsolePaths);
 }
 
 QString haproxyLines(const ProductProfile &profile, const ClusterPlan &plan)
 {
+    QString nodeConditions;
+    for (const QString &address : dashboardAddresses(plan))
+        nodeConditions += u"    acl from_node src %1\n"_s.arg(address);
     return u"frontend das_https\n"
            "    mode http\n"
            "    timeout client 5m\n"
            "    bind :443 ssl crt /etc/haproxy/%2.pem\n"
+           "    acl parent_folder path_reg -i %3\n"
+           "    acl dashboard path_reg %4\n"
+           "    # The portal calls this service to sign a user in.\n"
+           "    acl sign_in path %5\n"
+           "%6"
+           "    acl console path_reg %7\n"
+           "    acl administrator always_false\n"
+           "    # For the management console, add: acl administrator src ADMINISTRATOR_IP\n"
+           "    http-request redirect location /portal/ if { path / }\n"
+           "    http-request deny if parent_folder\n"
+           "    http-request deny unless dashboard || sign_in from_node || console administrator\n"
            "    default_backend das_dashboards\n"
            "backend das_dashboards\n"
            "    mode http\n"
@@ -116,7 +162,8 @@ QString haproxyLines(const ProductProfile &profile, const ClusterPlan &plan)
            "%1"_s.arg(dashboardLines(profile, plan,
                                      u"    server dashboardNUMBER ADDRESS check ssl verify none "
                                      "cookie dashboardNUMBER\n"_s),
-                      dashboardName(plan));
+                      plan.cluster.publicName, kParentFolderPattern, kDashboardPaths,
+                      kSignInServicePath, nodeConditions, kConsolePaths);
 }
 
 QString analyticsElements(const ProductProfile &profile, const ClusterPlan &plan)
@@ -294,32 +341,39 @@ QList<RunbookStep> clientSteps(const ProductProfile &profile, const ClusterPlan 
 
 QString consoleUrl(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    return pageOfFirst(plan.nodes, profile, plan, "/carbon"_L1);
+    // Behind a load balancer, the redirect to the sign-in page would drop the node's port
+    // (facts: clients, public name).
+    return pageOfFirst(plan.nodes, profile, plan,
+                       plan.cluster.publicName.isEmpty() ? "/carbon"_L1
+                                                         : "/carbon/admin/login.jsp"_L1);
 }
 
 QString dashboardUrl(const ProductProfile &profile, const ClusterPlan &plan)
 {
+    if (!plan.cluster.publicName.isEmpty())
+        return u"https://%1/portal"_s.arg(plan.cluster.publicName);
     return pageOfFirst(plan.nodesWith(Role::Dashboard), profile, plan, "/portal"_L1);
 }
 
 QList<RunbookStep> balancerSteps(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    if (plan.nodesWith(Role::Dashboard).isEmpty())
+    if (plan.cluster.publicName.isEmpty() || plan.nodesWith(Role::Dashboard).isEmpty())
         return {};
-    const QString note =
-        Text::tr("To use one name for all dashboards, enter it as both host names of each node. In "
-                 "%1, add proxyPort=\"443\" to the HTTPS connector of each node.")
-            .arg(profile.configuration + u"/tomcat/catalina-server.xml"_s);
-    return {{RunbookTopic::Clients,
-             Text::tr("Load balance the dashboards with nginx"),
-             note,
-             {},
-             nginxLines(profile, plan)},
-            {RunbookTopic::Clients,
-             Text::tr("Or with HAProxy"),
-             note,
-             {},
-             haproxyLines(profile, plan)}};
+    return {
+        {RunbookTopic::Clients,
+         Text::tr("Load balance the dashboards with nginx"),
+         Text::tr("This publishes the dashboards, but not the management console. The "
+                  "dashboard nodes also connect to %1, so they must resolve that name to the "
+                  "load balancer and trust its certificate. Their consoles redirect to port 443, "
+                  "so allow the addresses of your administrators where the comment says so.")
+             .arg(plan.cluster.publicName),
+         {},
+         nginxLines(profile, plan)},
+        {RunbookTopic::Clients,
+         Text::tr("Or with HAProxy"),
+         Text::tr("The certificate file must also contain the private key."),
+         {},
+         haproxyLines(profile, plan)}};
 }
 
 } // namespace das

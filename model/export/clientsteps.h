@@ -15,7 +15,8 @@ QString consoleUrl(const ProductProfile &profile, const ClusterPlan &plan);
 /// The dashboards of the first node with that role; empty without one.
 QString dashboardUrl(const ProductProfile &profile, const ClusterPlan &plan);
 
-/// What to tell a load balancer before the dashboards, for those who want one.
+/// Returns the configurations of nginx and HAProxy that publish the dashboards under the plan's
+/// public name, or an empty list if the plan has none.
 QList<RunbookStep> balancerSteps(const ProductProfile &profile, const ClusterPlan &plan);
 
 } // namespace das

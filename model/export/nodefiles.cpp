@@ -3,6 +3,7 @@
 #include "export/bundle.h"
 #include "export/nodereadme.h"
 #include "export/nodescript.h"
+#include "plan/hostnames.h"
 #include "support/languages.h"
 #include "support/oneline.h"
 #include "support/shellquote.h"
@@ -72,8 +73,12 @@ QByteArray hostsLines(const ClusterPlan &plan)
     };
     for (const HostEntry &host : plan.hosts)
         add(host.address, {host.name});
-    for (const NodePlan &node : plan.nodes)
-        add(node.ip, {node.hostName, node.managementHostName});
+    const QSet<QString> balancerNames = loadBalancerNames(plan);
+    for (const NodePlan &node : plan.nodes) {
+        QStringList names{node.hostName, node.managementHostName};
+        names.removeIf([&](const QString &name) { return balancerNames.contains(name.toLower()); });
+        add(node.ip, names);
+    }
     return lines.isEmpty() ? QByteArray() : (lines.join(u'\n') + u'\n').toUtf8();
 }
 

@@ -8,6 +8,7 @@
 #include "pack/keystoresurvey.h"
 #include "pack/keytool.h"
 #include "plan/databaseservers.h"
+#include "profile/purging.h"
 #include "profile/startline.h"
 #include "support/languages.h"
 #include "support/shellquote.h"
@@ -100,6 +101,32 @@ QString syncLines(const ClusterPlan &plan)
                markdownText(url), markdownText(plan.deploymentSync.autoCommitNode));
 }
 
+QString balancerLines(const ClusterPlan &plan)
+{
+    if (plan.cluster.publicName.isEmpty())
+        return {};
+    return u"- A load balancer at %1, port 443, configured as in `clients.md`. The dashboards "
+           "work only through it.\n"_s.arg(markdownText(plan.cluster.publicName));
+}
+
+/// Returns the section that says which events the servers delete (facts: event store, purging).
+QString purgingSection(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    const QString title = u"\n### Purging of old events\n\n"_s;
+    if (plan.eventStore.keepDays == 0)
+        return title + u"The plan does not turn on purging, and it is off in the product pack. "
+                       "Without it, the event store grows without limit. To delete old events, "
+                       "set `eventStore.keepDays` in the plan.\n"_s;
+    const QStringList tables = purgedTablesOf(profile);
+    return title +
+           u"Every night, the servers delete the records that are older than %1 days. Unless "
+           "`analytics-config.xml` has its own list of tables, this applies to %2"_s.arg(
+               QString::number(plan.eventStore.keepDays),
+               tables == kAllTables
+                   ? u"all tables, including those with the results of Spark scripts.\n"_s
+                   : u"these tables:\n\n- `%1`\n"_s.arg(tables.join(u"`\n- `"_s)));
+}
+
 QString prerequisites(const ProductProfile &profile, const ClusterPlan &plan)
 {
     return u"\n"
@@ -132,7 +159,8 @@ QString prerequisites(const ProductProfile &profile, const ClusterPlan &plan)
                    : u"- On analyzers, no network interface added later, such as docker0. "
                      "Spark would use its address.\n"_s,
                driversOf(plan)) +
-           databaseLines(profile, plan) + hadoopLines(profile, plan) + syncLines(plan);
+           databaseLines(profile, plan) + hadoopLines(profile, plan) + syncLines(plan) +
+           balancerLines(plan);
 }
 
 const QString kNodePlaceholder = u"NODE"_s;
@@ -246,7 +274,8 @@ QString databases(const ProductProfile &profile, const ClusterPlan &plan,
     return u"\n## 2. Databases\n"_s + databasesTable(plan) +
            sections(plan, steps, {RunbookTopic::Databases}) +
            u"\nTo create them by hand, run the commands in this script.\n"_s +
-           setupOption(profile, plan) + sections(plan, steps, {RunbookTopic::EventStore});
+           setupOption(profile, plan) + sections(plan, steps, {RunbookTopic::EventStore}) +
+           purgingSection(profile, plan);
 }
 
 QString configuration(const ClusterPlan &plan, const QList<RunbookStep> &steps)
@@ -299,7 +328,7 @@ QString start(const ProductProfile &profile, const ClusterPlan &plan,
     return text + sections(plan, steps, {RunbookTopic::Start, RunbookTopic::Service}) +
            launcherCommands(profile, plan, changes) +
            sections(plan, steps, {RunbookTopic::Clients}) +
-           u"\nFor clients and load balancers, see `clients.md`.\n"_s;
+           u"\nFor the settings of the clients, see `clients.md`.\n"_s;
 }
 
 /// Returns the options of `das-setup status` for logs that were copied as NODE.log.
@@ -449,7 +478,7 @@ QString clientNotes(const ProductProfile &profile, const ClusterPlan &plan)
     return steps.isEmpty()
                ? QString()
                : u"# Clients of %1\n\n"
-                 "How to connect clients and load balancers to the cluster %2. If you use your own "
+                 "How to connect clients to the cluster %2. If you use your own "
                  "keystores, both sides must trust each other's certificate.\n"_s.arg(
                      profile.title, markdownCode(plan.cluster.domain)) +
                      clientSignInText(plan) + sections(plan, steps, {RunbookTopic::Clients});

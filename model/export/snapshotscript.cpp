@@ -18,6 +18,7 @@ constexpr const char *kPlacesReadWithoutRule[]{
     "/UserManager/Realm/UserStoreManager/Property[@name='url']",
     "/UserStoreManager/Property[@name='dataSource']",
     "/UserStoreManager/Property[@name='url']",
+    "/analytics-dataservice-configuration/analytics-data-purging/purge-include-tables/table",
     "/axisconfig/clustering/members/member/hostName",
     "/axisconfig/clustering/members/member/port",
     "/datasources-configuration/datasources/datasource/definition/@type",
@@ -100,6 +101,8 @@ QStringList rulesForSetting(DocumentKind kind, const EditOp &op)
         return rulesForXmlSetting(op);
     if (op.secret || op.location.contains("${"_L1))
         return {};
+    if (kind == DocumentKind::Json)
+        return {u"json "_s + op.location};
     return {(kind == DocumentKind::Shell ? u"shell "_s : u"key "_s) +
             op.location.section(u' ', -1)};
 }
@@ -154,6 +157,23 @@ QStringList listedPaths(const ProductProfile &profile)
 
 } // namespace
 
+QStringList comparedFilePatterns(const ProductProfile &profile)
+{
+    // The list leaves out the files that each server writes itself, such as its index ID and the
+    // encrypted passwords (facts: files, own files of a node).
+    QStringList patterns{profile.launcher, userStoreFolder(profile) + u"/*.xml"_s};
+    for (const QString &pattern :
+         u"*.xml *.properties analytics/*.xml analytics/spark/*.xml analytics/spark/*.conf "
+         "axis2/*.xml cep/*.xml data-bridge/*.xml datasources/*-datasources.xml etc/*.xml "
+         "identity/*.xml security/*.xml tomcat/*.xml"_s.split(u' '))
+        patterns.append(profile.configuration + u'/' + pattern);
+    for (const FileEditRules &file : profile.files) {
+        if (file.kind == DocumentKind::Json)
+            patterns.append(file.path);
+    }
+    return patterns;
+}
+
 QString maskingVariables(const QList<ProductProfile> & /*profiles*/)
 {
     static const QString variables = u"masking_rules="_s + shellQuoted(maskingRules()) + u'\n';
@@ -172,6 +192,7 @@ QString snapshotVariables(const QList<ProductProfile> &profiles, const QString &
     return u"snapshot_usual_home="_s + shellQuoted(usualHome) + u'\n' +
            list("snapshot_configurations"_L1, &ProductProfile::configuration) +
            list("snapshot_files"_L1, snapshotPaths) + list("snapshot_listed"_L1, listedPaths) +
+           list("snapshot_compared"_L1, comparedFilePatterns) +
            list("snapshot_folders"_L1, pathsCopiedFromTemplateNode) +
            list("snapshot_keystores"_L1, keystorePaths);
 }

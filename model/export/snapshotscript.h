@@ -16,4 +16,8 @@ QString maskingVariables(const QList<ProductProfile> &profiles);
 /// empty.
 QString snapshotVariables(const QList<ProductProfile> &profiles, const QString &usualHome);
 
+/// Returns shell patterns for the configuration files that the import compares between nodes. Each
+/// is a path, or a folder followed by "/*" and a suffix.
+QStringList comparedFilePatterns(const ProductProfile &profile);
+
 } // namespace das

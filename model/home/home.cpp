@@ -192,6 +192,17 @@ void readEventProcessorMode(PackFiles &files, Home &home)
         isHighAvailabilityMode(home.eventProcessorMode.text) && !home.isHaWorker;
 }
 
+void readPurging(PackFiles &files, Home &home)
+{
+    home.names.isPurgingOn = files.value(u"purging.enabled"_s).text == "true"_L1;
+    for (const PackElement &table :
+         files.xml(u"analytics/analytics-config.xml"_s)
+             .all(u"/analytics-dataservice-configuration/analytics-data-purging/"
+                  "purge-include-tables/table"_s))
+        home.names.purgedTables.append(table.document->index.element(table.id).text);
+    home.names.purgedTables.removeAll(QString());
+}
+
 /// Stores in `home.names` which datasource the node uses for each database, such as the user
 /// database. Datasources that belong to none of these databases are stored as custom datasources.
 void collectDatasourceNames(Home &home)
@@ -309,6 +320,7 @@ Home readHome(PackFiles &files, const ProductProfile &profile)
     readDatasourceReferences(files, profile, home);
     readClusterMembers(files, home);
     readEventProcessorMode(files, home);
+    readPurging(files, home);
     collectDatasourceNames(home);
     collectRegistryNames(home);
     collectRecordStoreNames(home);
@@ -318,6 +330,8 @@ Home readHome(PackFiles &files, const ProductProfile &profile)
         home.names.embeddedSparkMasterValue = u"local"_s;
     const QString offset = files.value(u"launcher.offset"_s).text;
     home.names.hasPortOffsetOption = offset == QString::number(offset.toInt());
+    home.names.hostName = files.value(u"server.hostName"_s).text;
+    home.names.proxyPort = files.value(u"balancer.port"_s).text;
     home.names.hasSvnVaultAlias = files.value(u"vault.sync"_s).exists;
     const QString cipherTextPath = profile.configuration + u"/security/cipher-text.properties"_s;
     const PackDocument &cipherTextFile =

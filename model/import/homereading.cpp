@@ -93,6 +93,7 @@ Result<HomeReading> readHomeForImport(const OpenedHome &opened, const ProductPro
 {
     PackFiles files(*opened.pack, profile);
     HomeReading home{readHome(files, profile)};
+    home.pack = opened.pack.get();
     home.snapshot = dynamic_cast<const Snapshot *>(opened.pack.get());
     home.path = home.snapshot == nullptr ? opened.path : home.snapshot->home;
     const Facts templateVariables = NodeFactsBuilder(profile, {}, {}, home.names).forNode({});

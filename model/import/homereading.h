@@ -21,6 +21,7 @@ struct HomeReading : Home {
     QString id = {};
     QString path = {};
     QString endpoint = {}; ///< The "host:port" under which other members should list the node.
+    const PackSource *pack = nullptr;
     const Snapshot *snapshot = nullptr;
     /// The values in the configuration files, keyed by setting ID, such as "clustering.port".
     QHash<QString, ConfigValue> values = {};
@@ -121,6 +122,12 @@ void assignNodeIds(QList<HomeReading> &homes);
 Pattern assignRoles(QList<HomeReading> &homes, const ProductProfile &profile);
 /// Fills the plan's settings, such as the cluster domain, from the nodes' configuration files.
 void importSettings(ImportState &state);
+/// Sets the plan's public name if the nodes are behind a load balancer, and reports the settings
+/// that do not fit one. Deploying that name changes no file of these nodes.
+void importPublicName(ImportState &state);
+/// Sets the plan's `keepDays` if the nodes purge exactly as a deployment would make them. Reports
+/// nodes that disagree, and purging that deletes nothing or too much.
+void importPurging(ImportState &state);
 /// Fills the plan's connections and databases from the datasources that most nodes use.
 void importDatabases(ImportState &state);
 /// Sets the plan's membership settings and reports errors in the nodes' member lists.
@@ -136,6 +143,9 @@ void compareApplications(ImportState &state);
 /// The issue is an error if the product profile defines an issue ID for the setting, and a hint
 /// otherwise.
 void reportPlannedChanges(ImportState &state);
+/// Reports each setting that differs between nodes of one role, unless it is the node's own or
+/// already has an issue. It shows only values that cannot be secret.
+void reportDifferingSettings(ImportState &state);
 /// Computes the changes as `das-setup diff` does, and adds a hint for each file with changes that
 /// no issue mentions. This step must be the last one, because it needs the final plan.
 void reportRemainingChanges(ImportState &state);

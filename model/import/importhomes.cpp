@@ -125,7 +125,8 @@ void addValidationIssues(ImportState &state, const PackSurveys &folderSurveys)
                 Text::tr("If these are copies, enter the installation folders in the plan. "
                          "Otherwise use a symbolic link")};
         }
-        if (issue.id != "pack.datasources"_L1 &&
+        // `check` gives the advice about purging, which is no fault of the imported nodes.
+        if (issue.id != "pack.datasources"_L1 && issue.id != "pack.purging"_L1 &&
             std::ranges::none_of(alreadyReportedIssues, isSameIssue))
             state.issues.append(issue);
     }
@@ -141,7 +142,7 @@ void dropClusterIssuesIfStandalone(ImportState &state)
     state.plan.nodes.first().ip = u"127.0.0.1"_s;
     state.plan.spark.masterCount = 1;
     static const QRegularExpression standaloneIssueIdPattern(
-        uR"(\Aimport\.(datasource|file|node)\.|\.twice\z)"_s);
+        uR"(\Aimport\.(datasource|file|node|purging)\.|\.twice\z)"_s);
     state.issues.removeIf([](const Issue &issue) {
         return !isPackContentRule(issue.id) && !issue.id.contains(standaloneIssueIdPattern);
     });
@@ -226,12 +227,15 @@ Result<ImportedCluster> importHomes(const OpenedHomes &opened)
     const PackSurveys folderSurveys = addNodes(state);
     if (!state.homes.isEmpty()) {
         importSettings(state);
+        importPublicName(state);
+        importPurging(state);
         importDatabases(state);
         importMembers(state);
         checkHomes(state);
         compareApplications(state);
         addValidationIssues(state, folderSurveys);
         reportPlannedChanges(state);
+        reportDifferingSettings(state);
         dropClusterIssuesIfStandalone(state);
         reportRemainingChanges(state);
     }

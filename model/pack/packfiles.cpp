@@ -1,5 +1,6 @@
 #include "pack/packfiles.h"
 
+#include "document/jsonedit.h"
 #include "document/propertiesedit.h"
 
 #include <algorithm>
@@ -42,6 +43,25 @@ ConfigValue findShellScriptValue(const PackDocument &document, const EditOp &op)
         return {};
     const QString text = currentValue(DocumentKind::Shell, document.source, op).value_or(QString());
     return {text, {document.file, document.lines.at(offset)}, !text.isEmpty()};
+}
+
+ConfigValue findJsonValue(const PackDocument &document, const QString &path)
+{
+    const std::optional<JsonLeaf> leaf = findJsonLeaf(document.source, path);
+    if (!leaf)
+        return {.place = {document.file, 0}};
+    return {leaf->text, {document.file, document.lines.at(leaf->span.begin)}, true};
+}
+
+ConfigValue findSettingValue(const PackDocument &document, const EditTemplate &setting,
+                             const QString &location)
+{
+    if (setting.kind == DocumentKind::Xml)
+        return PackElement{&document}.value(location);
+    if (setting.kind == DocumentKind::Json)
+        return findJsonValue(document, location);
+    return setting.kind == DocumentKind::Shell ? findShellScriptValue(document, setting.op)
+                                               : findPropertyValue(document, location);
 }
 
 } // namespace
@@ -90,11 +110,8 @@ ConfigValue PackElement::value(const QString &path) const
 ConfigValue PackFiles::value(const EditTemplate &setting, const Facts &facts)
 {
     const PackDocument &file = document(setting.path, setting.kind, setting.isOptional);
-    const QString location = fillPlaceholders(setting.op.location, facts);
-    ConfigValue value = setting.kind == DocumentKind::Xml ? PackElement{&file}.value(location)
-                        : setting.kind == DocumentKind::Shell
-                            ? findShellScriptValue(file, setting.op)
-                            : findPropertyValue(file, location);
+    ConfigValue value =
+        findSettingValue(file, setting, fillPlaceholders(setting.op.location, facts));
     if (!value.exists)
         value.text = setting.op.defaultValue.value_or(QString());
     if (setting.ignoresSurroundingWhitespace)

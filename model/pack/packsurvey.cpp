@@ -152,6 +152,7 @@ PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile)
     survey.databasesWithoutInsertSql = findDatabasesWithoutInsertSql(files);
     survey.mailSenderAndHost = mailSenderAndHost(files);
     survey.isQuorumEnabled = files.value(u"quorum.enabled"_s).text == "true"_L1;
+    survey.isPurgingOff = files.value(u"purging.enabled"_s).text != "true"_L1;
     const QString configRegistryInstanceId = files.value(u"registry.config.instance"_s).text;
     survey.registryMountsShareInstance =
         !configRegistryInstanceId.isEmpty() &&

@@ -71,6 +71,8 @@ struct PackSurvey {
     /// True if analytics-config.xml enables the static quorum, which is a required minimum number
     /// of cluster members (facts: clustering, split brain).
     bool isQuorumEnabled = false;
+    /// True if analytics-config.xml turns purging off (facts: event store, purging).
+    bool isPurgingOff = false;
     /// True if the config registry and the governance registry use the same <remoteInstance>
     /// element in registry.xml.
     bool registryMountsShareInstance = false;

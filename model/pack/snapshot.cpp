@@ -17,17 +17,17 @@ namespace {
 
 const QByteArray kSnapshotHeader = "das-setup-snapshot 1\n";
 
-/// Adds one file to `snapshot`. `line` is the file's header, "SIZE PATH". The content is read from
+/// Adds one file to `files`. `line` is the file's header, "SIZE PATH". The content is read from
 /// `bytes` at `offset`, which is then advanced. Returns false if the size does not match the data.
 bool parseFileEntry(const QByteArray &bytes, const QString &line, qsizetype &offset,
-                    Snapshot &snapshot)
+                    QMap<QString, QByteArray> &files)
 {
     bool isNumber = false;
     const qsizetype size = line.section(u' ', 0, 0).toLongLong(&isNumber);
     if (!isNumber || size < 0 || size >= bytes.size() - offset || bytes[offset + size] != '\n')
         return false;
     if (const QString path = line.section(u' ', 1); isSafeRelativePath(path))
-        snapshot.files.insert(path, bytes.sliced(offset, size));
+        files.insert(path, bytes.sliced(offset, size));
     offset += size + 1;
     return true;
 }
@@ -41,6 +41,22 @@ void parseApplicationEntry(const QString &key, const QString &value, Snapshot &s
              isSafeRelativePath(value.section(u' ', 1)))
         snapshot.applications->insert(value.section(u' ', 1),
                                       value.section(u' ', 0, 0).remove(u'-').toLatin1());
+}
+
+/// Parses the files for comparing nodes, which follow the end of a snapshot, and advances `offset`
+/// past them. Returns false if one is truncated.
+bool parseComparableFiles(const QByteArray &bytes, qsizetype &offset, Snapshot &snapshot)
+{
+    while (QByteArrayView(bytes).sliced(offset).startsWith("comparable ")) {
+        const qsizetype end = bytes.indexOf('\n', offset);
+        if (end < 0)
+            return false;
+        const QString line = QString::fromUtf8(bytes.sliced(offset, end - offset));
+        offset = end + 1;
+        if (!parseFileEntry(bytes, line.section(u' ', 1), offset, snapshot.comparableFiles))
+            return false;
+    }
+    return true;
 }
 
 /// Parses the snapshot at `offset` and advances `offset` past it. Returns std::nullopt if the
@@ -58,7 +74,7 @@ std::optional<Snapshot> parseSnapshot(const QByteArray &bytes, qsizetype &offset
             snapshot.bytes = bytes.sliced(begin, offset - begin);
             return snapshot;
         }
-        if (key == "file"_L1 && !parseFileEntry(bytes, value, offset, snapshot))
+        if (key == "file"_L1 && !parseFileEntry(bytes, value, offset, snapshot.files))
             break;
         if (key == "host"_L1)
             snapshot.host = value;
@@ -140,7 +156,7 @@ Result<QList<Snapshot>> readSnapshots(const QByteArray &bytes, const QString &fi
     QList<Snapshot> snapshots;
     for (qsizetype offset = 0; (offset = bytes.indexOf(kSnapshotHeader, offset)) >= 0;) {
         std::optional<Snapshot> snapshot = parseSnapshot(bytes, offset);
-        if (!snapshot)
+        if (!snapshot || !parseComparableFiles(bytes, offset, *snapshot))
             return fail(Text::tr("the snapshot is incomplete or was edited; create it again"),
                         file);
         snapshots.append(std::move(*snapshot));

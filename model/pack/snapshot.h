@@ -33,6 +33,10 @@ struct Snapshot final : PackSource {
     /// The salted SHA-256 digests of masked passwords in hexadecimal, keyed by placeholder. Empty
     /// unless the script ran with the variable `digest_salt`.
     QMap<QString, QByteArray> digests;
+    /// The files for comparing nodes, keyed by path. Their placeholders contain a checksum of the
+    /// masked text instead of a number. They are not part of `bytes`, so they are never saved.
+    /// Empty unless the script ran with the variable `wants_comparison`.
+    QMap<QString, QByteArray> comparableFiles;
     /// The unparsed text of the snapshot.
     QByteArray bytes;
 

@@ -220,6 +220,14 @@ constexpr Setting kEventStoreSettings[]{
      .label = QT_TRANSLATE_NOOP("das", "&Data folder"),
      .help = QT_TRANSLATE_NOOP("das", "Sets dfs.data.dir in analytics-datasources.xml. Use the "
                                       "value from Hadoop's own configuration.")},
+    {.key = "keepDays"_L1,
+     .accessor = kPlainFieldAccessor<&EventStorePlan::keepDays>,
+     .presence = OmittedIfDefault,
+     .label = QT_TRANSLATE_NOOP("das", "Days to &keep events"),
+     .help = QT_TRANSLATE_NOOP(
+         "das", "Turns on purging in analytics-config.xml, which deletes older events every night. "
+                "If it is not set, the nodes keep the purging settings that they have."),
+     .maximum = 36500},
 };
 
 constexpr Setting kSyncSettings[]{

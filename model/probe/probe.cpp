@@ -1,5 +1,6 @@
 #include "probe/probe.h"
 
+#include "plan/hostnames.h"
 #include "support/text.h"
 
 #include <QLocale>
@@ -108,9 +109,10 @@ QString ProbeRun::redacted(const QString &externalText) const
 QMap<QString, QString> plannedHostAddresses(const ClusterPlan &plan)
 {
     QMap<QString, QString> hosts;
+    const QSet<QString> balancerNames = loadBalancerNames(plan);
     for (const NodePlan &node : plan.nodes) {
         for (const QString &name : {node.hostName, node.managementHostName}) {
-            if (!name.isEmpty() && !node.ip.isEmpty())
+            if (!name.isEmpty() && !node.ip.isEmpty() && !balancerNames.contains(name.toLower()))
                 hosts.insert(name, node.ip);
         }
     }

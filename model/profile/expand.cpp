@@ -71,7 +71,11 @@ QList<EditOp> expandEdits(const FileEditRules &file, const Facts &facts)
             continue;
         const QList<TextMap> variablesPerIteration =
             facts.lists.value(editRule.loopListName, {TextMap()});
-        if (editRule.op.verb == EditVerb::SetChildren) {
+        if (editRule.op.verb == EditVerb::SetChildren && editRule.loopListName.isEmpty()) {
+            // Without a list to iterate over, each line of the rule is one child element.
+            EditOp &op = ops.emplaceBack(editRule.op);
+            op.items = std::exchange(op.value, {}).trimmed().split(u'\n');
+        } else if (editRule.op.verb == EditVerb::SetChildren) {
             EditOp &op = ops.emplaceBack(fillEditPlaceholders(editRule.op, facts, {}));
             op.value.clear();
             const QStringList valueSplitAtPlaceholders = splitAtPlaceholders(editRule.op.value);

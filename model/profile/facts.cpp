@@ -1,6 +1,8 @@
 #include "profile/facts.h"
 
+#include "plan/hostnames.h"
 #include "plan/planvalues.h"
+#include "profile/purging.h"
 #include "profile/startline.h"
 
 #include <QFileInfo>
@@ -158,6 +160,42 @@ void addAdministratorVariables(Facts &facts, const ClusterPlan &plan, const Secr
     facts.flags[u"admin.isUsedByDataApi"_s] = administrator.isUsedByDataApi;
 }
 
+/// Returns true if somebody has already configured the node for the plan's load balancer, as in an
+/// imported cluster. That balancer may use another port than ours, so the node keeps its settings.
+bool isConfiguredForBalancer(const ClusterPlan &plan, const NodePlan &node,
+                             const HomeNames &installedSettings)
+{
+    const auto hasPublicName = [&plan](const NodePlan &candidate) {
+        return candidate.hostName == plan.cluster.publicName;
+    };
+    return installedSettings.hostName == node.hostName &&
+           (node.roles.testFlag(Role::Dashboard) ? hasPublicName(node)
+                                                 : std::ranges::any_of(plan.nodes, hasPublicName));
+}
+
+/// Adds the template variables that put the dashboard nodes behind a load balancer. Its name
+/// replaces their own host names (facts: clients, public name).
+void addLoadBalancerVariables(Facts &facts, const ClusterPlan &plan, const NodePlan &node,
+                              const HomeNames &installedSettings)
+{
+    const QString &name = plan.cluster.publicName;
+    const bool isPlanned =
+        !name.isEmpty() && !isConfiguredForBalancer(plan, node, installedSettings);
+    const bool servesDashboards = node.roles.testFlag(Role::Dashboard);
+    facts.texts[u"balancer.name"_s] = name;
+    facts.texts[u"balancer.port"_s] = QString::number(kPublicHttpsPort);
+    facts.flags[u"balancer.configuresNode"_s] = isPlanned && servesDashboards;
+    // The synchronizer shares the portal's folder between all nodes, so their copies must be equal.
+    facts.flags[u"balancer.configuresPortal"_s] =
+        isPlanned && (servesDashboards || plan.deploymentSync.kind == SyncKind::Svn);
+    if (!isPlanned || !servesDashboards)
+        return;
+    for (const QString &key : {u"node.hostName"_s, u"node.managementHostName"_s}) {
+        facts.texts[key] = name;
+        facts.flags[key] = true;
+    }
+}
+
 } // namespace
 
 bool Facts::satisfies(const QString &condition) const
@@ -228,6 +266,9 @@ NodeFactsBuilder::NodeFactsBuilder(const ProductProfile &profile, const ClusterP
     const QString folder = profile.analyticsFolder();
     m_clusterWideFacts.texts[u"vault.configuration"_s] =
         profile.configuration.mid(folder.isEmpty() ? 0 : folder.size() + 1);
+    m_clusterWideFacts.texts[u"purging.days"_s] = QString::number(plan.eventStore.keepDays);
+    m_clusterWideFacts.flags[u"purging.hasOwnTables"_s] =
+        isOwnTableList(installedSettings.purgedTables);
     m_clusterWideFacts.texts[u"product.singleMode"_s] = profile.traits.singleNodeModeName;
     m_clusterWideFacts.texts[u"spark.effectiveMaster"_s] =
         plan.spark.master.isEmpty() ? installedSettings.embeddedSparkMasterValue
@@ -242,6 +283,7 @@ Facts NodeFactsBuilder::forNode(const NodePlan &node) const
     Facts facts = m_clusterWideFacts;
     facts.flags.insert(conditionFlagsFor(m_profile, m_plan, node).flags);
     addPlanSettingVariables(facts, "node"_L1, node);
+    addLoadBalancerVariables(facts, m_plan, node, m_installedSettings);
     addDatabaseVariables(facts, m_plan, node, m_secrets, m_installedSettings);
     facts.texts[u"node.httpsPort"_s] = QString::number(9443 + node.portOffset);
     facts.texts[u"sync.autoCommit"_s] = valueToText(

@@ -83,6 +83,14 @@ struct HomeNames {
     AdministratorInfo administrator;
     /// The taskServerCount in tasks-config.xml, or -1 if it is not set.
     int taskServerCount = -1;
+    /// The HostName in carbon.xml, or an empty string if it is not set.
+    QString hostName;
+    /// The proxyPort of Tomcat's HTTPS connector, or an empty string if it is not set.
+    QString proxyPort;
+    /// True if analytics-config.xml turns purging on (facts: event store, purging).
+    bool isPurgingOn = false;
+    /// The regular expressions for the names of the tables that are purged if purging is on.
+    QStringList purgedTables;
 
     // The remaining members describe installations that are already part of a cluster.
 

@@ -4,6 +4,7 @@
 #include "profile/facts.h"
 #include "profile/strictxmlreader.h"
 
+#include <QDir>
 #include <QSet>
 
 #include <algorithm>
@@ -15,7 +16,8 @@ namespace {
 
 constexpr std::array kDocumentKindKeywords{
     Keyword{DocumentKind::Xml, "xml"_L1}, Keyword{DocumentKind::Properties, "properties"_L1},
-    Keyword{DocumentKind::Shell, "shell"_L1}, Keyword{DocumentKind::CipherText, "cipher-text"_L1}};
+    Keyword{DocumentKind::Shell, "shell"_L1}, Keyword{DocumentKind::CipherText, "cipher-text"_L1},
+    Keyword{DocumentKind::Json, "json"_L1}};
 constexpr std::array kEditVerbKeywords{
     Keyword{EditVerb::Set, "set"_L1}, Keyword{EditVerb::Uncomment, "uncomment"_L1},
     Keyword{EditVerb::Ensure, "ensure"_L1}, Keyword{EditVerb::SetChildren, "set-children"_L1},
@@ -91,6 +93,8 @@ private:
     {
         return text.replace(u"${product.configuration}"_s, m_profile.configuration)
             .replace(u"${product.launcher}"_s, m_profile.launcher)
+            .replace(u"${product.repository}"_s,
+                     QDir::cleanPath(m_profile.launcher + u"/../../repository"_s))
             .replace(u"${product.driverFolder}"_s, m_profile.driverFolder)
             .replace(u"${product.bundleFolder}"_s, m_profile.osgiBundleFolder);
     }

@@ -164,7 +164,10 @@ Result<ImportedCluster> RemoteImport::import(const QString &folder, const QStrin
             !written)
             return tl::unexpected(written.error());
     }
-    const auto opened = openHomes(files + paths, product);
+    auto opened = openHomes(files + paths, product);
+    // The saved snapshots lack the files for comparing the nodes.
+    for (qsizetype i = 0; opened && i < m_snapshots.size(); ++i)
+        opened->homes[std::size_t(i)].pack = std::make_unique<Snapshot>(m_snapshots[i]);
     Result<ImportedCluster> cluster =
         opened ? importHomes(*opened) : tl::unexpected(opened.error().error);
     if (cluster) {
@@ -178,7 +181,8 @@ QList<RemoteResult> RemoteImport::takeSnapshots(const CancelCheck &isCancelled)
 {
     if (m_waiting.isEmpty())
         return {};
-    const QByteArray script = snapshotScript(builtInProfiles(), m_snapshots.value(0).home);
+    const QByteArray script =
+        "wants_comparison=yes\n" + snapshotScript(builtInProfiles(), m_snapshots.value(0).home);
     QList<RemoteCommand> commands;
     for (const Host &host : std::as_const(m_waiting)) {
         commands.append({.host = host.name,

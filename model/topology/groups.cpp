@@ -156,6 +156,13 @@ ClusterGroups clusterGroups(const ClusterPlan &plan, const ProductProfile *profi
     addNodeCards(groups, plan, profile, state);
     nameAllInOneGroup(groups.receivers, plan);
     addServiceCards(groups, plan, profile, state);
+    if (!plan.cluster.publicName.isEmpty())
+        groups.loadBalancer = Card{.boxId = kBalancerBox,
+                                   .where = u"cluster/publicName"_s,
+                                   .icon = u"balancer"_s,
+                                   .name = Text::tr("Load balancer"),
+                                   .address = plan.cluster.publicName,
+                                   .state = state.element(kBalancerBox)};
     return groups;
 }
 

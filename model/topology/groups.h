@@ -34,7 +34,8 @@ struct ClusterGroups {
     CardGroup dashboards;
     CardGroup nodesWithoutRole;
     CardGroup eventStore;
-    CardGroup sharedServices; ///< The other database servers, and Subversion.
+    CardGroup sharedServices;              ///< The other database servers, and Subversion.
+    std::optional<Card> loadBalancer = {}; ///< It is drawn in front of the dashboard users.
 };
 
 /// Returns the groups of `plan`. `profile` is nullptr if the product is not supported.

@@ -1,5 +1,6 @@
 #include "topology/topologylayout.h"
 
+#include "plan/hostnames.h"
 #include "support/text.h"
 #include "topology/groupgrid.h"
 #include "topology/primitives.h"
@@ -118,14 +119,27 @@ void addPublishers(TopologyDiagram &diagram, const CardGroup &group, const QRect
     addPortLabel(diagram, line, u"Thrift"_s, group.thriftPort);
 }
 
-void addDashboardUsers(TopologyDiagram &diagram, const CardGroup &group, const QRectF &rect)
+/// Adds the dashboard users below `group`, and the load balancer between them if there is one.
+void addDashboardUsers(TopologyDiagram &diagram, const CardGroup &group, const QRectF &rect,
+                       const std::optional<Card> &loadBalancer)
 {
     const qreal x = rect.center().x();
-    const QLineF line(x, rect.bottom(), x, rect.bottom() + kClientArrowLength);
+    QLineF line(x, rect.bottom(), x, rect.bottom() + kClientArrowLength);
+    int port = group.httpsPort;
+    if (loadBalancer) {
+        QRectF cardRect({}, cardSize({*loadBalancer}, CardStyle::Full));
+        cardRect.setWidth(std::min(cardRect.width(), rect.width()));
+        cardRect.moveTopLeft({x - cardRect.width() / 2, line.y2()});
+        addCard(diagram, *loadBalancer, CardStyle::Full, cardRect);
+        addArrow(diagram, u"flow:balance"_s, line);
+        addPortLabel(diagram, line, u"HTTPS"_s, port);
+        line.translate(0, kClientArrowLength + cardRect.height());
+        port = kPublicHttpsPort;
+    }
     addClient(diagram, u"client:users"_s, u"user"_s, Text::tr("Dashboard users"),
               line.p2() + QPointF(0, kClientHeight / 2));
     addArrow(diagram, u"flow:view"_s, line);
-    addPortLabel(diagram, line, u"HTTPS"_s, group.httpsPort);
+    addPortLabel(diagram, line, u"HTTPS"_s, port);
 }
 
 /// Adds the arrows between the receivers and the event store. Receivers with further roles also
@@ -163,9 +177,9 @@ void addFlows(TopologyDiagram &diagram, const ClusterGroups &groups, const Arran
                  state.element(kIndexFlow).mark);
     if (!places.dashboards.isEmpty()) {
         addArrow(diagram, u"flow:query"_s, {store.right(), 0, places.dashboardsRect.left(), 0});
-        addDashboardUsers(diagram, groups.dashboards, places.dashboardsRect);
+        addDashboardUsers(diagram, groups.dashboards, places.dashboardsRect, groups.loadBalancer);
     } else if (groups.receivers.roles.testFlag(Role::Dashboard)) {
-        addDashboardUsers(diagram, groups.receivers, places.receiversRect);
+        addDashboardUsers(diagram, groups.receivers, places.receiversRect, groups.loadBalancer);
     }
 }
 
@@ -202,6 +216,9 @@ QString describeGroups(const ClusterGroups &groups)
         if (!labels.isEmpty())
             sentences.append(u"%1: %2."_s.arg(group->title, labels.join("; "_L1)));
     }
+    if (groups.loadBalancer)
+        sentences.append(
+            u"%1: %2."_s.arg(groups.loadBalancer->name, drawable(groups.loadBalancer->address)));
     return sentences.join(u' ');
 }
 

@@ -24,6 +24,8 @@ QString boxOf(const QString &where, const ClusterPlan &plan, const QStringList &
         return kDatabaseBox;
     if (keys.first() == "deploymentSync"_L1)
         return kSubversionBox;
+    if (where == "cluster/publicName"_L1)
+        return kBalancerBox;
     if (keys.first() != "eventStore"_L1)
         return {};
     if (plan.eventStore.kind == EventStoreKind::Database)

@@ -47,6 +47,7 @@ struct TopologyState {
 inline constexpr QLatin1StringView kDatabaseBox{"service:mysql"};
 inline constexpr QLatin1StringView kHBaseBox{"service:hbase"};
 inline constexpr QLatin1StringView kHdfsBox{"service:hdfs"};
+inline constexpr QLatin1StringView kBalancerBox{"service:load-balancer"};
 inline constexpr QLatin1StringView kSubversionBox{"service:svn"};
 
 // The arrows that an event follows: to a receiver, into the event store, and into the index.

@@ -3,6 +3,8 @@
 #include "validate/rules.h"
 #include "validate/ruletools.h"
 
+#include <QUrl>
+
 #include <algorithm>
 #include <bit>
 
@@ -306,6 +308,44 @@ void checkSpacesInDomain(const RuleInput &input, Issues &issues)
                     }});
 }
 
+void checkInvalidPublicName(const RuleInput &input, Issues &issues)
+{
+    const auto isValid = [](const QString &name) {
+        return isHostName(name) && !name.contains(u'_') && !isLoopback(name);
+    };
+    const QString &name = input.plan.cluster.publicName;
+    if (name.isEmpty() || isValid(name))
+        return;
+    Fix fix = manualFix(Text::tr("Enter the host name of the load balancer"));
+    if (const QString host = QUrl::fromUserInput(name).host(); isValid(host))
+        fix = {Text::tr("Use %1").arg(host),
+               [host](ClusterPlan &plan) { plan.cluster.publicName = host; }};
+    issues.add(u"cluster/publicName"_s,
+               Text::tr("\"%1\" is not a valid public name").arg(withoutUrlPassword(name)),
+               Text::tr("It is the name that dashboard users enter, without https:// and without a "
+                        "port. The load balancer must listen on port 443."),
+               fix);
+}
+
+void checkPublicNameLeadsToNode(const RuleInput &input, Issues &issues)
+{
+    const ClusterPlan &plan = input.plan;
+    const QString &name = plan.cluster.publicName;
+    if (name.isEmpty())
+        return;
+    QString address = name;
+    for (const HostEntry &host : plan.hosts) {
+        if (host.name.compare(name, Qt::CaseInsensitive) == 0)
+            address = host.address;
+    }
+    if (const auto node = std::ranges::find(plan.nodes, address, &NodePlan::ip);
+        node != plan.nodes.end())
+        issues.add(u"cluster/publicName"_s,
+                   Text::tr("The public name %1 leads to the node %2").arg(name, node->id),
+                   Text::tr("This works only if the load balancer runs on the host of that node."),
+                   manualFix(Text::tr("Use the name and address of the load balancer")));
+}
+
 constexpr Rule kClusterRules[] = {
     {"product.unsupported", Severity::Error, checkProductSupported, "versions, later products"},
     {"pattern.unsupported", Severity::Error, checkDeploymentPatternSupported,
@@ -337,6 +377,10 @@ constexpr Rule kClusterRules[] = {
      "ports, port offset"},
     {"cluster.domain.empty", Severity::Error, checkMissingClusterDomain, "clustering, domain"},
     {"cluster.domain.blanks", Severity::Warning, checkSpacesInDomain, "clustering, domain"},
+    {"cluster.public-name.invalid", Severity::Error, checkInvalidPublicName,
+     "clients, public name"},
+    {"cluster.public-name.node", Severity::Warning, checkPublicNameLeadsToNode,
+     "clients, public name"},
 };
 
 } // namespace

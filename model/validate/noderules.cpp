@@ -212,6 +212,20 @@ void checkInvalidNodeHostNames(const ClusterPlan &plan, qsizetype index, Issues 
     reportInvalidHostName("managementHostName"_L1, plan.nodes[index].managementHostName);
 }
 
+/// Returns the fix that makes `name` the public name. The dashboard nodes then need it no longer as
+/// their own name, and get the settings for a load balancer.
+Fix useAsPublicNameFix(const QString &name)
+{
+    return {Text::tr("Use %1 as the public name of a load balancer").arg(name),
+            [name](ClusterPlan &plan) {
+                plan.cluster.publicName = name;
+                for (NodePlan &node : plan.nodes) {
+                    if (node.roles.testFlag(Role::Dashboard) && node.hostName == name)
+                        node.hostName = node.ip;
+                }
+            }};
+}
+
 void checkDuplicateNodeHostNames(const RuleInput &input, Issues &issues)
 {
     const ClusterPlan &plan = input.plan;
@@ -220,12 +234,20 @@ void checkDuplicateNodeHostNames(const RuleInput &input, Issues &issues)
     };
     forEachDuplicateNodeValue(
         plan, &NodePlan::hostName, areOnDifferentHosts, [&](qsizetype other, qsizetype index) {
+            const QString &name = plan.nodes[index].hostName;
+            if (name.compare(plan.cluster.publicName, Qt::CaseInsensitive) == 0)
+                return;
+            const bool canBePublicName =
+                plan.cluster.publicName.isEmpty() && !isLoopback(name) &&
+                (plan.nodes[other].roles & plan.nodes[index].roles).testFlag(Role::Dashboard);
             issues.add(nodeKey(index, "hostName"_L1),
                        Text::tr("%1 and %2 have the same host name, %3")
-                           .arg(nodeLabel(plan, other), nodeLabel(plan, index),
-                                plan.nodes[index].hostName),
-                       Text::tr("This is correct only for a load balancer."),
-                       manualFix(Text::tr("Enter a different host name for each node")));
+                           .arg(nodeLabel(plan, other), nodeLabel(plan, index), name),
+                       Text::tr("DAS Setup leaves this name out of the hosts files."),
+                       canBePublicName
+                           ? useAsPublicNameFix(name)
+                           : manualFix(Text::tr("Keep it if it is the name of a load balancer. "
+                                                "Otherwise enter the node's own name")));
         });
 }
 

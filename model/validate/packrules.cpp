@@ -274,6 +274,22 @@ void checkIgnoredConfigRegistryDatabase(const RuleInput &input, Issues &issues)
                    manualFix(Text::tr("Use separate databases only for a new cluster")));
 }
 
+/// Reports that nothing limits the size of the event store, if neither the plan nor any inspected
+/// configuration turns purging on.
+void checkEventsAreNeverPurged(const RuleInput &input, Issues &issues)
+{
+    const std::vector<InspectedPackOrHome> packs = inspectedPacksAndHomes(input);
+    const auto isPurgingOff = [](const InspectedPackOrHome &pack) {
+        return pack.contents.isPurgingOff;
+    };
+    if (input.plan.eventStore.keepDays == 0 && !packs.empty() &&
+        std::ranges::all_of(packs, isPurgingOff))
+        issues.add(u"eventStore/keepDays"_s,
+                   Text::tr("Purging is off, so the event store grows without limit"),
+                   Text::tr("Turn it on early, because purging a very large table can hang."),
+                   manualFix(Text::tr("Enter the number of days to keep events")));
+}
+
 /// Reports receivers with different mail settings. The settings must match, because either receiver
 /// may send the alert emails after a failover (facts: event processing, alerts).
 void checkReceiverMailSettingsMatch(const RuleInput &input, Issues &issues)
@@ -443,6 +459,7 @@ constexpr Rule kPackRules[] = {
     {"pack.quorum", Severity::Hint, checkUnplannedSplitBrainArbiter, "clustering, split brain"},
     {"pack.mount", Severity::Warning, checkIgnoredConfigRegistryDatabase,
      "registry, changed mounts"},
+    {"pack.purging", Severity::Hint, checkEventsAreNeverPurged, "event store, purging"},
     {"pack.mail", Severity::Warning, checkReceiverMailSettingsMatch, "event processing, alerts"},
     {"pack.configured", Severity::Warning, checkPreconfiguredProductPack,
      "versions, product packs"},

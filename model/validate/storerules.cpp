@@ -1,3 +1,4 @@
+#include "profile/purging.h"
 #include "support/text.h"
 #include "validate/rules.h"
 #include "validate/ruletools.h"
@@ -274,7 +275,40 @@ void checkLoopbackHostEntries(const RuleInput &input, Issues &issues)
                        manualFix(Text::tr("Enter the address, as seen from the nodes")));
 }
 
+void checkNegativeKeepDays(const RuleInput &input, Issues &issues)
+{
+    if (const int days = input.plan.eventStore.keepDays; days < 0)
+        issues.add(u"eventStore/keepDays"_s, Text::tr("%1 is not a valid number of days").arg(days),
+                   Text::tr("The servers would delete all events."),
+                   manualFix(Text::tr("Enter the number of days to keep events")));
+}
+
+void checkTooFewKeepDays(const RuleInput &input, Issues &issues)
+{
+    if (input.plan.eventStore.keepDays == 1)
+        issues.add(u"eventStore/keepDays"_s,
+                   Text::tr("Events may be deleted before they are summarized"),
+                   Text::tr("With one day, the purge at midnight deletes all events of the day "
+                            "that has just ended."),
+                   {Text::tr("Keep events for two days"),
+                    [](ClusterPlan &plan) { plan.eventStore.keepDays = 2; }});
+}
+
+void checkAllTablesArePurged(const RuleInput &input, Issues &issues)
+{
+    if (input.plan.eventStore.keepDays > 1 && input.profile != nullptr &&
+        purgedTablesOf(*input.profile) == kAllTables)
+        issues.add(u"eventStore/keepDays"_s,
+                   Text::tr("Purging also deletes the old results of your Spark scripts"),
+                   Text::tr("It applies to all tables, unless analytics-config.xml lists others."),
+                   manualFix(Text::tr("To keep the results, list only the tables of events under "
+                                      "purge-include-tables in analytics-config.xml")));
+}
+
 constexpr Rule kEventStoreRules[] = {
+    {"purging.days.range", Severity::Error, checkNegativeKeepDays, "event store, purging"},
+    {"purging.days.few", Severity::Warning, checkTooFewKeepDays, "event store, purging"},
+    {"purging.all-tables", Severity::Hint, checkAllTablesArePurged, "event store, purged tables"},
     {"hbase.quorum.empty", Severity::Error, checkEmptyZooKeeperQuorum, "event store, hbase"},
     {"hbase.quorum.invalid", Severity::Error, checkInvalidQuorumHosts, "event store, hbase"},
     {"hbase.quorum.duplicate", Severity::Warning, checkDuplicateQuorumHosts, "event store, hbase"},

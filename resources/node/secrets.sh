@@ -15,13 +15,24 @@ function join(list, first, last, separator,    middle) {
     return join(list, first, middle, separator) separator join(list, middle + 1, last, separator)
 }
 
+# Returns a checksum of 24 bits, which is too short to identify a password. It is 0 for a text that names the node itself.
+function checksum(text,    i, sum) {
+    for (i in own_names)
+        if (index(text, own_names[i]))
+            return 0
+    for (i = 1; i <= length(text); i++)
+        sum = (sum * 257 + byte_values[substr(text, i, 1)]) % 16777213
+    return sprintf("%d", sum + 1)
+}
+
 # Replaces each line of the text, except for its surrounding whitespace, by a placeholder.
 function mask(text,    lines, count, i) {
     count = split(text, lines, "\n")
     for (i = 1; i <= count; i++) {
         if (match(lines[i], /[^ \t\r](.*[^ \t\r])?/)) {
             secret[++secret_count] = substr(lines[i], RSTART, RLENGTH)
-            lines[i] = substr(lines[i], 1, RSTART - 1) prefix secret_count "__" substr(lines[i], RSTART + RLENGTH)
+            lines[i] = substr(lines[i], 1, RSTART - 1) prefix (mode == "compare" ? checksum(secret[secret_count]) : secret_count) "__" \
+                substr(lines[i], RSTART + RLENGTH)
         }
     }
     return join(lines, 1, count, "\n")
@@ -196,6 +207,11 @@ function property_name(at,    last, name, in_comment) {
     return name
 }
 
+function line_breaks_of(text) {
+    gsub(/[^\n]+/, "", text)
+    return text
+}
+
 # Emits the comment, CDATA section or processing instruction that starts in part `at`. Returns the part in which it ends.
 function emit_section(at, opening, closing,    last, text, size) {
     parts[at] = substr(parts[at], length(opening) + 1)
@@ -204,7 +220,9 @@ function emit_section(at, opening, closing,    last, text, size) {
     text = join(parts, at, last, "<")
     size = index(text closing, closing) - 1
     emit(opening)
-    if (opening == "!--")
+    if (opening == "!--" && mode == "compare") # Comments are not compared, and are most of the text.
+        emit(line_breaks_of(substr(text, 1, size)))
+    else if (opening == "!--")
         emit_comment(substr(text, 1, size))
     else if (opening == "?")
         emit(keep_if(substr(text, 1, size) ~ xml_declaration, substr(text, 1, size)))
@@ -264,6 +282,46 @@ BEGIN {
     xml_start_tag = xml_tag "/?>"
     xml_end_tag = "^/" xml_name "[ \t\r\n]*>"
     xml_declaration = "^xml([ \t\r\n]+(version|encoding|standalone) *= *[\"\047][A-Za-z0-9._-]+[\"\047])+[ \t\r\n]*$"
+}
+'
+
+# shellcheck disable=SC2016
+masking_json_program='
+# Emits a string with its quotes. `following` is the text after it, which shows whether the string is a key.
+function emit_json_string(text, following) {
+    if (following ~ /^[ \t\r\n]*:/) {
+        keys[depth] = text
+        text = keep_if(text ~ /^[A-Za-z][A-Za-z0-9_]*$/, text)
+    } else {
+        text = ("json " places[depth] "/" keys[depth]) in rules ? mask_allowed(text) : mask_value(text)
+    }
+    emit("\"" text "\"")
+}
+
+function emit_json(text,    size, token) {
+    depth = 0
+    for (; text != ""; text = substr(text, size + 1)) {
+        if (match(text, /^"([^"\\]|\\.)*"/)) {
+            size = RLENGTH
+            emit_json_string(substr(text, 2, size - 2), substr(text, size + 1, 80))
+        } else if (match(text, /^[ \t\r\n:,]+/)) {
+            size = RLENGTH
+            emit(substr(text, 1, size))
+        } else if (index("{[]}", token = substr(text, 1, size = 1))) {
+            emit(token)
+            if (index("{[", token)) {
+                places[depth + 1] = depth == 0 ? "" : depth > 20 ? "?" : places[depth] "/" keys[depth]
+                keys[++depth] = ""
+            } else if (depth > 0) {
+                depth--
+            }
+        } else {
+            # Anything but a number, a boolean or null is malformed, so the rest of the file may be inside a string.
+            size = match(text, /^(-?[0-9][0-9.eE+-]*|true|false|null|__kept_[0-9]+_[0-9]+__)/) ? RLENGTH : length(text)
+            token = substr(text, 1, size)
+            emit(keep_if(("json " places[depth] "/" keys[depth]) in rules && token ~ /^[0-9]+$/, token))
+        }
+    }
 }
 '
 
@@ -414,6 +472,8 @@ function masked(text) {
     has_aliases = index(text, ":secretAlias")
     if (path ~ /\.xml$/)
         emit_xml(text)
+    else if (path ~ /\.json$/)
+        emit_json(text)
     else
         emit_lines(text)
     return join(output, 1, output_count, "")
@@ -441,7 +501,10 @@ END {
     if (!boundary)
         exit 1
     path = ENVIRON["das_path"]
-    prefix = "__kept_" tag "_"
+    prefix = "__kept_" (mode == "compare" ? 0 : tag) "_"
+    split(ENVIRON["das_own_names"], own_names, "\n")
+    for (i = 1; i < 256; i++)
+        byte_values[sprintf("%c", i)] = i
     for (i = split(ENVIRON["das_rules"], rule_list, "\n"); i > 0; i--)
         rules[rule_list[i]] = 1
     result = masked(join(input, 1, boundary - 1, "\n"))
@@ -460,7 +523,7 @@ END {
             if (i in is_password)
                 print prefix i "__ " secret[i]
     } else {
-        printf "%s", mode == "hide" ? result : filled(mode == "again" ? result : edited)
+        printf "%s", mode == "hide" || mode == "compare" ? result : filled(mode == "again" ? result : edited)
     }
 }'
 
@@ -468,11 +531,12 @@ END {
 # with_secrets fill PATH FILE: prints FILE, an edited copy of that masked text, with the placeholders filled in.
 # with_secrets again PATH FILE: does the same if PATH already contains the edits of FILE, and fails otherwise.
 # with_secrets passwords PATH: prints "PLACEHOLDER VALUE" for each masked password that a deployment may write.
+# with_secrets compare PATH: prints the masked text with a checksum in each placeholder. `own_names` lists the node's names.
 with_secrets() {
     masking_tag=$(printf '%s' "$2" | cksum)
     {
         as_owner cat -- "$home/$2" && printf '\n\001\n'
         [ $# = 2 ] || { cat -- "$3" && echo; }
-    } | LC_ALL=C das_path=$2 das_rules=$masking_rules awk -v mode="$1" -v tag="${masking_tag%% *}" \
-        "$masking_values_program$masking_xml_program$masking_lines_program$masking_main_program"
+    } | LC_ALL=C das_path=$2 das_rules=$masking_rules das_own_names=${own_names:-} awk -v mode="$1" -v tag="${masking_tag%% *}" \
+        "$masking_values_program$masking_xml_program$masking_json_program$masking_lines_program$masking_main_program"
 }

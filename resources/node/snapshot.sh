@@ -106,6 +106,20 @@ snapshot_list_applications() {
         done' "$home" "${server}repository/deployment/server" 2>/dev/null
 }
 
+# Prints the files with which an import compares the nodes. DAS Setup does not save them with the snapshot.
+snapshot_print_comparable_files() {
+    own_names=$(
+        as_owner sed -n 's|^[[:space:]]*<\(Mgt\)\{0,1\}HostName>\([^<]\{1,\}\)<.*|\2|p; s|^[[:space:]]*<parameter name="localMemberHost">\([^<]\{1,\}\)<.*|\1|p' \
+            "$home/$configuration/carbon.xml" "$home/$configuration/axis2/axis2.xml" 2>/dev/null | grep -v -x -e localhost -e 127.0.0.1
+        printf '%s\n' "$home"
+    )
+    snapshot_paths "$snapshot_compared" | sort -u | while IFS= read -r path; do
+        as_owner test -r "$home/$path" </dev/null || continue
+        text=$(with_secrets compare "$path" </dev/null && echo .) || continue
+        printf 'comparable %s %s\n%s\n' "$(($(printf '%s' "$text" | wc -c) - 1))" "$path" "${text%.}"
+    done
+}
+
 snapshot_print() {
     patterns=$snapshot_files
     [ "$secrets" = kept ] || patterns="$patterns $snapshot_folders"
@@ -133,6 +147,7 @@ snapshot_print() {
         [ -z "$certificates" ] || printf 'certificates %s %s\n' "$certificates" "$path"
     done
     echo end
+    [ -z "${wants_comparison:-}" ] || snapshot_print_comparable_files
 }
 
 # run_snapshot [--with-secrets] [DAS_HOME]: prints a snapshot of DAS_HOME, or of each running server. It changes nothing.

@@ -13,6 +13,8 @@
             executors-read-vault="false"
             user-data-source="WSO2UM_DB" registry-data-source="WSO2REG_DB"/>
     <use part="platform"/>
+    <use part="portal"/>
+    <use part="purged-tables-apim"/>
     <use part="statistics"/>
     <use part="geolocation"/>
 </profile>

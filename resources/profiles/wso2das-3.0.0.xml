@@ -11,6 +11,7 @@
             node-id-files="" executors-read-vault="false"
             user-data-source="WSO2_DAS_UM" registry-data-source="WSO2_DAS_REG"/>
     <use part="platform"/>
+    <use part="purged-tables-das"/>
     <use part="file-system"/>
     <use part="launcher-flags"/>
 </profile>

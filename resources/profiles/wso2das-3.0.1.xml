@@ -12,4 +12,5 @@
             executors-read-vault="false"
             user-data-source="WSO2_DAS_UM" registry-data-source="WSO2_DAS_REG"/>
     <use part="platform"/>
+    <use part="purged-tables-das"/>
 </profile>

@@ -13,5 +13,7 @@
             executors-read-vault="false"
             user-data-source="WSO2UM_DB" registry-data-source="WSO2REG_DB"/>
     <use part="platform"/>
+    <use part="portal"/>
+    <use part="purged-tables-esb"/>
     <use part="tasks"/>
 </profile>

@@ -6,6 +6,7 @@
 #include "pack/keystore.h"
 #include "pack/snapshot.h"
 #include "plan/planjson.h"
+#include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
@@ -329,6 +330,11 @@ private slots:
                                  "export COMPONENTS_REPO=/a; PIN=Qq"})
             row("bin/wso2server.sh", text);
         row("repository/conf/security/cipher-tool.properties", "# Qq\n#A.Password=Zz\nB=Qq");
+        for (const char *text :
+             {R"({"oauth": {"password": "Qq\"Zz", "list": ["Qq", {"port": "Zz"}]}})",
+              "{\"host\": {\"hostname\": \"a:Qq@b\",\r\n \"port\": Zz}}", "{\"Qq Zz\": 1}",
+              "{\"a\": \"Qq, Zz: 1}", "// Qq \"Zz\": \n{}"})
+            row("repository/deployment/server/jaggeryapps/portal/configs/designer.json", text);
         row("bin/version.txt", "WSO2 Data Analytics Server v3.1.0\nQq");
         row("repository/conf/security/cipher-text.properties",
             "Any.Alias=[Qq]Zz]\nOther/one=Qq==\nThird [Zz]");
@@ -410,6 +416,34 @@ private slots:
         for (NodePlan &node : m_plan.nodes)
             QCOMPARE(std::exchange(node.snapshot, {}), node.id + kSnapshotSuffix);
         QCOMPARE(planToJson(m_plan), planToJson(ofHomes));
+    }
+
+    void public_name_reaches_the_portal_through_a_snapshot()
+    {
+        const QString portal =
+            u"/repository/deployment/server/jaggeryapps/portal/configs/designer.json"_s;
+        const auto designer = [](const QByteArray &host) -> QByteArray {
+            return R"({"size": 5, "oauth": {"password": "Own-Secret"}, "host": {)" + host + "}}\n";
+        };
+        m_plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+        m_plan.spark.symbolicLink = path(u"link"_s);
+        for (NodePlan &node : m_plan.nodes) {
+            node.home = home(node.id);
+            QVERIFY_OK(test::StandInPack(m_plan.product).writeTo(node.home));
+            put(node.home + portal,
+                designer(R"("hostname": "localhost", "port": "", "protocol": "")"));
+        }
+        save();
+        QCOMPARE(runCliCommand({u"apply"_s, planFile()}).exitCode, int(ExitDone));
+        import();
+        m_plan.cluster.publicName = u"das.example.com"_s;
+        bundle(u"node1"_s);
+        QVERIFY(
+            !readFile(path(u"node1/das-setup/files"_s + portal)).value().contains("Own-Secret"));
+        const CliRun run = applyBundle(u"node1"_s);
+        QVERIFY2(run.exitCode == 0, (run.out + run.err).constData());
+        QCOMPARE(readFile(home(u"node1"_s) + portal).value(),
+                 designer(R"("hostname": "das.example.com", "port": "443", "protocol": "https")"));
     }
 
     void changed_url_keeps_its_truststore_password()

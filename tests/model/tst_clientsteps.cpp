@@ -2,6 +2,7 @@
 #include "export/runbook.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
+#include "support/faultserver.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/serverprocess.h"
@@ -31,6 +32,23 @@ ClusterPlan pairOf(const QString &product)
     plan.nodes[0].ip = u"10.0.0.1"_s;
     plan.nodes[1].ip = u"10.0.0.2"_s;
     return plan;
+}
+
+/// The rest of nginx's configuration, with which it runs in FOLDER as one process of any user.
+const QString kNginxFrame =
+    u"daemon off;\nmaster_process off;\nerror_log stderr;\npid FOLDER/pid;\nevents {}\n"
+    "http {\naccess_log off;\nclient_body_temp_path FOLDER;\nproxy_temp_path FOLDER;\n"
+    "fastcgi_temp_path FOLDER;\nuwsgi_temp_path FOLDER;\nscgi_temp_path FOLDER;\n%1}\n"_s;
+
+/// Requests `path` over HTTPS from a port of this computer, and returns the status code.
+int statusOfRequest(int port, const QByteArray &path, const QString &clientAddress)
+{
+    const QByteArray response = test::runProgram(
+        u"openssl"_s,
+        {u"s_client"_s, u"-quiet"_s, u"-ignore_unexpected_eof"_s, u"-bind"_s,
+         clientAddress + u":0"_s, u"-connect"_s, u"127.0.0.1:%1"_s.arg(port)},
+        "GET " + path + " HTTP/1.1\r\nHost: das.example.com\r\nConnection: close\r\n\r\n");
+    return response.split(' ').value(1).toInt();
 }
 
 } // namespace
@@ -123,42 +141,41 @@ private slots:
     void load_balancer_configuration_lists_the_dashboard_nodes()
     {
         ClusterPlan plan = pairOf(u"wso2ei-6.1.1"_s);
-        plan.nodes[0].hostName = plan.nodes[1].hostName = u"das.example.com"_s;
         const ProductProfile &profile = *profileById(plan.product);
+        QVERIFY(!clientNotes(profile, plan).contains("nginx"_L1));
+        plan.cluster.publicName = u"das.example.com"_s;
+        QCOMPARE(dashboardUrl(profile, plan), u"https://das.example.com/portal"_s);
+        QCOMPARE(consoleUrl(profile, plan), u"https://10.0.0.1:9444/carbon/admin/login.jsp"_s);
         const QString notes = clientNotes(profile, plan);
         for (const QString &line :
              {u"\n    server 10.0.0.1:9444;\n    server 10.0.0.2:9444;\n"_s,
               u"\n    server_name das.example.com;\n"_s,
               u"\n    server dashboard2 10.0.0.2:9444 check ssl verify none cookie dashboard2\n"_s})
             QVERIFY2(notes.contains(line), qPrintable(line));
-        plan.nodes[1].hostName = u"other.example.com"_s;
-        QVERIFY(clientNotes(profile, plan).contains("server_name NAME;"_L1));
         for (NodePlan &node : plan.nodes)
             node.roles.setFlag(Role::Dashboard, false);
         QVERIFY(!clientNotes(profile, plan).contains("nginx"_L1));
     }
 
-    void load_balancers_accept_the_generated_configuration_data()
+    void load_balancers_publish_only_the_dashboards_data()
     {
-        QTest::addColumn<QString>("first");
-        QTest::addColumn<QByteArray>("frame");
+        QTest::addColumn<QString>("firstWord");
+        QTest::addColumn<QString>("frame");
         QTest::addColumn<QStringList>("command");
-        QTest::newRow("nginx") << u"upstream "_s << "events {}\npid FOLDER/pid;\nhttp {\n%1}\n"_ba
-                               << QStringList{u"nginx"_s, u"-t"_s, u"-q"_s, u"-c"_s};
-        QTest::newRow("HAProxy") << u"frontend "_s << "%1"_ba
-                                 << QStringList{u"haproxy"_s, u"-c"_s, u"-f"_s};
+        QTest::newRow("nginx") << u"upstream "_s << kNginxFrame << QStringList{u"nginx"_s, u"-c"_s};
+        QTest::newRow("HAProxy") << u"frontend "_s << u"%1"_s << QStringList{u"haproxy"_s, u"-f"_s};
     }
-    void load_balancers_accept_the_generated_configuration()
+    void load_balancers_publish_only_the_dashboards()
     {
-        QFETCH(const QString, first);
-        QFETCH(const QByteArray, frame);
+        QFETCH(const QString, firstWord);
+        QFETCH(const QString, frame);
         QFETCH(const QStringList, command);
-        const QString program = test::findProgram(command.first());
-        if (program.isEmpty())
-            DAS_SKIP_MISSING_DEPENDENCY("the balancer is not installed");
-        const QTemporaryDir folder;
-        const QString name = folder.filePath(u"das.example.com"_s);
+        DAS_NEEDS_PROGRAM("nginx");
+        DAS_NEEDS_PROGRAM("haproxy");
         DAS_NEEDS_PROGRAM("openssl");
+        test::ServerProcess node;
+        test::ServerProcess balancer;
+        const QString name = balancer.path(u"das.example.com"_s);
         QCOMPARE(QProcess::execute(u"openssl"_s,
                                    {u"req"_s, u"-x509"_s, u"-newkey"_s, u"ec"_s, u"-pkeyopt"_s,
                                     u"ec_paramgen_curve:P-256"_s, u"-nodes"_s, u"-subj"_s,
@@ -169,22 +186,48 @@ private slots:
         QVERIFY_OK(
             writeFile(name + u".pem"_s, key + *readFile(name + u".pem"_s), kPrivateFileMode));
 
-        ClusterPlan plan = pairOf(u"wso2ei-6.1.1"_s);
-        plan.nodes[0].hostName = plan.nodes[1].hostName = u"das.example.com"_s;
-        const QString notes = clientNotes(*profileById(plan.product), plan);
-        static const QRegularExpression place(u"/etc/(nginx|haproxy)"_s);
-        QString lines = notes.sliced(notes.indexOf(u"\n"_s + first) + 1);
-        lines = lines.first(lines.indexOf("```"_L1)).replace(place, folder.path());
-        const QString file = folder.filePath(u"lines"_s);
-        const QString all =
-            QString::fromLatin1(frame).replace(u"FOLDER"_s, folder.path()).arg(lines);
-        QVERIFY_OK(writeFile(file, all.toUtf8(), kPrivateFileMode));
-        QProcess balancer;
-        balancer.setProcessChannelMode(QProcess::MergedChannels);
-        balancer.start(program, command.sliced(1) + QStringList(file));
-        QVERIFY(balancer.waitForFinished());
-        const QByteArray said = balancer.readAll();
-        QVERIFY2(balancer.exitCode() == 0 && !said.contains("WARNING"), said.constData());
+        // Another nginx stands in for both nodes, and accepts every path.
+        const int nodePort = test::findFreePort();
+        node.writeFile(u"lines"_s, kNginxFrame
+                                       .arg(u"server { listen %1 ssl; ssl_certificate %2.pem; "
+                                            "ssl_certificate_key %2.key; return 200; }\n"_s.arg(
+                                                QString::number(nodePort), name))
+                                       .replace(u"FOLDER"_s, node.folder())
+                                       .toUtf8());
+        QVERIFY2(
+            node.start(test::findProgram(u"nginx"_s), {u"-c"_s, node.path(u"lines"_s)}, nodePort),
+            node.output().constData());
+
+        ClusterPlan plan = pairOf(u"wso2das-3.1.0"_s);
+        plan.cluster.publicName = u"das.example.com"_s;
+        plan.nodes[0].ip = u"127.0.0.2"_s;
+        plan.nodes[1].ip = u"127.0.0.3"_s;
+        plan.nodes[0].portOffset = plan.nodes[1].portOffset = nodePort - 9443;
+        const int port = test::findFreePort();
+        QString lines = clientNotes(*profileById(plan.product), plan);
+        lines = lines.sliced(lines.indexOf(u'\n' + firstWord) + 1);
+        lines.truncate(lines.indexOf("```"_L1));
+        lines.replace(QRegularExpression(u"/etc/(nginx|haproxy)"_s), balancer.folder())
+            .replace(QRegularExpression(u"\\b443 ssl"_s), u"%1 ssl"_s.arg(port));
+        lines.remove(u"# For the management console, add: "_s)
+            .replace(u"ADMINISTRATOR_IP"_s, u"127.0.0.9"_s);
+        balancer.writeFile(u"lines"_s,
+                           frame.arg(lines).replace(u"FOLDER"_s, balancer.folder()).toUtf8());
+        QVERIFY2(balancer.start(test::findProgram(command.first()),
+                                {command.last(), balancer.path(u"lines"_s)}, port),
+                 balancer.output().constData());
+
+        for (const char *path : {"/portal", "/portal/dashboards/orders", "/outputui/orders/1.0.0",
+                                 "/shindig/gadgets/concat?1=../a.js"})
+            QCOMPARE(statusOfRequest(port, path, u"127.0.0.1"_s), 200);
+        QCOMPARE(statusOfRequest(port, "/", u"127.0.0.1"_s), 302);
+        for (const char *path : {"/carbon", "/carbon/admin/login.jsp", "/portal/../carbon/",
+                                 "/portal/a..b", "/portals", "/services/AuthenticationAdmin"})
+            QVERIFY2(statusOfRequest(port, path, u"127.0.0.1"_s) == 403, path);
+        QCOMPARE(statusOfRequest(port, "/services/AuthenticationAdmin", plan.nodes[1].ip), 200);
+        QCOMPARE(statusOfRequest(port, "/services/UserAdmin", plan.nodes[1].ip), 403);
+        QCOMPARE(statusOfRequest(port, "/carbon/admin/login.jsp", u"127.0.0.9"_s), 200);
+        QVERIFY2(!balancer.output().contains("WARNING"), balancer.output().constData());
     }
 
     void receiver_urls_follow_each_port_offset()

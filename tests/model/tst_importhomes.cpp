@@ -213,14 +213,15 @@ private slots:
             u"import.datasource.missing"_s);
         row("users of its own", kAnalyzer2, kUsers, u"jdbc/WSO2_DAS_UM"_s, u"jdbc/WSO2CarbonDB"_s,
             u"import.database.local"_s);
-        row("mount missing", kAnalyzer2, kRegistry, u"<mount path=\"/_system/config\""_s,
-            u"<mount path=\"/_system/other\""_s, u"import.mount.missing"_s, u"<wso2registry>"_s);
+        row("mount missing", kAnalyzer2, kRegistry,
+            u"(?s)<mount path=\"/_system/config\"[^>]*>\\s*<instanceId>gov.*?</mount>"_s,
+            u"<!-- -->"_s, u"import.mount.missing"_s, u"<wso2registry>"_s);
         row("mount elsewhere", kAnalyzer2, kRegistry, u"<targetPath>/_system/config<"_s,
             u"<targetPath>/_system/das<"_s, u"import.mount.target"_s);
         row("mount of no instance", kAnalyzer2, kRegistry,
             u"(<mount path=\"/_system/config\"[^>]*>\\s*)<instanceId>gov<"_s,
-            u"<mount path=\"/_system/config\">\n<instanceId>registry<"_s, u"import.mount.broken"_s,
-            u"<instanceId>registry<"_s);
+            u"<mount path=\"/_system/config\" overwrite=\"true\">\n<instanceId>registry<"_s,
+            u"import.mount.broken"_s, u"<instanceId>registry<"_s);
         row("datasource twice", kAnalyzer2, kMaster, u"</datasources>"_s,
             u"<datasource><name>WSO2_DAS_UM</name></datasource></datasources>"_s,
             u"import.datasource.twice"_s);
@@ -300,6 +301,8 @@ private slots:
         QStringList found = wordsOf(told);
         for (const QString &known : before)
             found.removeOne(known);
+        // A misspelled element is also one that the other analyzer lacks.
+        found.removeIf([](const QString &words) { return words.contains("datasource is set"_L1); });
         QVERIFY2(found.size() == 1, qPrintable(found.join(u'\n')));
         const auto issue = std::ranges::find_if(
             imported->issues, [&](const auto &each) { return wordsOf(each) == found.first(); });

@@ -128,6 +128,7 @@ void TestPackRules::original_pack_has_a_clean_survey()
     clean.path = survey.path;
     clean.productId = tree.isEmpty() ? kSamplePackProductId : tree;
     clean.hasDefaultAdminPassword = true; // rules ask homes for it
+    clean.isPurgingOff = true;
     clean.hasDefaultKeystorePassword = !tree.isEmpty();
     QCOMPARE(survey.missingFiles, QStringList());
     QCOMPARE(survey.editedFiles, QStringList());
@@ -374,6 +375,8 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
             running.processId = 7;
             running.isRunning = true;
         });
+    row("nothing is purged", {u"hint pack.purging eventStore/keepDays"_s}, u"grows without limit"_s,
+        [](ClusterPlan &, PackSurveys &packs) { packs.source->isPurgingOff = true; });
     row("mail server of one receiver", {u"warning pack.mail nodes/1/home"_s},
         u"intake1 and intake2"_s, [home](ClusterPlan &p, PackSurveys &packs) {
             home(p, packs, 0).mailSenderAndHost = u"das@a.example, smtp.a.example"_s;

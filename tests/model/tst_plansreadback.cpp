@@ -145,6 +145,13 @@ const QList<Shape> &shapes()
              plan.registry.configPath = u"/_system/das"_s;
          }},
         {"the heap size of one node", [](ClusterPlan &plan) { plan.nodes[1].heapSize = u"6g"_s; }},
+        {"purging", [](ClusterPlan &plan) { plan.eventStore.keepDays = 30; }},
+        {"a public name",
+         [](ClusterPlan &plan) {
+             plan.cluster.publicName = u"das.example.com"_s;
+             for (NodePlan &node : plan.nodes)
+                 node.hostName = node.managementHostName = plan.cluster.publicName;
+         }},
         {"Secure Vault", [](ClusterPlan &plan) { plan.cluster.secureVault = true; }},
     };
     return all;

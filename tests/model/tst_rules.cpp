@@ -183,6 +183,20 @@ void TestRules::each_mistake_is_reported_and_its_fix_resolves_it_data()
         p.product = u"wso2ei-6.0.0"_s;
         minimumHa(p).cluster.secureVault = true;
     });
+    row("error cluster.public-name.invalid cluster/publicName",
+        [](ClusterPlan &p) { p.cluster.publicName = u"https://das.example.com/portal"_s; });
+    row("warning cluster.public-name.node cluster/publicName", [](ClusterPlan &p) {
+        p.cluster.publicName = u"das.example.com"_s;
+        p.hosts.append({p.cluster.publicName, p.nodes.last().ip});
+    });
+    row("hint node.host-name.duplicate nodes/7/hostName",
+        [](ClusterPlan &p) { p.nodes[6].hostName = p.nodes[7].hostName = u"das.example.com"_s; });
+    row("error purging.days.range eventStore/keepDays",
+        [](ClusterPlan &p) { p.eventStore.keepDays = -1; });
+    row("warning purging.days.few eventStore/keepDays",
+        [](ClusterPlan &p) { p.eventStore.keepDays = 1; });
+    row("hint purging.all-tables eventStore/keepDays",
+        [](ClusterPlan &p) { p.eventStore.keepDays = 30; });
     row("hint cluster.vault.executors cluster/secureVault",
         [](ClusterPlan &p) { p.cluster.secureVault = true; });
     row("hint cluster.members.many nodes", [](ClusterPlan &p) {

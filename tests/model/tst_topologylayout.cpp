@@ -241,6 +241,20 @@ private slots:
                               u"dashboards > users"_s}));
     }
 
+    void load_balancer_is_between_the_dashboards_and_their_users()
+    {
+        for (ClusterPlan plan :
+             {sample(), planOf(40), samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s)}) {
+            plan.cluster.publicName = u"das.example.com"_s;
+            const TopologyDiagram diagram = layout(plan);
+            QCOMPARE(brokenRule(diagram, plan), QString());
+            QVERIFY(hasText(diagram, kBalancerBox, plan.cluster.publicName));
+            QCOMPARE(flowsOf(diagram).last(), u"load-balancer > users"_s);
+            plan.cluster.publicName = QString(200, u'w');
+            QCOMPARE(brokenRule(layout(plan), plan), QString());
+        }
+    }
+
     void pair_is_one_group_that_writes_and_reads()
     {
         const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);

@@ -240,7 +240,9 @@ class ImportedPair(SmallCluster):
         before = self.configurations()
         for host in self.hosts.values():
             host.run('useradd -p "*" -d /tmp visitor && echo "visitor ALL=(ALL) NOPASSWD: ALL" >/etc/sudoers.d/visitor')
-        self.das_setup('import', f'visitor@{self.pair[0].address}', '--yes', '--new-keys', '--settings', self.settings, '--out', self.plan_file)
+        output = self.das_setup('import', f'visitor@{self.pair[0].address}', '--yes', '--new-keys', '--settings', self.settings,
+                                '--out', self.plan_file)
+        expect('the files of the running servers have no false difference', 'import.setting.differs' not in output, output)
         self.plan = json.loads(self.plan_file.read_text())
         password, self.password = self.password, ''
         self.das_setup('diff', self.plan_file)  # An imported plan needs no password to show its changes.

@@ -133,6 +133,29 @@ private slots:
         QVERIFY2(diff.exitCode == ExitDone, (diff.out + diff.err).constData());
     }
 
+    void masked_values_are_compared_but_neither_shown_nor_saved()
+    {
+        const auto writeSettings = [this](qsizetype index, const QByteArray &pin) {
+            const NodePlan &node = m_cluster.plan.nodes[index];
+            return writeFile(node.home + u"/repository/conf/own.xml"_s,
+                             "<own>\n<url>https://" + node.hostName.toUtf8() +
+                                 "/a</url>\n<same>Equal-Secret</same>\n<door>" + pin +
+                                 "</door>\n</own>",
+                             kPublicFileMode);
+        };
+        for (const qsizetype index : {0, 1, 2})
+            QVERIFY_OK(writeSettings(index, index == 1 ? "Other-Secret" : "Usual-Secret"));
+        const test::CliRun run = import({address(), u"--new-keys"_s, u"--yes"_s});
+        QVERIFY2(run.err.count("import.setting.differs") == 1 && run.err.contains("own.xml:4") &&
+                     run.err.contains("receiver2: door has another value than on receiver1"),
+                 run.err.constData());
+        QVERIFY(!run.err.contains("-Secret"));
+        for (const test::TreeEntry &snapshot :
+             test::snapshotTree(m_cluster.path(u"found.snapshots"_s)))
+            QVERIFY(!snapshot.content.contains("__kept_0_"));
+        QVERIFY_OK(writeSettings(1, "Usual-Secret"));
+    }
+
     void window_imports_remotely_and_shows_changes_without_a_pack()
     {
         forgetHosts();

@@ -34,6 +34,10 @@ public:
     QStringList fileNames(const QString &folder) const override
     {
         QStringList names = m_underlyingPack.fileNames(folder);
+        for (const QString &path : files.keys()) {
+            if (path.section(u'/', 0, -2) == folder && !names.contains(path.section(u'/', -1)))
+                names.append(path.section(u'/', -1));
+        }
         names.removeIf([&](const QString &name) { return missing.contains(folder + u'/' + name); });
         return names;
     }
@@ -108,6 +112,26 @@ struct InMemoryHomes {
     Result<NodeChanges> changes(qsizetype node, const Secrets &secrets = kInstalledPasswords) const
     {
         return computeChanges(*opened.profile, plan, plan.nodes[node], secrets, *edited[node]);
+    }
+
+    /// Makes the changes of `plan` on all nodes. Aborts if they cannot be computed.
+    void deploy()
+    {
+        for (qsizetype node = 0; node < edited.size(); ++node) {
+            const Result<NodeChanges> nodeChanges = changes(node);
+            if (!nodeChanges)
+                qFatal("%s", qPrintable(nodeChanges.error().text()));
+            for (const FileChange &file : nodeChanges->files)
+                edited[node]->files.insert(file.path, file.after);
+        }
+    }
+
+    /// Imports the nodes, and returns the issues whose IDs start with `prefix`.
+    QList<Issue> importIssues(const QString &prefix) const
+    {
+        QList<Issue> issues = importHomes(opened).value().issues;
+        issues.removeIf([&prefix](const Issue &issue) { return !issue.id.startsWith(prefix); });
+        return issues;
     }
 
     /// Returns the configuration files that the plan generates for `node`, keyed by path. The

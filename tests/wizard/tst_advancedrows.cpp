@@ -68,6 +68,29 @@ private slots:
         QVERIFY(driver.session().plan().cluster.secureVault);
     }
 
+    void public_name_field_changes_the_plan()
+    {
+        test::WizardDriver driver(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        open(driver);
+        driver.fill(u"publicNameEdit"_s, u"das.example.com"_s);
+        QCOMPARE(driver.session().plan().cluster.publicName, u"das.example.com"_s);
+        driver.saveScreenshot(u"nodes-public-name"_s);
+        QVERIFY(driver.wizard().goToStep(u"review"_s));
+        driver.saveScreenshot(u"review-public-name"_s);
+    }
+
+    void days_to_keep_events_change_the_plan()
+    {
+        test::WizardDriver driver(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        QVERIFY(driver.wizard().goToStep(u"event-store"_s));
+        auto *days = driver.find<QSpinBox>(u"keepDaysEdit"_s);
+        QCOMPARE(days->text(), u"Not set"_s);
+        driver.saveScreenshot(u"event-store-purging-not-set"_s);
+        days->selectAll();
+        QTest::keyClicks(days, u"90"_s);
+        QCOMPARE(driver.session().plan().eventStore.keepDays, 90);
+    }
+
     void undo_and_redo_restore_the_field_text()
     {
         test::WizardDriver driver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));

@@ -302,7 +302,7 @@ void TestEventStorePage::tab_visits_the_fields_from_top_to_bottom()
     names.removeAll(QString());
     QCOMPARE(names.join(u' '),
              u"hbaseRadio databaseRadio zookeeperQuorumEdit zookeeperPortEdit "
-             "hdfsEdit advancedButton hostsTable addHostButton pasteHostsButton"_s);
+             "hdfsEdit keepDaysEdit advancedButton hostsTable addHostButton pasteHostsButton"_s);
 }
 
 void TestEventStorePage::focus_field_selects_the_host_row()

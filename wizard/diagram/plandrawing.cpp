@@ -119,6 +119,10 @@ void PlanDrawing::showSelection()
         m_panel->showBox(service->title + u"   "_s + service->host,
                          advice + tr("%1, used by all nodes.").arg(service->link),
                          tr("&Go to service"), issueOfSelection());
+    } else if (id == kBalancerBox) {
+        m_panel->showBox(tr("Load balancer") + u"   "_s + plan.cluster.publicName,
+                         tr("Publishes the dashboards on port 443. DAS Setup does not test it."),
+                         tr("&Go to service"), issueOfSelection());
     }
     m_panel->setVisible(!id.isEmpty()); // Without a selection, the drawing gets the room.
 }

@@ -14,6 +14,7 @@
 #include <QLineEdit>
 #include <QRadioButton>
 #include <QSignalBlocker>
+#include <QSpinBox>
 
 namespace das {
 
@@ -42,6 +43,9 @@ EventStorePage::EventStorePage(PlanSession &session)
     m_hdfsRow = m_form->addRow();
     m_hdfsRow->addLineEdit({u"eventStore/hdfs"_s, u"hdfsEdit"_s, kHostFieldChars});
     addDatabaseRow();
+    m_form->addRow()
+        ->addSpinBox(u"eventStore/keepDays"_s, u"keepDaysEdit"_s)
+        ->setSpecialValueText(tr("Not set"));
     addAdvancedRows();
     m_form->addGap();
     m_form->addWidget(m_hostsPanel);
@@ -93,8 +97,9 @@ void EventStorePage::load(const ClusterPlan &plan)
     // These settings have no visible form row, so show their issues below the hosts table.
     QStringList settingPaths{u"hosts"_s, u"eventStore/kind"_s};
     if (!isHBase)
-        settingPaths.append(u"eventStore"_s);
-    else if (!hasHdfs)
+        settingPaths.append({u"eventStore/hbaseMaster"_s, u"eventStore/zookeeperQuorum"_s,
+                             u"eventStore/zookeeperPort"_s, u"eventStore/znodeParent"_s});
+    if (!isHBase || !hasHdfs)
         settingPaths.append({u"eventStore/hdfs"_s, u"eventStore/dfsDataDir"_s});
     m_issueStrip->setSettingPathPrefixes(settingPaths);
     m_form->load(plan);

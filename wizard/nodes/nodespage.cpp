@@ -206,6 +206,12 @@ void NodesPage::addAdvancedTabFields()
     row->setExplanation(tr("Nodes with the same domain form one cluster."));
 
     row = m_advancedForm->addRow();
+    row->addLineEdit({.fieldKey = u"cluster/publicName"_s,
+                      .objectName = u"publicNameEdit"_s,
+                      .placeholder = tr("No load balancer")});
+    row->setExplanation(tr("The host name of a load balancer in front of the dashboards."));
+
+    row = m_advancedForm->addRow();
     row->addSpinBox(u"spark/masterCount"_s, u"sparkMasterCountEdit"_s);
     m_analyzerCountLabel = row->addSecondaryLabel(u"sparkAnalyzersLabel"_s);
     row->setExplanation(

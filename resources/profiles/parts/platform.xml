@@ -4,9 +4,11 @@
     <use part="ports"/>
     <use part="clustering"/>
     <use part="server"/>
+    <use part="load-balancer"/>
     <use part="registry-and-users"/>
     <use part="administrator"/>
     <use part="record-stores"/>
+    <use part="purging"/>
     <use part="other-databases"/>
     <use part="event-processor"/>
     <use part="spark"/>

@@ -33,8 +33,6 @@
     <read id="truststore.location" file="carbon.xml" at="/Server/Security/TrustStore/Location"
           default="${carbon.home}/repository/resources/security/client-truststore.jks" what="the truststore"/>
     <read id="truststore.password" file="carbon.xml" at="/Server/Security/TrustStore/Password" secret="true"/>
-    <read id="proxy.port" file="tomcat/catalina-server.xml" at="/Server/Service/Connector/@proxyPort"
-          optional="true" what="the port of the load balancer"/>
     <read id="mail.from" file="output-event-adapters.xml"
           at="/outputEventAdaptersConfig/adapterConfig[@type='email']/property[@key='mail.smtp.from']" optional="true"/>
     <read id="mail.host" file="output-event-adapters.xml"

@@ -1,0 +1,134 @@
+#include "import/filesettings.h"
+
+#include "document/jsonedit.h"
+#include "document/propertiesedit.h"
+#include "document/textlines.h"
+#include "document/xmlindex.h"
+#include "support/literals.h"
+
+#include <QHash>
+#include <QRegularExpression>
+
+namespace das {
+
+namespace {
+
+/// Returns `name` if it has the form of an identifier and is not masked, and otherwise nothing.
+QString displayableName(const QString &name)
+{
+    static const QRegularExpression identifier(uR"(\A(?!.*__kept_)[\w.:/-]{1,80}\z)"_s);
+    return name.contains(identifier) ? name : QString();
+}
+
+/// Returns the value that tells an XML element from its siblings, such as the name of a datasource.
+/// Returns an empty string if there is none, or if a snapshot has masked it without a checksum.
+QString distinguishingValue(const XmlIndex &index, const XmlElement &element)
+{
+    static const QRegularExpression numberedPlaceholder(u"__kept_[1-9]"_s);
+    QStringList candidates;
+    for (const QString &name : {u"name"_s, u"key"_s, u"path"_s}) {
+        if (const XmlAttribute *attribute = element.attribute(name))
+            candidates.append(attribute->value);
+    }
+    for (const int child : element.children) {
+        if (index.element(child).name.compare("name"_L1, Qt::CaseInsensitive) == 0)
+            candidates.append(index.element(child).text.trimmed());
+    }
+    return candidates.value(0).contains(numberedPlaceholder) ? QString() : candidates.value(0);
+}
+
+QList<FileSetting> xmlSettings(const SourceText &source, const LineTable &lines)
+{
+    const XmlIndex index = XmlIndex::build(source).value_or(XmlIndex());
+    QList<FileSetting> settings;
+    QStringList keysByElementId;
+    QHash<QString, int> countByKey;
+    for (const XmlElement &element : index.elements()) {
+        const QString parentKey = keysByElementId.value(element.parent);
+        const QString label = distinguishingValue(index, element);
+        QString key = parentKey + u'/' + element.name;
+        if (!label.isEmpty() && element.parent >= 0)
+            key += u'[' + label + u']';
+        if (const int count = ++countByKey[key]; count > 1)
+            key += u'#' + QString::number(count);
+        keysByElementId.append(key);
+        // A `key` attribute may contain a credential, so only a property's key is shown.
+        const bool isLabelShown = !displayableName(label).isEmpty() &&
+                                  (element.attribute(u"key"_s) == nullptr ||
+                                   element.name.compare("property"_L1, Qt::CaseInsensitive) == 0);
+        settings.append({key, parentKey, isLabelShown ? element.name + u' ' + label : element.name,
+                         element.text.trimmed(), lines.at(element.startTag.begin)});
+        for (const XmlAttribute &attribute : element.attributes) {
+            if (!attribute.name.startsWith("xmlns"_L1))
+                settings.append({key + u"/@"_s + attribute.name, key, attribute.name,
+                                 attribute.value.trimmed(), lines.at(attribute.span.begin)});
+        }
+    }
+    return settings;
+}
+
+QList<FileSetting> jsonSettings(const SourceText &source, const LineTable &lines)
+{
+    QList<FileSetting> settings;
+    for (const JsonLeaf &leaf : parseJsonLeaves(source))
+        settings.append({leaf.path,
+                         {},
+                         displayableName(leaf.path.mid(1)),
+                         leaf.text,
+                         lines.at(leaf.span.begin)});
+    return settings;
+}
+
+QList<FileSetting> propertySettings(const SourceText &source, const LineTable &lines)
+{
+    QList<FileSetting> settings;
+    for (const Property &property : parseProperties(source)) {
+        // A word on a line of its own is a key too, but may be a password that somebody has noted.
+        const bool isNamed = property.key.contains(u'.') && !property.value.isEmpty();
+        settings.append({property.key,
+                         {},
+                         isNamed ? displayableName(property.key) : QString(),
+                         property.value.trimmed(),
+                         lines.at(property.begin)});
+    }
+    return settings;
+}
+
+/// Returns the options in the continued lines of a start script, which form its java command.
+QList<FileSetting> javaOptionSettings(const SourceText &source, const LineTable &lines)
+{
+    static const QRegularExpression option(
+        uR"((?<!\S)(-[DX][^\s=]+|__kept_\w+)(?:=(\S*))?(?=[^\n]*\\\r?\n))"_s);
+    const QString text = source.text().toString();
+    QList<FileSetting> settings;
+    for (const QRegularExpressionMatch &match : option.globalMatch(text)) {
+        const qsizetype offset = match.capturedStart();
+        if (!QStringView(text).first(offset).sliced(lineBegin(text, offset)).contains(u'#'))
+            settings.append({match.captured(1),
+                             {},
+                             displayableName(match.captured(1)),
+                             match.captured(2),
+                             lines.at(offset)});
+    }
+    return settings;
+}
+
+} // namespace
+
+std::optional<QList<FileSetting>> parseFileSettings(const QString &path, const QByteArray &bytes)
+{
+    const auto parse = [&](DocumentKind kind, auto listSettings) {
+        const Result<SourceText> source = decodeDocument(kind, bytes, path);
+        return source ? std::optional(listSettings(*source, LineTable(source->text())))
+                      : std::nullopt;
+    };
+    if (path.endsWith(".xml"_L1))
+        return parse(DocumentKind::Xml, xmlSettings);
+    if (path.endsWith(".json"_L1))
+        return parse(DocumentKind::Json, jsonSettings);
+    if (path.endsWith(".sh"_L1))
+        return parse(DocumentKind::Shell, javaOptionSettings);
+    return parse(DocumentKind::Properties, propertySettings);
+}
+
+} // namespace das

@@ -1,0 +1,91 @@
+#include "import/homereading.h"
+
+#include "plan/hostnames.h"
+#include "support/text.h"
+#include "validate/ruletools.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// Returns the host name that all dashboard nodes have, if it is that of a load balancer: nodes at
+/// different addresses share it, or Tomcat has a proxy port. Otherwise returns an empty value.
+ConfigValue findPublicName(const ImportState &state)
+{
+    NodeValues hostNames = state.collectNodeValues(u"server.hostName"_s);
+    hostNames.removeIf(
+        [](const NodeValue &name) { return !name.home->roles.testFlag(Role::Dashboard); });
+    if (!isUnanimous(hostNames))
+        return {};
+    const auto &[home, name] = hostNames.first();
+    const bool isBalancerName =
+        loadBalancerNames(state.plan).contains(name.text.toLower()) ||
+        (!home->names.proxyPort.isEmpty() && name.text != home->names.address);
+    const bool isValid =
+        isHostName(name.text) && !name.text.contains(u'_') && !isLoopback(name.text);
+    return isBalancerName && isValid ? name : ConfigValue();
+}
+
+/// Reports a node whose links have another port than the one that DAS Setup shows to the user.
+void checkProxyPort(ImportState &state, const HomeReading &home)
+{
+    const ConfigValue proxyPort = home.settingValue(u"balancer.port"_s);
+    const QString usualPort = QString::number(kPublicHttpsPort);
+    if (proxyPort.place.line == 0 || proxyPort.text == usualPort)
+        return;
+    state.addIssue(
+        home, proxyPort.place,
+        {u"import.balancer.proxy-port"_s,
+         Text::tr("The links of %1 do not use port 443 of the load balancer").arg(home.id),
+         Text::tr("DAS Setup keeps this setting, but its links and examples use port 443."),
+         Text::tr("If the load balancer listens on port 443, set proxyPort=\"443\" there, and "
+                  "enter its name in the portal's designer.json"),
+         Severity::Hint});
+}
+
+/// Reports a portal that calls its own host at the port of the load balancer, where nothing listens
+/// (facts: clients, public name).
+void checkPortalAddress(ImportState &state, const HomeReading &home)
+{
+    const ConfigValue host = home.settingValue(u"portal.hostName"_s);
+    const ConfigValue port = home.settingValue(u"portal.port"_s);
+    const bool isOwnHost = isLoopback(host.text) || host.text == home.names.address;
+    if (home.names.proxyPort.isEmpty() || !isOwnHost || !port.text.isEmpty())
+        return;
+    state.addIssue(home, host.place,
+                   {u"import.balancer.portal"_s,
+                    Text::tr("The portal of %1 fetches its gadgets from %2, port %3")
+                        .arg(home.id, host.text, home.names.proxyPort),
+                    Text::tr("Unless the load balancer runs on that host, dashboards stay empty."),
+                    Text::tr("Enter the name of the load balancer there"), Severity::Warning});
+}
+
+} // namespace
+
+void importPublicName(ImportState &state)
+{
+    const ConfigValue name = findPublicName(state);
+    if (name.exists) {
+        state.plan.cluster.publicName = name.text;
+        state.sourcePlacesByPlanKey.insert(u"cluster/publicName"_s, name.place);
+    }
+    for (const HomeReading &home : std::as_const(state.homes)) {
+        if (!home.roles.testFlag(Role::Dashboard))
+            continue;
+        checkPortalAddress(state, home);
+        if (name.exists)
+            checkProxyPort(state, home);
+    }
+    NodeValues publicNames = state.collectNodeValues(u"server.hostName"_s);
+    publicNames.removeIf([&name](const NodeValue &own) { return own.value.text != name.text; });
+    state.addImportSummaryRows(Text::tr("the public name"), publicNames, true);
+    state.addImportSummaryRows(Text::tr("the port of the load balancer"),
+                               state.collectNodeValues(u"balancer.port"_s), false);
+    state.addImportSummaryRows(Text::tr("the host name of the portal"),
+                               state.collectNodeValues(u"portal.hostName"_s), false,
+                               u"localhost"_s);
+}
+
+} // namespace das

@@ -1,0 +1,75 @@
+#include "import/homereading.h"
+
+#include "profile/purging.h"
+#include "support/text.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// Returns the value of a setting on the nodes that schedule the purging task. These are the
+/// receivers, and any node that may have been started with all roles (facts: event store, purging).
+NodeValues valuesOfPurgingNodes(const ImportState &state, const QString &settingId)
+{
+    NodeValues values = state.collectNodeValues(settingId);
+    values.removeIf([](const NodeValue &value) {
+        return value.home->rolesAreKnown && !value.home->roles.testFlag(Role::Receiver);
+    });
+    return values;
+}
+
+/// Reports a node that purges no table, or that also purges the summaries of its product.
+void checkPurgedTables(ImportState &state, const HomeReading &home)
+{
+    const QStringList &tables = home.names.purgedTables;
+    const FileLocation place = home.settingValue(u"purging.tables"_s).place;
+    if (tables.isEmpty())
+        state.addIssue(home, place,
+                       {u"import.purging.no-table"_s,
+                        Text::tr("Purging is on at %1, but names no table").arg(home.id),
+                        Text::tr("The server reads only the tables in purge-include-tables, so it "
+                                 "deletes nothing."),
+                        Text::tr("List the tables in purge-include-tables, or set "
+                                 "eventStore.keepDays in the plan"),
+                        Severity::Warning});
+    else if (tables == kAllTables && purgedTablesOf(state.profile) != kAllTables)
+        state.addIssue(
+            home, place,
+            {u"import.purging.all-tables"_s,
+             Text::tr("%1 purges all tables, including the summaries").arg(home.id),
+             Text::tr("The dashboards lose their history together with the raw events."),
+             Text::tr("Set eventStore.keepDays in the plan, which purges only the tables "
+                      "of raw events"),
+             Severity::Warning});
+}
+
+} // namespace
+
+void importPurging(ImportState &state)
+{
+    const QString issueId = u"import.purging.differs"_s;
+    const NodeValues switches = valuesOfPurgingNodes(state, u"purging.enabled"_s);
+    state.resolveByMajority(switches, issueId, Text::tr("the use of purging"));
+    NodeValues days = valuesOfPurgingNodes(state, u"purging.days"_s);
+    days.removeIf([](const NodeValue &value) { return !value.home->names.isPurgingOn; });
+    const QString daysName = Text::tr("the number of days to keep events");
+    const ConfigValue usualDays = state.resolveByMajority(days, issueId, daysName);
+    for (const NodeValue &value : std::as_const(days))
+        checkPurgedTables(state, *value.home);
+    // Any other purging stays out of the plan, because deploying it would delete more records.
+    const QStringList plannedTables = purgedTablesOf(state.profile);
+    const auto purgesAsPlanned = [&](const HomeReading &home) {
+        return home.names.isPurgingOn && home.names.purgedTables == plannedTables &&
+               home.settingValue(u"purging.days"_s).text == usualDays.text &&
+               home.settingValue(u"purging.schedule"_s).exists;
+    };
+    if (usualDays.text.toInt() > 0 && std::ranges::all_of(state.homes, purgesAsPlanned)) {
+        state.plan.eventStore.keepDays = usualDays.text.toInt();
+        state.sourcePlacesByPlanKey.insert(u"eventStore/keepDays"_s, usualDays.place);
+    }
+    state.addImportSummaryRows(daysName, days, state.plan.eventStore.keepDays > 0);
+}
+
+} // namespace das

@@ -1,0 +1,25 @@
+#include "profile/purging.h"
+
+#include <QRegularExpression>
+
+namespace das {
+
+QStringList purgedTablesOf(const ProductProfile &profile)
+{
+    static const QRegularExpression tableElement(u"<table>([^<]+)</table>"_s);
+    QStringList tables;
+    for (const EditTemplate &rule : profile.settingRules) {
+        if (rule.op.id != "purging.tables"_L1)
+            continue;
+        for (const QRegularExpressionMatch &match : tableElement.globalMatch(rule.op.value))
+            tables.append(match.captured(1));
+    }
+    return tables;
+}
+
+bool isOwnTableList(const QStringList &tables)
+{
+    return !tables.isEmpty() && tables != kAllTables;
+}
+
+} // namespace das

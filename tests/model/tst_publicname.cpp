@@ -1,0 +1,137 @@
+#include "export/nodefiles.h"
+#include "support/editedhomes.h"
+#include "support/guideplan.h"
+#include "support/resultmacros.h"
+
+#include <QDir>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+
+namespace das {
+
+using test::InMemoryHomes;
+
+namespace {
+
+const QString kPublicName = u"das.example.com"_s;
+const QString kCarbon = u"repository/conf/carbon.xml"_s;
+const QString kTomcat = u"repository/conf/tomcat/catalina-server.xml"_s;
+const QString kPortal = u"repository/deployment/server/jaggeryapps/portal/configs/designer.json"_s;
+
+/// Adds stand-ins for the two files that the test pack lacks.
+void addTomcatAndPortal(InMemoryHomes &homes)
+{
+    const ProductProfile &profile = *homes.opened.profile;
+    for (test::EditedPack *home : std::as_const(homes.edited)) {
+        home->files.insert(profile.configuration + u"/tomcat/catalina-server.xml"_s,
+                           R"(<Server><Service><Connector port="9763"/>)"
+                           R"(<Connector SSLEnabled="true"/></Service></Server>)");
+        home->files.insert(QDir::cleanPath(u"./%1/%2"_s.arg(profile.analyticsFolder(), kPortal)),
+                           R"({"host": {"hostname": "localhost", "port": "", "protocol": ""}})");
+    }
+}
+
+ClusterPlan planOf(Pattern pattern, const QString &product = u"wso2das-3.1.0"_s)
+{
+    return test::samplePlanWithGuidePaths(pattern, product);
+}
+
+} // namespace
+
+class TestPublicName : public QObject {
+    Q_OBJECT
+
+private slots:
+    void every_product_gets_names_port_and_portal_address()
+    {
+        for (const ProductProfile &profile : builtInProfiles()) {
+            InMemoryHomes homes(planOf(Pattern::MinimumHa, profile.id));
+            addTomcatAndPortal(homes);
+            homes.plan.cluster.publicName = kPublicName;
+            const Result<NodeChanges> changes = homes.changes(1);
+            QVERIFY_OK(changes);
+            QByteArray text;
+            for (const FileChange &file : changes->files)
+                text += file.after;
+            QVERIFY(text.contains("<HostName>das.example.com<"));
+            QVERIFY(text.contains("<MgtHostName>das.example.com<"));
+            QVERIFY(
+                text.contains(R"(port="9763"/><Connector SSLEnabled="true" proxyPort="443"/>)"));
+            QCOMPARE(text.contains(R"("das.example.com", "port": "443", "protocol": "https")"),
+                     !profile.id.startsWith("wso2das-3.0"_L1));
+        }
+    }
+
+    void other_nodes_get_only_the_portal_and_only_with_the_synchronizer()
+    {
+        InMemoryHomes homes(planOf(Pattern::FullyDistributed), u"seven"_s);
+        addTomcatAndPortal(homes);
+        homes.plan.cluster.publicName = kPublicName;
+        const QList<FileChange> files = homes.changes(0).value().files;
+        QCOMPARE(files.size(), 1);
+        QCOMPARE(files.first().path, kPortal);
+        homes.plan.deploymentSync.kind = SyncKind::None;
+        homes.deploy();
+        QVERIFY(homes.bytes(0, kPortal).contains("localhost"));
+        QVERIFY(homes.bytes(6, kPortal).contains("das.example.com"));
+    }
+
+    void hosts_file_never_maps_the_name_of_a_load_balancer_to_a_node()
+    {
+        ClusterPlan plan = planOf(Pattern::MinimumHa);
+        plan.nodes[0].hostName = kPublicName;
+        QVERIFY(hostsLines(plan).contains("das.example.com"));
+        plan.nodes[1].managementHostName = kPublicName.toUpper();
+        QVERIFY(!hostsLines(plan).toLower().contains("das.example.com"));
+        plan.nodes[1].managementHostName.clear();
+        plan.cluster.publicName = kPublicName;
+        QVERIFY(!hostsLines(plan).contains("das.example.com"));
+        QVERIFY(hostsLines(plan).contains(plan.nodes[1].hostName.toUtf8()));
+    }
+
+    void single_dashboard_node_is_recognised_by_its_proxy_port()
+    {
+        InMemoryHomes homes(planOf(Pattern::FullyDistributed), u"seven"_s);
+        addTomcatAndPortal(homes);
+        QCOMPARE(importHomes(homes.opened)->plan.cluster.publicName, QString());
+        homes.plan.cluster.publicName = kPublicName;
+        homes.deploy();
+        QCOMPARE(importHomes(homes.opened)->plan.cluster.publicName, kPublicName);
+        QVERIFY(homes.importIssues(u"import.balancer"_s).isEmpty());
+    }
+
+    void imported_load_balancer_keeps_its_settings_until_the_user_asks()
+    {
+        InMemoryHomes homes(planOf(Pattern::MinimumHa));
+        addTomcatAndPortal(homes);
+        homes.replaceOnAllNodes(kCarbon, u"<HostName>[^<]*"_s, u"<HostName>"_s + kPublicName);
+        homes.replaceOnAllNodes(kTomcat, u"SSL"_s, uR"(proxyPort="8443" SSL)"_s);
+        QCOMPARE(homes.importIssues(u"import.balancer.proxy-port"_s).size(), 2);
+        QCOMPARE(homes.importIssues(u"import.balancer.portal"_s).size(), 2);
+        QVERIFY(homes.importIssues(u"node.host-name"_s).isEmpty());
+        homes.plan = importHomes(homes.opened)->plan;
+        QCOMPARE(homes.plan.cluster.publicName, kPublicName);
+        QCOMPARE(homes.changes(0)->files.size(), 0);
+
+        homes.plan.nodes[0].hostName = u"node1.example.com"_s;
+        homes.deploy();
+        QVERIFY(homes.bytes(0, kTomcat).contains(R"(proxyPort="443")"));
+    }
+
+    void removing_the_name_says_what_stays()
+    {
+        InMemoryHomes homes(planOf(Pattern::MinimumHa));
+        addTomcatAndPortal(homes);
+        homes.plan.cluster.publicName = kPublicName;
+        homes.deploy();
+        QCOMPARE(homes.changes(0)->notes, QStringList());
+        homes.plan.cluster.publicName.clear();
+        QCOMPARE(homes.changes(0)->notes.filter(u"proxyPort"_s).size(), 1);
+    }
+};
+
+} // namespace das
+
+QTEST_GUILESS_MAIN(das::TestPublicName)
+#include "tst_publicname.moc"

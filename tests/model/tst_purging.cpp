@@ -1,0 +1,143 @@
+#include "profile/purging.h"
+#include "support/editedhomes.h"
+#include "support/guideplan.h"
+#include "support/resultmacros.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+
+namespace das {
+
+using test::InMemoryHomes;
+
+namespace {
+
+const QString kConfig = u"repository/conf/analytics/analytics-config.xml"_s;
+const QString kDas = u"wso2das-3.1.0"_s;
+const QString kApiManager = u"wso2am-analytics-2.1.0"_s;
+
+ClusterPlan pairOf(const QString &product)
+{
+    return test::samplePlanWithGuidePaths(Pattern::MinimumHa, product);
+}
+
+/// Gives all nodes purging settings as an administrator would write them.
+void setPurging(InMemoryHomes &homes, const QString &isEnabled, const QString &tableList)
+{
+    homes.replaceOnAllNodes(
+        kConfig, u"<purging-enable>false</purging-enable>"_s,
+        u"<purging-enable>%1</purging-enable>\n<cron-expression>0 0 3 * * ?</cron-expression>\n"
+        "%2\n<data-retention-days>365</data-retention-days>"_s.arg(isEnabled, tableList));
+}
+
+QString tableList(const QString &table)
+{
+    return u"<purge-include-tables><table>%1</table></purge-include-tables>"_s.arg(table);
+}
+
+} // namespace
+
+class TestPurging : public QObject {
+    Q_OBJECT
+
+private slots:
+    void raw_events_are_purged_and_summaries_are_kept_data()
+    {
+        QTest::addColumn<QStringList>("families");
+        QTest::addColumn<QString>("rawTable");
+        QTest::addColumn<QString>("keptTable");
+        QTest::newRow("API Manager")
+            << QStringList{u"wso2am"_s} << u"ORG_WSO2_APIMGT_STATISTICS_PERMINUTEREQUEST"_s
+            << u"LOGANALYZER_APIKEY_STATUS"_s;
+        QTest::newRow("ESB") << QStringList{u"wso2esb"_s, u"wso2ei"_s}
+                             << u"ORG_WSO2_ESB_ANALYTICS_STREAM_EVENT"_s
+                             << u"ORG_WSO2_ESB_ANALYTICS_STREAM_STATPERDAY"_s;
+        QTest::newRow("Identity Server")
+            << QStringList{u"wso2is"_s} << u"ORG_WSO2_IS_ANALYTICS_STREAM_AUTHSTATPERMINUTE"_s
+            << u"ORG_WSO2_IS_ANALYTICS_STREAM_AUTHSTATPERMONTH"_s;
+    }
+    void raw_events_are_purged_and_summaries_are_kept()
+    {
+        QFETCH(const QStringList, families);
+        QFETCH(const QString, rawTable);
+        QFETCH(const QString, keptTable);
+        for (const ProductProfile &profile : builtInProfiles()) {
+            if (!families.contains(profile.id.section(u'-', 0, 0)))
+                continue;
+            const QRegularExpression purged(
+                QRegularExpression::anchoredPattern(purgedTablesOf(profile).join(u'|')));
+            QVERIFY2(rawTable.contains(purged) && !keptTable.contains(purged),
+                     qPrintable(profile.id));
+        }
+    }
+
+    void original_table_list_is_replaced_and_the_schedule_is_kept()
+    {
+        InMemoryHomes homes(pairOf(kApiManager));
+        setPurging(homes, u"false"_s, tableList(u".*"_s));
+        homes.plan.eventStore.keepDays = 30;
+        homes.deploy();
+        const QByteArray file = homes.bytes(1, kConfig);
+        QVERIFY2(file.contains("<purging-enable>true<") && file.contains("days>30<") &&
+                     file.contains("0 0 3 * * ?") && !file.contains(".*"),
+                 file.constData());
+        QCOMPARE(file.count("<table>"), 14);
+        QCOMPARE(homes.changes(1)->notes, QStringList());
+        homes.plan.eventStore.keepDays = 0;
+        QCOMPARE(homes.changes(1)->files.size(), 0);
+        QCOMPARE(homes.changes(1)->notes.filter(u"Purging stays on"_s).size(), 1);
+    }
+
+    void own_table_list_is_neither_imported_nor_replaced()
+    {
+        InMemoryHomes homes(pairOf(kDas));
+        setPurging(homes, u"true"_s, tableList(u"RAW_.*"_s));
+        QCOMPARE(importHomes(homes.opened)->plan.eventStore.keepDays, 0);
+        QVERIFY(homes.importIssues(u"import.purging"_s).isEmpty());
+        homes.plan.eventStore.keepDays = 30;
+        QCOMPARE(homes.changes(0)->notes.filter(u"own list of tables"_s).size(), 1);
+        homes.deploy();
+        QVERIFY(homes.bytes(0, kConfig).contains(tableList(u"RAW_.*"_s).toUtf8()));
+    }
+
+    void faulty_purging_is_reported_and_not_imported_data()
+    {
+        QTest::addColumn<QString>("product");
+        QTest::addColumn<QString>("tables");
+        QTest::addColumn<QStringList>("editOfSecondNode");
+        QTest::addColumn<QString>("issueId");
+        const QString all = tableList(u".*"_s);
+        QTest::newRow("on one node")
+            << kDas << all << QStringList{u"enable>true"_s, u"enable>false"_s}
+            << u"import.purging.differs"_s;
+        QTest::newRow("other days")
+            << kDas << all << QStringList{u"365"_s, u"30"_s} << u"import.purging.differs"_s;
+        QTest::newRow("misspelled list") << kDas << QString(all).replace(u"tables"_s, u"patterns"_s)
+                                         << QStringList() << u"import.purging.no-table"_s;
+        QTest::newRow("summaries")
+            << kApiManager << all << QStringList() << u"import.purging.all-tables"_s;
+    }
+    void faulty_purging_is_reported_and_not_imported()
+    {
+        QFETCH(const QString, product);
+        QFETCH(const QString, tables);
+        QFETCH(const QStringList, editOfSecondNode);
+        QFETCH(const QString, issueId);
+        InMemoryHomes homes(pairOf(product));
+        setPurging(homes, u"true"_s, tables);
+        if (!editOfSecondNode.isEmpty())
+            homes.edit(1, kConfig, editOfSecondNode[0], editOfSecondNode[1]);
+        const QList<Issue> issues = homes.importIssues(u"import."_s);
+        QCOMPARE(issues.size(), editOfSecondNode.isEmpty() ? 2 : 1);
+        QCOMPARE(issues.last().id, issueId);
+        QCOMPARE(issues.last().place.file, homes.edited[1]->describe(kConfig));
+        QVERIFY(issues.last().place.line > 0);
+        QCOMPARE(importHomes(homes.opened)->plan.eventStore.keepDays, 0);
+    }
+};
+
+} // namespace das
+
+QTEST_GUILESS_MAIN(das::TestPurging)
+#include "tst_purging.moc"
