@@ -209,17 +209,33 @@ void checkMissingDatabaseUser(const ConnectionRuleContext &context)
                          manualFix(Text::tr("Enter the database user")));
 }
 
+/// Returns the connection's URL parameters without those that contain a password. SQL Server
+/// separates parameters with semicolons, and a value in braces may contain one.
+QString urlOptionsWithoutPasswords(const DatabaseConnection &connection)
+{
+    static const QRegularExpression sqlServerOption(uR"((?:=\s*\{(?:[^}]|\}\})*\}|[^;])+)"_s);
+    const bool isSqlServer = connection.type->name == "sqlserver"_L1;
+    QStringList options = isSqlServer ? QStringList() : connection.urlOptions.split(u'&');
+    if (isSqlServer) {
+        for (const QRegularExpressionMatch &match :
+             sqlServerOption.globalMatch(connection.urlOptions))
+            options.append(match.captured());
+    }
+    const qsizetype removedCount = options.removeIf(isPasswordOption);
+    // The second step finds a password that follows the separator of another type of server.
+    const QString rest =
+        removedCount == 0 ? connection.urlOptions : options.join(isSqlServer ? u';' : u'&');
+    return withoutUrlPassword(u'?' + rest).mid(1);
+}
+
 void checkPasswordInUrlOptions(const ConnectionRuleContext &context)
 {
-    const QStringList options = context.connection.urlOptions.split(u'&');
-    if (std::ranges::none_of(options, isPasswordOption))
+    if (urlOptionsWithoutPasswords(context.connection) == context.connection.urlOptions)
         return;
     context.addIssue("urlOptions"_L1, Text::tr("The URL parameters contain a password"),
                      Text::tr("It would be visible in the plan and in logs."),
                      context.fix(Text::tr("Remove it"), [](DatabaseConnection &changed) {
-                         QStringList urlParameters = changed.urlOptions.split(u'&');
-                         urlParameters.removeIf(isPasswordOption);
-                         changed.urlOptions = urlParameters.join(u'&');
+                         changed.urlOptions = urlOptionsWithoutPasswords(changed);
                      }));
 }
 
@@ -243,6 +259,14 @@ void checkPasswordInJdbcUrls(const ConnectionRuleContext &context)
                                     url = withoutUrlPassword(url);
                                 }});
     }
+    if (&plan.connectionOf(plan.databases.local) != &context.connection)
+        return;
+    if (withoutUrlPassword(plan.databases.local.url) != plan.databases.local.url)
+        context.issues.add(
+            u"databases/local/url"_s, Text::tr("The URL parameters contain a password"), detail,
+            {Text::tr("Remove it"), [](ClusterPlan &changed) {
+                 changed.databases.local.url = withoutUrlPassword(changed.databases.local.url);
+             }});
 }
 
 void checkUrlOptionsLeadingSeparator(const ConnectionRuleContext &context)

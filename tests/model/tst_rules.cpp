@@ -366,6 +366,14 @@ void TestRules::each_mistake_is_reported_and_its_fix_resolves_it_data()
         [](ClusterPlan &p) { p.connection().user.clear(); });
     row("error mysql.url-options.secret connections/main/urlOptions",
         [](ClusterPlan &p) { p.connection().urlOptions = u"useSSL=false&password=x"_s; });
+    row("error database.url.secret databases/local/url", [](ClusterPlan &p) {
+        p.databases.local.url = jdbcUrl(p.connection(), u"{database}"_s) + u"&password=x"_s;
+    });
+    row("error mysql.url-options.secret connections/main/urlOptions", [](ClusterPlan &p) {
+        changeDatabaseType(p.connection(), *databaseTypeOfUrl(u"jdbc:sqlserver:"_s));
+        p.connection().driverJar = u"mssql-jdbc-12.10.1.jre8.jar"_s;
+        p.connection().urlOptions += u";password={a;b&c}"_s;
+    });
     row("error mysql.url-options.leading connections/main/urlOptions",
         [](ClusterPlan &p) { p.connection().urlOptions = u"?useSSL=false"_s; });
     row("error mysql.url-options.escaped connections/main/urlOptions",
