@@ -12,6 +12,22 @@ namespace das {
 
 namespace {
 
+/// Returns the translated name of the role, as the columns of the node table show it.
+QString roleTitle(Role role)
+{
+    switch (role) {
+    case Role::Receiver:
+        return Text::tr("Receiver");
+    case Role::Indexer:
+        return Text::tr("Indexer");
+    case Role::Analyzer:
+        return Text::tr("Analyzer");
+    case Role::Dashboard:
+        break;
+    }
+    return Text::tr("Dashboard");
+}
+
 const Roles kAllRoles = Role::Receiver | Role::Indexer | Role::Analyzer | Role::Dashboard;
 
 Fix switchToCustomPatternFix()
@@ -83,7 +99,8 @@ void checkWellKnownMemberCount(const RuleInput &input, Issues &issues)
     if (!role || input.plan.nodes.size() < 2 || input.plan.nodesWith(*role).size() > 1)
         return;
     issues.add(u"nodes"_s,
-               Text::tr("Fewer than two %1 nodes are well-known members").arg(roleName(*role)),
+               Text::tr("Fewer than two nodes with the role %1 are well-known members")
+                   .arg(roleTitle(*role)),
                Text::tr("If all of them are down, no node can join."),
                {Text::tr("Let each node list all others"),
                 [](ClusterPlan &plan) { plan.cluster.wellKnownMembers.reset(); }});
@@ -144,9 +161,9 @@ void checkMissingRoles(const RuleInput &input, Issues &issues)
         return;
     for (const Role role : allRoles())
         if (input.plan.nodesWith(role).isEmpty())
-            issues.add(u"nodes"_s, Text::tr("No node is %1").arg(roleName(role)),
+            issues.add(u"nodes"_s, Text::tr("No node has the role %1").arg(roleTitle(role)),
                        Text::tr("The cluster needs every role at least once."),
-                       manualFix(Text::tr("Give a node the role %1").arg(roleName(role))));
+                       manualFix(Text::tr("Give a node the role %1").arg(roleTitle(role))));
 }
 
 void checkNodesWithoutRole(const RuleInput &input, Issues &issues)
