@@ -6,6 +6,7 @@
 #include "change/peerfiles.h"
 #include "document/secretvalues.h"
 #include "home/home.h"
+#include "pack/jars.h"
 #include "pack/packfiles.h"
 #include "pack/packsurvey.h"
 #include "pack/snapshot.h"
@@ -77,6 +78,21 @@ int permissionsAfterEdits(const FileEdits &file, int mode)
     return std::ranges::any_of(file.ops, &EditOp::secret) ? mode & kOwnerOnlyMode : mode;
 }
 
+/// Returns true if `jarPath` is a JDBC driver that DAS Setup has downloaded, and the node already
+/// has some version of that driver. With two versions, it would be undefined which one the server
+/// loads.
+bool isRedundantDownloadedDriver(const QString &jarPath, const ProductProfile &profile,
+                                 const PackSource &pack)
+{
+    const DatabaseType *type = databaseTypeOfJar(jarPath.section(u'/', -1));
+    if (type == nullptr || jarPath.section(u'/', 0, -2) != jarDownloadFolder())
+        return false;
+    // The server replaces hyphens with underscores when it copies a jar into dropins.
+    return std::ranges::any_of(
+        pack.fileNames(profile.driverFolder) + pack.fileNames(profile.osgiBundleFolder),
+        [type](QString name) { return databaseTypeOfJar(name.replace(u'_', u'-')) == type; });
+}
+
 /// Returns the jars to copy from this computer to the node, skipping those that the node has
 /// already. Fails if a file cannot be read.
 Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile, const Facts &templateVariables,
@@ -85,6 +101,8 @@ Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile, const Facts 
     QList<FileChange> files;
     for (const FileCopyRule &copyRule : profile.copyRules) {
         for (const TextMap &jarVariables : templateVariables.lists.value(copyRule.loopListName)) {
+            if (isRedundantDownloadedDriver(jarVariables[u"item.path"_s], profile, pack))
+                continue;
             const QString path =
                 copyRule.destinationFolder + u'/' + jarVariables[u"item.fileName"_s];
             const Result<QByteArray> bytes = readRegularFile(jarVariables[u"item.path"_s]);

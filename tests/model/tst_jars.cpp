@@ -1,3 +1,4 @@
+#include "change/computechanges.h"
 #include "export/bundle.h"
 #include "export/zipwriter.h"
 #include "pack/jardownloads.h"
@@ -7,6 +8,7 @@
 #include "profile/profilecatalog.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
+#include "support/standinpack.h"
 #include "validate/validate.h"
 
 #include <QScopeGuard>
@@ -231,6 +233,29 @@ private slots:
         write(u"das-setup/jars/"_s + plan.connection().type->recommendedDriver.name, kNoBundle);
         QCOMPARE(addDownloadedJars(plan, {}), QStringList());
         QCOMPARE(plan.connection().driverJar, QString());
+    }
+
+    void downloaded_driver_is_not_copied_beside_another_version()
+    {
+        ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2das-3.1.0"_s);
+        plan.deploymentSync = {};
+        const QString name = plan.connection().type->recommendedDriver.name;
+        const auto isCopied = [&plan, &name, this](const QString &folder) {
+            plan.connection().driverJar = write(folder + name, kNoBundle);
+            const NodeChanges changes =
+                computeChanges(*profileById(plan.product), plan, plan.nodes.first(),
+                               {{kDatabasePasswordName, u"x"_s}},
+                               *openPack(m_folder->filePath(u"home"_s)).value())
+                    .value();
+            return std::ranges::any_of(changes.files, [&name](const FileChange &file) {
+                return file.path.endsWith(name);
+            });
+        };
+        QVERIFY_OK(test::StandInPack(plan.product).writeTo(m_folder->filePath(u"home"_s)));
+        QVERIFY(isCopied(u"das-setup/jars/"_s));
+        write(u"home/repository/components/lib/mysql-connector-java-5.1.38.jar"_s, kNoBundle);
+        QVERIFY(!isCopied(u"das-setup/jars/"_s));
+        QVERIFY(isCopied(u"chosen/"_s));
     }
 
     void only_certainly_absent_drivers_are_missing()
