@@ -9,7 +9,7 @@ max_fact_lines=50000
 
 # Prints "INODE SIZE TIME PATH" for the log and then for its rotated files, newest first (facts: logs, file).
 list_logs() {
-    stat -L -c '%i %s %Y %n' -- "$log_file" 2>/dev/null || return 0
+    stat -L -c '%i %s %Y %n' -- "$log_file" 2>/dev/null || :
     set -- "$log_file".[0-9]*
     [ ! -e "$1" ] || stat -L -c '%i %s %Y %n' -- "$@" | grep '[0-9]$' | sort -k 3,3nr -k 4r
 }
@@ -50,7 +50,8 @@ print_log_part() { # FROM RECENT SIZE PATH
 
 print_unread_log() {
     logs=$(list_logs)
-    [ -n "$logs" ] && [ -f "$log_file" ] && [ -r "$log_file" ] || return 0
+    [ -n "$logs" ] || return 0
+    [ ! -e "$log_file" ] || { [ -f "$log_file" ] && [ -r "$log_file" ]; } || return 0
     find_unread_logs "$logs"
     report log_continues "$is_continued"
     while read -r from recent size file; do

@@ -265,6 +265,19 @@ private slots:
         }
     }
 
+    void rotated_log_is_read_if_the_current_one_is_missing()
+    {
+        const auto monitor = createMonitor();
+        monitor->refresh();
+        append(logFile(), errorLine(u"odd"_s));
+        QVERIFY(QFile::rename(logFile(), logFile() + u".2016-09-21"_s));
+        for (const LogFacts &facts :
+             {refreshedLog(*monitor), refreshedLog(*monitor), refreshedLog(*createMonitor())}) {
+            QVERIFY(facts.started.isKnown());
+            QCOMPARE(facts.unknownErrors.value(0).count, 1);
+        }
+    }
+
     void emptied_log_is_read_from_its_beginning()
     {
         const auto monitor = createMonitor();
