@@ -272,6 +272,9 @@ check_server_user() {
     elif [ ! -d "$home" ]; then
         account=$(home=$(existing_parent "$home") && find_owner && say "$account")
     fi
+    if [ -n "$is_missing" ] && [ -z "$wanted_owner" ] && [ "$user" = 0 ] && [ "$account" = "$user_name" ]; then
+        warned "$home will belong to root, so the server will run as root: choose another user with --owner, or with \"Run servers as\""
+    fi
 }
 
 print_checks() {

@@ -87,6 +87,19 @@ private slots:
             u"ok       127.0.0.1:%1 can be reached (other: "_s.arg(m->plan.nodes[1].port)));
     }
 
+    void new_folder_that_would_belong_to_root_gets_a_warning_data() { shells(); }
+    void new_folder_that_would_belong_to_root_gets_a_warning()
+    {
+        const QString warning = u"so the server will run as root"_s;
+        const QStringList options{u"--for-deployment"_s};
+        QVERIFY(!check("1.8.0_292", options).output.contains(warning));
+        m->home = m->folder.filePath(u"new/das"_s);
+        const ScriptRun run = check("1.8.0_292", options);
+        QVERIFY2(run.output.contains(warning), qPrintable(run.output));
+        QVERIFY(!check("1.8.0_292", options + QStringList{u"--owner"_s, u"daemon"_s})
+                     .output.contains(warning));
+    }
+
     void database_server_from_a_url_is_checked_data() { shells(); }
     void database_server_from_a_url_is_checked()
     {
