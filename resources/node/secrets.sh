@@ -93,15 +93,33 @@ function mask_parameters(text,    pattern, result, size) {
     return result
 }
 
-# Masks the part of a URL that follows the credentials: hosts, path and parameters.
-function mask_address(text,    size) {
+# Returns whether a segment of a path looks like an access token: it is long, and often changes between digits, small letters
+# and capitals.
+function is_token(text,    score) {
+    if (length(text) < 20)
+        return 0
+    gsub(/[wW][sS][oO]2/, "", text)
+    score = 2 * gsub(/[0-9][A-Za-z]/, "&", text)
+    return score + gsub(/[a-z][A-Z]/, "&", text) >= 5
+}
+
+function mask_tokens(text,    segments, count, i) {
+    count = split(text, segments, "/")
+    for (i = 1; i <= count; i++)
+        segments[i] = keep_if(i == 1 || !is_token(segments[i]), segments[i])
+    return join(segments, 1, count, "/")
+}
+
+# Masks the part of a URL that follows the credentials: hosts, path and parameters. The path of a JDBC URL is a database name.
+function mask_address(text,    size, address) {
     size = match(text, /[?;&(=@]/) ? RSTART - 1 : length(text)
     if (substr(text, size + 1, 1) ~ /[=@]/) {
         if (!match(substr(text, 1, size + 1), /:[A-Za-z]+=$/))
             return mask(text)
         size = RSTART - 1 # DB2 starts its parameters with a colon.
     }
-    return keep_if(1, substr(text, 1, size)) mask_parameters(substr(text, size + 1))
+    address = is_jdbc ? keep_if(1, substr(text, 1, size)) : mask_tokens(substr(text, 1, size))
+    return address mask_parameters(substr(text, size + 1))
 }
 
 function mask_url(text,    start, size, credentials) {
@@ -109,6 +127,7 @@ function mask_url(text,    start, size, credentials) {
         return mask(text)
     start = substr(text, 1, RLENGTH)
     text = substr(text, RLENGTH + 1)
+    is_jdbc = index(start, "jdbc:")
     if (!match(text, /^.*@/) || text ~ /^([A-Za-z0-9_.\\-]+(:[0-9]+)?,?)+(\/[A-Za-z0-9_.\/-]*[?;:]|[?;])[A-Za-z_]+=/)
         return start mask_address(text)
     credentials = substr(text, 1, RLENGTH - 1)

@@ -271,8 +271,10 @@ private slots:
               "<parameter "
               "name=\"transport.jms.ConnectionFactory\">amqp://das:Qq@client/carbon</parameter>"})
             row("repository/conf/axis2/axis2.xml", text);
-        for (const char *text : {"<SvnUrl>https://das:Qq@svn/repo</SvnUrl>", "<Pin>Qq</Pin>",
-                                 "<SymmetricKey>Qq</SymmetricKey>"})
+        for (const char *text :
+             {"<SvnUrl>https://das:Qq@svn/repo</SvnUrl>",
+              "<SvnUrl>https://svn/Qq3f9a1c7e5b2d8f4a6c0e/repo/Zz7hK2mPx9RtLw4NcVb8/</SvnUrl>",
+              "<Pin>Qq</Pin>", "<SymmetricKey>Qq</SymmetricKey>"})
             row("repository/conf/carbon.xml", text);
         for (const char *text :
              {"<Connector keyPass=\"Qq\"/>", "<Connector requiredSecret=\"Qq\"/>"})
