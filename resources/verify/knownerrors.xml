@@ -39,6 +39,28 @@
     <error id="database.key-too-long" signs="Specified key was too long"
            means="An index is too long for the database's character set"
            cure="Drop the database, create it with CHARACTER SET latin1, and run the pack's script again"/>
+    <!-- (facts: databases, binary log) -->
+    <error id="database.binary-log" signs="impossible to write to binary log" also="BINLOG_FORMAT = STATEMENT"
+           means="MySQL refuses the server's writes, because its binlog_format is STATEMENT"
+           cure="Set binlog_format to ROW or MIXED in my.cnf. Restart MySQL, then the server"/>
+    <!-- (facts: databases, primary keys) -->
+    <error id="database.group-replication" signs="does not comply with the requirements by an external plugin"
+           means="MySQL's group replication refuses writes to MyISAM tables and to tables without a primary key"
+           cure="Run das-setup test, which names the tables and the statement that corrects them"/>
+    <error id="database.primary-key" signs="Unable to create or change a table without a primary key|This table type requires a primary key"
+           means="The database server refuses tables without a primary key"
+           cure="Drop the database, then run das-setup databases --create --tables, which adds the keys"/>
+    <!-- (facts: databases, kinds of table) -->
+    <error id="database.myisam" signs="Storage engine MyISAM is disabled|running with the NO_ENGINE_SUBSTITUTION option"
+           means="The database server refuses the MyISAM tables of a record store"
+           cure="Set eventStore/innoDb to true in the plan, then deploy"/>
+    <!-- (facts: databases, pgbouncer) -->
+    <error id="database.prepared-statement" signs="ERROR: prepared statement &quot;S_|, but prepared statement &quot;S_"
+           means="A pooler such as PgBouncer shares prepared statements among clients, so events are lost"
+           cure="Add the URL parameter prepareThreshold=0, then deploy"/>
+    <error id="database.startup-parameter" signs="unsupported startup parameter"
+           means="PgBouncer refuses a parameter that the JDBC driver sends when it connects"
+           cure="Run das-setup test, which names the setting that is needed"/>
     <!-- wso2/analytics-apim#1141 -->
     <error id="database.page-size" signs="SQLSTATE=54008"
            means="An index is too long for the page size of DB2"

@@ -45,6 +45,28 @@ constexpr const char *kTcp =
 /// Built from the texts of the products (facts: logs, known errors).
 const Sample kSamples[] = {
     {"server.memory", "ERROR", "a.B", "x", "java.lang.OutOfMemoryError: Java heap space"},
+    {"database.binary-log", "ERROR", kUsers, "Cannot start User Manager Core bundle",
+     "java.sql.SQLException: Cannot execute statement: impossible to write to binary log since "
+     "BINLOG_FORMAT = STATEMENT and at least one table uses a storage engine limited to row-based "
+     "logging."},
+    {"database.group-replication", "ERROR", "a.B", "x",
+     "java.sql.SQLException: The table does not comply with the requirements by an external "
+     "plugin."},
+    {"database.primary-key", "ERROR", "a.B", "Error occurred while executing : CREATE TABLE",
+     "java.sql.SQLException: Unable to create or change a table without a primary key, when the "
+     "system variable 'sql_require_primary_key' is set."},
+    {"database.primary-key", "ERROR", "a.B", "x", "This table type requires a primary key"},
+    {"database.myisam", "ERROR", "a.B", "x",
+     "Storage engine MyISAM is disabled (Table creation is disallowed)."},
+    {"database.myisam", "ERROR", "a.B", "x",
+     "The MariaDB server is running with the NO_ENGINE_SUBSTITUTION option so it cannot execute "
+     "this statement"},
+    {"database.prepared-statement", "ERROR", "a.B", "x",
+     "PSQLException: ERROR: prepared statement \"S_1\" already exists"},
+    {"database.prepared-statement", "ERROR", "a.B", "x",
+     "ERROR: bind message supplies 4 parameters, but prepared statement \"S_2\" requires 0"},
+    {"database.startup-parameter", "ERROR", "a.B", "x",
+     "PSQLException: FATAL: unsupported startup parameter: extra_float_digits"},
     {"database.sessions", "ERROR", "a.B", "x", "ORA-00018: maximum number of sessions exceeded"},
     {"database.sessions", "ERROR", "a.B", "x",
      "ORA-12516, TNS:listener could not find available handler"},
