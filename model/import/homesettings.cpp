@@ -107,6 +107,26 @@ void inferImplicitPlanSettings(ImportState &state)
                         Text::tr("the external Spark master"));
 }
 
+/// Returns true if the plan's setting eventStore/innoDb has an effect on this cluster, and all
+/// nodes already have the values that it would write.
+bool usesInnoDbInAllStores(const ImportState &state)
+{
+    ClusterPlan plan = state.plan;
+    plan.eventStore.innoDb = true;
+    const HomeNames names = state.homes.value(0).names;
+    const Facts facts = NodeFactsBuilder(state.profile, plan, {}, names).forNode({});
+    bool hasEffect = false;
+    for (const EditTemplate &editRule : state.profile.settingRules) {
+        if (!editRule.op.id.endsWith(".innoDb"_L1) || !facts.satisfies(editRule.condition))
+            continue;
+        const NodeValues categories = state.collectNodeValues(editRule.op.id);
+        if (!isUnanimous(categories) || categories.first().value.text != editRule.op.value)
+            return false;
+        hasEffect = true;
+    }
+    return hasEffect;
+}
+
 /// Detects whether the nodes use Secure Vault, and adds non-default connection pool sizes to the
 /// import summary. A node counts as using the vault if any datasource password has a vault alias.
 void importDatasourceSettings(ImportState &state)
@@ -160,6 +180,7 @@ void importSettings(ImportState &state)
             importSettingForRule(state, editRule);
     }
     inferImplicitPlanSettings(state);
+    state.plan.eventStore.innoDb = usesInnoDbInAllStores(state);
     importDatasourceSettings(state);
     importSvnCommitterNode(state);
     for (const HomeReading &home : std::as_const(state.homes)) {

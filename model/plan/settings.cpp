@@ -228,6 +228,14 @@ constexpr Setting kEventStoreSettings[]{
          "das", "Turns on purging in analytics-config.xml, which deletes older events every night. "
                 "If it is not set, the nodes keep the purging settings that they have."),
      .maximum = 36500},
+    {.key = "innoDb"_L1,
+     .accessor = kPlainFieldAccessor<&EventStorePlan::innoDb>,
+     .presence = OmittedIfDefault,
+     .label = QT_TRANSLATE_NOOP("das", "&Use InnoDB instead of MyISAM"),
+     .help =
+         QT_TRANSLATE_NOOP("das", "Sets the category of the stores in analytics-config.xml. Group "
+                                  "replication and many managed MySQL services refuse MyISAM. "
+                                  "Existing tables stay unchanged.")},
 };
 
 constexpr Setting kSyncSettings[]{

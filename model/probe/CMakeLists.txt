@@ -14,6 +14,7 @@ add_library(das_probe STATIC
     probestate.cpp
     relay.cpp
     databases/databasecheck.cpp
+    databases/databasefixes.cpp
     databases/databaseplaces.cpp
     databases/databaseprobe.cpp
     databases/preparation.cpp
@@ -40,12 +41,14 @@ add_library(das_probe STATIC
     mysql/mysqlsettings.cpp
     mysql/mysqlsignin.cpp
     mysql/mysqltls.cpp
+    mysql/mysqlwrites.cpp
     postgresql/postgrescreation.cpp
     postgresql/postgresprobe.cpp
     postgresql/postgresreader.cpp
     postgresql/postgresrelay.cpp
     postgresql/postgresserver.cpp
     postgresql/postgressignin.cpp
+    postgresql/postgreswrites.cpp
     sql/sqlclient.cpp
     sqlserver/sqlserverprobe.cpp
     svn/svnauth.cpp
@@ -68,7 +71,7 @@ cmake_path(SET helper_build_dir NORMALIZE ${PROJECT_BINARY_DIR}/app/${helper_rel
 set_source_files_properties(helperpath.cpp PROPERTIES COMPILE_DEFINITIONS DAS_HELPER_FOLDER="${helper_relative_dir}")
 
 # das-sql runs the Qt SQL drivers in a separate process, so that DAS Setup can kill the process if a driver hangs.
-add_executable(das-sql sql/sqlmain.cpp)
+add_executable(das-sql sql/pooltrial.cpp sql/sqlmain.cpp)
 target_include_directories(das-sql PRIVATE ..)
 target_link_libraries(das-sql PRIVATE Qt6::Sql das_options)
 set_target_properties(das-sql PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${helper_build_dir} INSTALL_RPATH "")

@@ -25,6 +25,7 @@ ProbeScope databaseTestScope(const ProbeInput &input)
     scope.plan.connections = input.plan.connections;
     scope.plan.databases = input.plan.databases;
     scope.plan.eventStore.kind = input.plan.eventStore.kind;
+    scope.plan.eventStore.innoDb = input.plan.eventStore.innoDb;
     // Copies only the node settings that affect the database test: the node's own database, and
     // the node's roles, which determine the number of connections.
     for (const NodePlan &node : input.plan.nodes) {

@@ -182,22 +182,30 @@ private slots:
         QTest::newRow("Galera with MyISAM stores")
             << das300
             << Variables{{u"wsrep_on"_s, u"ON"_s}, {u"wsrep_provider"_s, u"/x/libgalera.so"_s}}
-            << kWarned << u"MyISAM tables of the stores"_s << u"simple replica"_s;
+            << kWarned << u"MyISAM tables of the stores"_s << u"eventStore/innoDb"_s;
         QTest::newRow("Galera without a provider")
             << das300 << Variables{{u"wsrep_on"_s, u"ON"_s}, {u"wsrep_provider"_s, u"none"_s}}
             << kPassed << QString() << QString();
         QTest::newRow("group replication")
-            << das310 << Variables{{u"group_replication_group_name"_s, u"aaaa-bbbb"_s}} << kWarned
-            << u"replication group"_s << QString();
+            << das310 << Variables{{u"group_replication_group_name"_s, u"aaaa-bbbb"_s}} << kFailed
+            << u"Group replication refuses"_s << u"--create --tables"_s;
         QTest::newRow("keys demanded")
-            << das310 << Variables{{u"sql_require_primary_key"_s, u"ON"_s}} << kWarned
-            << u"without a primary key"_s << QString();
-        QTest::newRow("MyISAM disabled")
-            << das300 << Variables{{u"disabled_storage_engines"_s, u"MyISAM,BLACKHOLE"_s}}
-            << kFailed << u"MyISAM is disabled"_s << QString();
-        QTest::newRow("MyISAM disabled, unused")
-            << das310 << Variables{{u"disabled_storage_engines"_s, u"MyISAM,BLACKHOLE"_s}}
+            << das310 << Variables{{u"sql_require_primary_key"_s, u"ON"_s}} << kFailed
+            << u"without a primary key"_s << u"--create --tables"_s;
+        QTest::newRow("keys demanded and generated")
+            << das310
+            << Variables{{u"sql_require_primary_key"_s, u"ON"_s},
+                         {u"sql_generate_invisible_primary_key"_s, u"ON"_s}}
             << kPassed << QString() << QString();
+        const Variables withoutMyIsam{{u"disabled_storage_engines"_s, u"MyISAM,BLACKHOLE"_s},
+                                      {u"sql_mode"_s, u"NO_ENGINE_SUBSTITUTION"_s}};
+        QTest::newRow("MyISAM disabled") << das300 << withoutMyIsam << kFailed
+                                         << u"MyISAM is disabled"_s << u"eventStore/innoDb"_s;
+        QTest::newRow("MyISAM disabled, but replaced")
+            << das300 << with(withoutMyIsam, u"sql_mode"_s, {}) << kPassed << QString()
+            << QString();
+        QTest::newRow("MyISAM disabled, unused")
+            << das310 << withoutMyIsam << kPassed << QString() << QString();
         QTest::newRow("read-only for all") << das310 << Variables{{u"super_read_only"_s, u"ON"_s}}
                                            << kFailed << u"read-only"_s << u"primary server"_s;
     }

@@ -67,6 +67,13 @@ const QList<Shape> &shapes()
              plan.connection().url = u"jdbc:oracle:thin:@DASPROD"_s;
              nameAccounts(plan);
          }},
+        {"InnoDB in the stores",
+         [](ClusterPlan &plan) {
+             plan.eventStore = {};
+             plan.eventStore.kind = EventStoreKind::Database;
+             plan.eventStore.innoDb = true;
+             plan.databases.eventStore.name = u"events"_s;
+         }},
         {"several hosts", [](ClusterPlan &plan) { plan.connection().host = u"db1,db2:3307"_s; }},
         {"hosts that the driver chooses among",
          [](ClusterPlan &plan) {

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Compares the connection tests of das-setup with the results of real clients, on real servers. It needs Maven, micromamba,
 # a JDK and the packages that README.md lists. The file .whole marks a download as complete.
-# Usage: sh tests/realservers/run.sh DAS-SETUP [SET...]. The sets are mysql, hazelcast, hadoop and svn; by default all run.
+# Usage: sh tests/realservers/run.sh DAS-SETUP [SET...]. The sets are mysql, writes, hazelcast, hadoop and svn; by default all run.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 program=$(realpath "$1")

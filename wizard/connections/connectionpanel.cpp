@@ -4,6 +4,7 @@
 #include "connections/connectionstatus.h"
 #include "look/icons.h"
 #include "plan/databases.h"
+#include "probe/databases/databasefixes.h"
 #include "session/plansession.h"
 #include "widgets/controls.h"
 #include "widgets/form.h"
@@ -26,6 +27,7 @@ constexpr qsizetype kMaxResultRows = 12;
 ConnectionPanel::ConnectionPanel(PlanSession &session, const ConnectionPanelOptions &options,
                                  QWidget *parent)
     : QWidget(parent),
+      m_session(session),
       m_connectionTests(ConnectionTests::of(session)),
       m_options(options),
       m_testButton(newButton({}, u"testConnectionButton"_s)),
@@ -159,6 +161,12 @@ void ConnectionPanel::applyFix(const ConnectionRow &row)
     } else if (!row.settingToCopy.isEmpty()) {
         QApplication::clipboard()->setText(row.settingToCopy);
         showNote(tr("Copied: %1").arg(row.settingToCopy));
+    } else if (row.fixId == kCreateTablesFixId) {
+        emit createTablesRequested();
+    } else if (const Fix fix = planFixForDatabaseTest(row.fixId, row.target); fix.apply) {
+        m_testButton->setFocus(); // The button of the fix is about to disappear.
+        m_session.update(fix.label, fix.apply);
+        startTests();
     }
 }
 

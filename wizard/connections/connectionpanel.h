@@ -53,6 +53,8 @@ signals:
     void passwordRequired(const QString &passwordFieldKey);
     /// Emitted when the user clicks the button that creates the missing `databases`.
     void createDatabasesRequested(const QStringList &databases);
+    /// Emitted when the user clicks the button that creates the tables in the empty databases.
+    void createTablesRequested();
 
 private:
     void startOrStopTests();
@@ -61,6 +63,7 @@ private:
     void announceTestResult(const ConnectionTestCounts &counts);
     void applyFix(const ConnectionRow &row);
 
+    PlanSession &m_session;
     ConnectionTests &m_connectionTests;
     ConnectionPanelOptions m_options;
     QPushButton *m_testButton;

@@ -1,5 +1,6 @@
 #include "connections/connectionrows.h"
 
+#include "probe/databases/databasefixes.h"
 #include "probe/probecatalog.h"
 #include "probe/probestate.h"
 #include "support/text.h"
@@ -67,6 +68,12 @@ void setFixFromReport(ConnectionRow &row, const ProbeReport &report)
     } else if (advisedMaxConnections > 0) {
         row.fixLabel = Text::tr("Copy setting");
         row.settingToCopy = u"max_connections = %1"_s.arg(advisedMaxConnections);
+    } else if (report.facts.contains(kFixReportKey)) {
+        row.fixId = report.facts.value(kFixReportKey).toString();
+        row.target = report.target;
+        row.fixLabel = row.fixId == kCreateTablesFixId
+                           ? Text::tr("Create tables...")
+                           : planFixForDatabaseTest(row.fixId, row.target).label;
     }
 }
 

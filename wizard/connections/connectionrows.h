@@ -18,6 +18,8 @@ struct ConnectionRow {
     /// The text that the "Copy setting" button puts on the clipboard. It is a recommended database
     /// server setting, such as "max_connections = 300".
     QString settingToCopy = {};
+    QString fixId = {};      ///< The fix that the button applies; see databasefixes.h.
+    QString target = {};     ///< The tested server, to which that fix applies.
     bool isOutdated = false; ///< Whether the tested settings have changed since the test.
 
     bool operator==(const ConnectionRow &) const = default;

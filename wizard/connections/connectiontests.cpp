@@ -1,5 +1,6 @@
 #include "connections/connectiontests.h"
 
+#include "probe/databases/databasefixes.h"
 #include "probe/probecatalog.h"
 #include "probe/probestate.h"
 #include "session/plansession.h"
@@ -192,12 +193,14 @@ void ConnectionTests::publishIssues()
     for (const ProbeReport &report : reports()) {
         if (report.status != ProbeStatus::Failed && report.status != ProbeStatus::Warned)
             continue;
+        const Fix planFix =
+            planFixForDatabaseTest(report.facts.value(kFixReportKey).toString(), report.target);
         issues.append(
             {.id = u"test."_s + report.probe,
              .severity = report.status == ProbeStatus::Failed ? Severity::Error : Severity::Warning,
              .where = report.where,
              .message = report.summary,
-             .fix = {.label = report.hint}});
+             .fix = planFix.apply ? planFix : Fix{report.hint}});
     }
     m_session.setTestIssues(issues);
 }

@@ -210,6 +210,8 @@ void DatabasesPage::addConnectionTestPanel()
                             }});
     connect(m_connectionTestPanel, &ConnectionPanel::createDatabasesRequested, this,
             &DatabasesPage::askToCreateDatabases);
+    connect(m_connectionTestPanel, &ConnectionPanel::createTablesRequested, this,
+            &DatabasesPage::askToCreateTables);
     connect(m_databaseCreation, &DatabaseCreation::finished, this,
             &DatabasesPage::onDatabasesCreated);
 }
@@ -318,12 +320,29 @@ void DatabasesPage::askToCreateDatabases(const QStringList &databaseNames)
         tr("%1. Empty databases get the tables from the product pack, if it has them. Nothing else "
            "changes on the server.")
             .arg(databaseNames.join(", "_L1)),
-        tr("&Create"), tr("Cancel"), [this](bool shouldCreate) {
-            if (!shouldCreate)
-                return;
-            m_connectionTestPanel->showNote(tr("Creating the databases. You can keep working."));
-            m_databaseCreation->start();
-        });
+        tr("&Create"), tr("Cancel"),
+        [this](bool isConfirmed) { startCreationIfConfirmed(isConfirmed); });
+}
+
+void DatabasesPage::askToCreateTables()
+{
+    if (plan().source.isEmpty())
+        return m_connectionTestPanel->showNote(
+            tr("Choose the product pack first. It contains the scripts that create the tables."));
+    dialogs().ask(tr("Create the tables?"),
+                  tr("Missing databases are created, and empty databases get the tables from the "
+                     "product pack. Tables without a primary key get an invisible one. Nothing "
+                     "else changes on the server."),
+                  tr("&Create"), tr("Cancel"),
+                  [this](bool isConfirmed) { startCreationIfConfirmed(isConfirmed); });
+}
+
+void DatabasesPage::startCreationIfConfirmed(bool isConfirmed)
+{
+    if (!isConfirmed)
+        return;
+    m_connectionTestPanel->showNote(tr("Creating the databases. You can keep working."));
+    m_databaseCreation->start();
 }
 
 void DatabasesPage::onDatabasesCreated(const Result<QStringList> &createdDatabases)
@@ -333,8 +352,9 @@ void DatabasesPage::onDatabasesCreated(const Result<QStringList> &createdDatabas
         return;
     }
     m_connectionTestPanel->startTests(); // Test again, so that the table shows the new databases.
-    m_connectionTestPanel->showNote(
-        tr("%n databases created.", nullptr, int(createdDatabases->size())));
+    if (!createdDatabases->isEmpty())
+        m_connectionTestPanel->showNote(
+            tr("%n databases created.", nullptr, int(createdDatabases->size())));
 }
 
 } // namespace das

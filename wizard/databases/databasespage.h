@@ -49,6 +49,8 @@ private:
     void addConnectionTab();
     void removeCurrentConnection();
     void askToCreateDatabases(const QStringList &databaseNames);
+    void askToCreateTables();
+    void startCreationIfConfirmed(bool isConfirmed);
     void onDatabasesCreated(const Result<QStringList> &createdDatabases);
 
     QPushButton *m_removeButton = nullptr;

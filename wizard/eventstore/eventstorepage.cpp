@@ -43,6 +43,8 @@ EventStorePage::EventStorePage(PlanSession &session)
     m_hdfsRow = m_form->addRow();
     m_hdfsRow->addLineEdit({u"eventStore/hdfs"_s, u"hdfsEdit"_s, kHostFieldChars});
     addDatabaseRow();
+    m_innoDbRow = m_form->addRow();
+    m_innoDbRow->addCheckBox(u"eventStore/innoDb"_s, u"innoDbCheck"_s);
     m_form->addRow()
         ->addSpinBox(u"eventStore/keepDays"_s, u"keepDaysEdit"_s)
         ->setSpecialValueText(tr("Not set"));
@@ -92,6 +94,9 @@ void EventStorePage::load(const ClusterPlan &plan)
     m_dataFolderRow->setVisible(hasHdfs);
     m_hdfsRow->setVisible(isHBase && hasHdfs);
     m_databaseRow->setVisible(!isHBase);
+    m_innoDbRow->setVisible(
+        plan.eventStore.innoDb ||
+        (!isHBase && isMySql(*plan.connectionOf(plan.databases.eventStore).type)));
     m_connectionTestPanel->setVisible(isHBase); // Databases are tested on the Databases page.
     m_hostsPanel->setVisible(isHBase || !plan.hosts.isEmpty());
     // These settings have no visible form row, so show their issues below the hosts table.

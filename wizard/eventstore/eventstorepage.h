@@ -42,6 +42,7 @@ private:
     FormRow *m_quorumRow = nullptr;
     FormRow *m_hdfsRow = nullptr;
     FormRow *m_databaseRow = nullptr;
+    FormRow *m_innoDbRow = nullptr;
     QWidget *m_advancedSection = nullptr;
     FormRow *m_dataFolderRow = nullptr;
     HostsPanel *m_hostsPanel;

@@ -1,6 +1,7 @@
 #include "probe/databases/databasecheck.h"
 
 #include "export/databasesql.h"
+#include "probe/databases/databasefixes.h"
 #include "probe/hostaddress.h"
 #include "support/oneline.h"
 #include "support/text.h"
@@ -77,6 +78,28 @@ void reportResult(ProbeRun &run, const QString &check, const CheckResult &result
             value = run.redacted(value.toString());
     }
     run.report(check, result.status, result.summary, result.hint, facts);
+}
+
+CheckResult combineIssues(const QList<CheckResult> &issues, const QString &successSummary,
+                          const QString &successHint, const QJsonObject &facts)
+{
+    if (issues.isEmpty())
+        return {ProbeStatus::Passed, successSummary, successHint, facts};
+    CheckResult combinedResult{ProbeStatus::Warned, {}, {}, facts};
+    QStringList summaries;
+    QStringList hints;
+    for (const CheckResult &issue : issues) {
+        if (issue.status == ProbeStatus::Failed)
+            combinedResult.status = ProbeStatus::Failed;
+        summaries.append(issue.summary);
+        if (!hints.contains(issue.hint))
+            hints.append(issue.hint);
+        if (issue.facts.contains(kFixReportKey) && !combinedResult.facts.contains(kFixReportKey))
+            combinedResult.facts.insert(kFixReportKey, issue.facts.value(kFixReportKey));
+    }
+    combinedResult.summary = summaries.join(u"; "_s);
+    combinedResult.hint = hints.join(u". "_s);
+    return combinedResult;
 }
 
 void reportEncryptedConnection(ProbeRun &run, const TlsMode &tlsMode, const QString &version,

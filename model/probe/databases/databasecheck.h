@@ -73,6 +73,11 @@ QString databaseHostAndPort(const DatabaseConnection &server);
 /// details contain text from the server.
 void reportResult(ProbeRun &run, const QString &check, const CheckResult &result);
 
+/// Combines the issues that one check found into a single result with the worst status and the
+/// first fix. Returns a passed result if `issues` is empty.
+CheckResult combineIssues(const QList<CheckResult> &issues, const QString &successSummary,
+                          const QString &successHint, const QJsonObject &facts);
+
 /// Reports that the database connection is encrypted. The report is a warning if the JDBC driver
 /// will verify the server certificate, because this test does not verify the certificate.
 void reportEncryptedConnection(ProbeRun &run, const TlsMode &tlsMode, const QString &version,

@@ -68,8 +68,10 @@ CheckResult jdbcFailureResult(const ProbeRun &run, const QString &jar,
             Text::tr("%1 cannot connect to %2 as %3: %4")
                 .arg(jar, earlierDatasource.database, earlierDatasource.user,
                      run.redacted(responseFields.value(2))),
-            Text::tr("The servers will use the same driver, URL and user: %1")
-                .arg(run.redacted(earlierDatasource.url))};
+            responseFields.value(2).contains("startup parameter: extra_float_digits"_L1)
+                ? Text::tr("Add ignore_startup_parameters = extra_float_digits to pgbouncer.ini")
+                : Text::tr("The servers will use the same driver, URL and user: %1")
+                      .arg(run.redacted(earlierDatasource.url))};
 }
 
 } // namespace

@@ -38,6 +38,18 @@ bool dropCreatedTables(MySqlSession &session, const QStringList &statements)
     return areAllTablesDropped;
 }
 
+/// Adds an invisible primary key if `statement` creates a table without one. Setting
+/// sql_generate_invisible_primary_key would do the same, but needs an administrator's privileges
+/// and does not exist in MariaDB (facts: databases, primary keys).
+QString withPrimaryKey(QString statement)
+{
+    static const QRegularExpression keylessTablePattern(
+        uR"((?is)\A(?!.*\bPRIMARY\s+KEY\b)CREATE\s+TABLE\s[^(]*\()"_s);
+    if (const auto match = keylessTablePattern.match(statement); match.hasMatch())
+        statement.insert(match.capturedEnd(), QString(kInvisibleKeyColumn) + u',');
+    return statement;
+}
+
 } // namespace
 
 Result<> createMySqlDatabases(ProbeRun &run, const ProbeInput &input, QStringList &createdDatabases)
@@ -94,25 +106,23 @@ Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
         return fail(Text::tr("Another program is creating its tables. Try again later"));
     const QString tableCount = firstCell(session.query(
         u"SELECT COUNT(*) FROM information_schema.TABLES WHERE TABLE_SCHEMA = DATABASE()"_s));
-    if (tableCount.isEmpty())
+    MySqlServer server;
+    server.version = handshake->greeting.version;
+    if (tableCount.isEmpty() || !readMySqlVariables(session, server))
         return failWithFault(lastMySqlSessionFault(session, inputWithDatasourceUser, run));
     if (tableCount != "0"_L1)
         return false;
     // NO_ZERO_DATE is turned off for this session, because dbscripts/mysql.sql uses zero dates as
     // column defaults (facts: databases, mysql scripts).
-    const bool refusesZeroDates =
-        firstCell(session.query(u"SELECT @@GLOBAL.sql_mode LIKE '%NO_ZERO_DATE%'"_s)) == "1"_L1;
     session.query(
         u"SET SESSION sql_mode = REPLACE(REPLACE(@@SESSION.sql_mode, 'NO_ZERO_DATE', ''), "
         "'NO_ZERO_IN_DATE', '')"_s);
-    const MySqlVersion &version = handshake->greeting.version;
-    const bool usesStrictModeScript =
-        refusesZeroDates && (version.isMariaDb || version.isMySqlAtLeast(5, 6));
-    const Result<QStringList> scriptStatements = statements(usesStrictModeScript);
+    const Result<QStringList> scriptStatements = statements(server.needsStrictModeScript());
     if (!scriptStatements)
         return tl::unexpected(scriptStatements.error());
+    const bool addsKeys = server.requiresPrimaryKeys() && server.supportsInvisibleColumns();
     for (const QString &statement : *scriptStatements) {
-        if (session.query(statement))
+        if (session.query(addsKeys ? withPrimaryKey(statement) : statement))
             continue;
         Error error =
             failWithFault(lastMySqlSessionFault(session, inputWithDatasourceUser, run)).value();

@@ -13,7 +13,7 @@ Result<> createMySqlDatabases(ProbeRun &run, const ProbeInput &input,
 
 /// Creates the product's tables in an empty MySQL or MariaDB database. Returns false if tables
 /// already exist. Fails on a database error, or if another process is still creating the tables
-/// after 30 seconds.
+/// after 30 seconds. If the server requires primary keys, tables without one get an invisible key.
 Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
                                const PlannedDatasource &datasource,
                                const TableStatementsProvider &statements);

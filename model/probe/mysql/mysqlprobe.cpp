@@ -3,6 +3,7 @@
 #include "probe/mysql/mysqlreader.h"
 #include "probe/mysql/mysqlserver.h"
 #include "probe/mysql/mysqlsignin.h"
+#include "probe/mysql/mysqlwrites.h"
 #include "support/text.h"
 
 namespace das {
@@ -151,8 +152,7 @@ void testMySql(ProbeRun &run, const ProbeInput &input)
     MySqlSession session(run);
     if (!signIn(run, input, *handshake, session))
         return;
-    const std::optional<MySqlServer> server =
-        readMySqlServer(session, input, run, handshake->greeting);
+    std::optional<MySqlServer> server = readMySqlServer(session, input, run, handshake->greeting);
     if (!server)
         return run.failAndSkipRemaining(kSignInCheckId, lastMySqlSessionFault(session, input, run),
                                         Text::tr("Requires the sign-in"),
@@ -160,6 +160,7 @@ void testMySql(ProbeRun &run, const ProbeInput &input)
     run.report(kSignInCheckId, ProbeStatus::Passed,
                Text::tr("Signed in as %1").arg(server->account), {},
                {{u"account"_s, server->account}});
+    server->testWrite = performTestWrite(session, input, run, *server);
     reportServerChecks(run, input, *server);
 }
 

@@ -52,18 +52,6 @@ void readAuthPlugin(MySqlSession &session, const ProbeRun &run, MySqlServer &ser
         server.authPlugin = run.redacted(match.captured(1));
 }
 
-bool readVariables(MySqlSession &session, MySqlServer &server)
-{
-    const auto variables = session.query(u"SHOW GLOBAL VARIABLES"_s);
-    const auto status =
-        variables ? session.query(u"SHOW GLOBAL STATUS LIKE 'Threads_connected'"_s) : std::nullopt;
-    if (!status)
-        return false;
-    server.variables = toNameValueMap(*variables);
-    server.status = toNameValueMap(*status);
-    return true;
-}
-
 bool readCharacterSets(MySqlSession &session, MySqlServer &server)
 {
     const auto rows = session.query(
@@ -111,6 +99,50 @@ bool readTables(MySqlSession &session, const ProbeInput &input, MySqlServer &ser
     return true;
 }
 
+/// Returns the quoted "database.table" for a row whose first two cells are those names.
+QString qualifiedTableName(const QStringList &row)
+{
+    const DatabaseType &type = defaultDatabaseType();
+    return quotedIdentifier(type, row.value(0)) + u'.' + quotedIdentifier(type, row.value(1));
+}
+
+bool readPrimaryKeys(MySqlSession &session, const ProbeInput &input, MySqlServer &server)
+{
+    QStringList names;
+    for (const PlannedDatabase &database : plannedDatabases(input.plan)) {
+        const QString name = server.findSchemaName(database.name);
+        if (database.tables == TableCreationMethod::ServerScript &&
+            !server.tables.value(name).isEmpty() &&
+            (names.isEmpty() || server.usesGroupReplication()))
+            names.append(session.quoteString(name));
+    }
+    if (names.isEmpty())
+        return true;
+    const auto rows = session.query(
+        u"SELECT TABLE_SCHEMA, TABLE_NAME, MAX(COLUMN_KEY = 'PRI') FROM information_schema.COLUMNS "
+        "WHERE TABLE_SCHEMA IN (%1) AND UPPER(TABLE_NAME) REGEXP '^(REG|UM)_' "
+        "GROUP BY TABLE_SCHEMA, TABLE_NAME ORDER BY 1, 2"_s.arg(names.join(u',')));
+    for (const QStringList &row : rows.value_or(ResultRows()))
+        (row.value(2) == "1"_L1 ? server.tablesWithKey : server.tablesWithoutKey)
+            .append(qualifiedTableName(row));
+    return rows.has_value();
+}
+
+bool readMyIsamTables(MySqlSession &session, MySqlServer &server)
+{
+    if (!server.usesGroupReplication() || server.tables.isEmpty())
+        return true;
+    QStringList names;
+    for (const QString &name : server.tables.keys())
+        names.append(session.quoteString(name));
+    const auto rows =
+        session.query(u"SELECT TABLE_SCHEMA, TABLE_NAME FROM information_schema.TABLES "
+                      "WHERE TABLE_SCHEMA IN (%1) AND ENGINE = 'MyISAM'"_s.arg(names.join(u',')));
+    for (const QStringList &row : rows.value_or(ResultRows()))
+        server.myIsamTables.append(qualifiedTableName(row));
+    return rows.has_value();
+}
+
 bool readGrants(MySqlSession &session, MySqlServer &server)
 {
     QString statement = u"SHOW GRANTS"_s;
@@ -132,6 +164,18 @@ bool readGrants(MySqlSession &session, MySqlServer &server)
 
 } // namespace
 
+bool readMySqlVariables(MySqlSession &session, MySqlServer &server)
+{
+    const auto variables = session.query(u"SHOW GLOBAL VARIABLES"_s);
+    const auto status =
+        variables ? session.query(u"SHOW GLOBAL STATUS LIKE 'Threads_connected'"_s) : std::nullopt;
+    if (!status)
+        return false;
+    server.variables = toNameValueMap(*variables);
+    server.status = toNameValueMap(*status);
+    return true;
+}
+
 std::optional<MySqlServer> readMySqlServer(MySqlSession &session, const ProbeInput &input,
                                            const ProbeRun &run, const MySqlGreeting &greeting)
 {
@@ -139,9 +183,10 @@ std::optional<MySqlServer> readMySqlServer(MySqlSession &session, const ProbeInp
     server.version = greeting.version;
     server.authPlugin = greeting.authPlugin;
     server.isEncrypted = !session.tlsCipher().isEmpty();
-    if (!readUserAndServerTime(session, run, server) || !readVariables(session, server) ||
+    if (!readUserAndServerTime(session, run, server) || !readMySqlVariables(session, server) ||
         !readCharacterSets(session, server) || !readSchemas(session, run, server) ||
-        !readGrants(session, server) || !readTables(session, input, server))
+        !readGrants(session, server) || !readTables(session, input, server) ||
+        !readPrimaryKeys(session, input, server) || !readMyIsamTables(session, server))
         return {};
     readAuthPlugin(session, run, server);
     return server;

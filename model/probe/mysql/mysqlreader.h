@@ -7,6 +7,9 @@
 
 namespace das {
 
+/// Reads only the variables and the status into `server`. Returns false if a query fails.
+bool readMySqlVariables(MySqlSession &session, MySqlServer &server);
+
 /// Queries the variables, databases, tables and grants that the checks need from an open session.
 /// Returns std::nullopt if a query fails; the session then has the error.
 std::optional<MySqlServer> readMySqlServer(MySqlSession &session, const ProbeInput &input,

@@ -97,6 +97,35 @@ bool MySqlServer::supportsLongKeys() const
                                        isVariableOn(u"innodb_large_prefix"_s));
 }
 
+bool MySqlServer::refusesZeroDates() const
+{
+    return variables.value(u"sql_mode"_s).contains("NO_ZERO_DATE"_L1);
+}
+
+bool MySqlServer::needsStrictModeScript() const
+{
+    // The script does not work on MySQL 5.5, which allows only one column per table to default to
+    // the current time.
+    return refusesZeroDates() && (version.isMariaDb || version.isMySqlAtLeast(5, 6));
+}
+
+bool MySqlServer::usesGroupReplication() const
+{
+    return !variables.value(u"group_replication_group_name"_s).isEmpty();
+}
+
+bool MySqlServer::requiresPrimaryKeys() const
+{
+    return usesGroupReplication() || isVariableOn(u"sql_require_primary_key"_s) ||
+           isVariableOn(u"innodb_force_primary_key"_s);
+}
+
+bool MySqlServer::supportsInvisibleColumns() const
+{
+    return QVersionNumber(version.major, version.minor, version.patch) >=
+           (version.isMariaDb ? QVersionNumber(10, 3, 3) : QVersionNumber(8, 0, 23));
+}
+
 CheckResult checkDatabasesExist(const ProbeInput &input, const MySqlServer &server)
 {
     const QList<PlannedDatabase> databasesInPlan = plannedDatabases(input.plan);

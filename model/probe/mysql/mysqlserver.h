@@ -19,6 +19,18 @@ struct MySqlSchema {
     QString collation;
 };
 
+/// The column that gives a table a primary key without changing the results of the product's
+/// statements. MySQL adds the same column if sql_generate_invisible_primary_key is on.
+inline constexpr QLatin1StringView kInvisibleKeyColumn{
+    "my_row_id BIGINT UNSIGNED NOT NULL AUTO_INCREMENT INVISIBLE PRIMARY KEY"};
+
+/// The outcome of performTestWrite(). The default value means that no write was attempted.
+struct MySqlTestWrite {
+    bool wasAccepted = false;
+    unsigned errorCode = 0;
+    ProbeFault fault = {};
+};
+
 /// The configuration and contents of a MySQL server, as far as the signed-in user can see them.
 struct MySqlServer {
     MySqlVersion version;
@@ -36,6 +48,15 @@ struct MySqlServer {
     QMap<QString, MySqlSchema> schemas;
     /// The table names of the planned databases, keyed by database name.
     QMap<QString, QStringList> tables;
+    /// The quoted, qualified names of the registry and user tables that have no primary key. Unless
+    /// the server uses group replication, only one database is examined.
+    QStringList tablesWithoutKey;
+    /// The quoted, qualified names of the other registry and user tables of the examined databases.
+    QStringList tablesWithKey;
+    /// The quoted, qualified names of the MyISAM tables in the planned databases. They are read
+    /// only if the server uses group replication.
+    QStringList myIsamTables;
+    MySqlTestWrite testWrite;
     /// The maximum size of one character in bytes, keyed by character set name.
     QMap<QString, int> characterBytesByCharset;
     QList<MySqlGrant> grants;
@@ -57,6 +78,14 @@ struct MySqlServer {
     /// Returns whether an index key may have 3072 bytes (the default since MySQL 5.7 and MariaDB
     /// 10.2) instead of 767 bytes.
     bool supportsLongKeys() const;
+    bool refusesZeroDates() const;
+    /// Returns whether the tables must be created by the product's script for MySQL 5.7.
+    bool needsStrictModeScript() const;
+    bool usesGroupReplication() const;
+    /// Returns whether the server refuses tables without a primary key, or writes to such tables.
+    bool requiresPrimaryKeys() const;
+    /// Returns whether the server accepts kInvisibleKeyColumn, as MySQL 8.0.23 and MariaDB 10.3 do.
+    bool supportsInvisibleColumns() const;
 };
 
 /// Checks that each database of the plan exists, or that the user may create it.
@@ -66,7 +95,7 @@ CheckResult checkPrivileges(const ProbeInput &input, const MySqlServer &server);
 /// Checks that the product's tables can be created with each database's character set. Multi-byte
 /// character sets can make index keys too long (facts: databases, character sets).
 CheckResult checkCharacterSets(const ProbeInput &input, const MySqlServer &server);
-/// Checks the server for read-only mode, an unsuitable sql_mode, multi-primary replication, clock
+/// Checks the server for read-only mode, an unsuitable sql_mode, refused writes, clock
 /// skew and incomplete sets of tables.
 CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &server);
 /// Checks that the server allows as many connections as the connection pools of all nodes may open

@@ -1,6 +1,7 @@
 #include "probe/mysql/mysqlserver.h"
 
 #include "probe/databases/databaseplaces.h"
+#include "probe/mysql/mysqlwrites.h"
 #include "support/text.h"
 #include "validate/ruletools.h"
 
@@ -14,28 +15,6 @@
 namespace das {
 
 namespace {
-
-/// Combines the issues that one check found into a single result with the worst status. Returns a
-/// passed result if `issues` is empty.
-CheckResult combineIssues(const QList<CheckResult> &issues, const QString &successSummary,
-                          const QString &successHint, const QJsonObject &facts)
-{
-    if (issues.isEmpty())
-        return {ProbeStatus::Passed, successSummary, successHint, facts};
-    CheckResult combinedResult{ProbeStatus::Warned, {}, {}, facts};
-    QStringList summaries;
-    QStringList hints;
-    for (const CheckResult &issue : issues) {
-        if (issue.status == ProbeStatus::Failed)
-            combinedResult.status = ProbeStatus::Failed;
-        summaries.append(issue.summary);
-        if (!hints.contains(issue.hint))
-            hints.append(issue.hint);
-    }
-    combinedResult.summary = summaries.join(u"; "_s);
-    combinedResult.hint = hints.join(u". "_s);
-    return combinedResult;
-}
 
 bool hasAnyOfTables(const MySqlServer &server, const PlannedDatabase &database,
                     const QStringList &tableNames)
@@ -70,19 +49,6 @@ bool hasTablesFromSqlScript(const MySqlServer &server, const PlannedDatabase &da
         break;
     }
     return false;
-}
-
-/// Returns whether the product will create MyISAM tables. DAS 3.0.1 and older always do. Later
-/// versions do so if the event store is an SQL database (facts: databases, kinds of table).
-bool usesMyIsam(const ProbeInput &input)
-{
-    return !productProfileOrDefault(input).traits.hasWriteOptimizedStore ||
-           input.plan.eventStore.kind == EventStoreKind::Database;
-}
-
-bool refusesZeroDates(const MySqlServer &server)
-{
-    return server.variables.value(u"sql_mode"_s).contains("NO_ZERO_DATE"_L1);
 }
 
 /// The length in characters of the longest index key of AN_FS_PATH, the table in which DAS 3.0.0
@@ -148,38 +114,6 @@ std::optional<CheckResult> findEncodingIssue(const ProbeInput &input, const MySq
                                .arg(database.name, characterSet),
                            hint};
     return {};
-}
-
-QList<CheckResult> findReplicationIssues(const ProbeInput &input, const MySqlServer &server)
-{
-    const QString galeraProvider = server.variables.value(u"wsrep_provider"_s);
-    const bool isGalera = server.isVariableOn(u"wsrep_on"_s) && !galeraProvider.isEmpty() &&
-                          galeraProvider != "none"_L1;
-    const bool isGroupReplication =
-        !server.variables.value(u"group_replication_group_name"_s).isEmpty();
-    QList<CheckResult> issues;
-    if (isGalera || isGroupReplication)
-        issues.append(
-            {ProbeStatus::Warned,
-             (usesMyIsam(input)
-                  ? Text::tr("The server belongs to a %1, which does not replicate the MyISAM "
-                             "tables of the stores")
-                  : Text::tr("The server belongs to a %1, but some tables have no primary key"))
-                 .arg(isGalera ? Text::tr("Galera cluster") : Text::tr("replication group")),
-             Text::tr(
-                 "Use a server with a simple replica, or the same cluster member for all nodes")});
-    if (server.isVariableOn(u"sql_require_primary_key"_s) ||
-        server.isVariableOn(u"innodb_force_primary_key"_s))
-        issues.append(
-            {ProbeStatus::Warned,
-             Text::tr("The server rejects tables without a primary key, which the scripts contain"),
-             Text::tr("Turn off sql_require_primary_key or innodb_force_primary_key")});
-    if (usesMyIsam(input) && server.variables.value(u"disabled_storage_engines"_s)
-                                 .contains("MyISAM"_L1, Qt::CaseInsensitive))
-        issues.append({ProbeStatus::Failed,
-                       Text::tr("MyISAM is disabled on the server, but the stores use it"),
-                       Text::tr("Remove MyISAM from disabled_storage_engines")});
-    return issues;
 }
 
 /// Returns whether the user has a privilege that allows writing although read_only is on.
@@ -311,11 +245,7 @@ CheckResult checkCharacterSets(const ProbeInput &input, const MySqlServer &serve
 CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &server)
 {
     const ProductProfile &profile = productProfileOrDefault(input);
-    const bool isStrictSqlMode = refusesZeroDates(server);
-    // The strict-mode script needs MySQL 5.6 or MariaDB, because MySQL 5.5 allows only one column
-    // per table to default to the current time.
-    const bool usesStrictModeScript =
-        isStrictSqlMode && (server.version.isMariaDb || server.version.isMySqlAtLeast(5, 6));
+    const bool usesStrictModeScript = server.needsStrictModeScript();
     QList<CheckResult> issues = findReadOnlyIssues(server);
     QJsonObject tableStatusByDatabase;
     QStringList scriptsToRun;
@@ -333,18 +263,25 @@ CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &serv
     const QString tableScriptPath =
         tableScript(*input.plan.connection().type, profile, TableCreationMethod::ServerScript,
                     usesStrictModeScript);
-    if (isStrictSqlMode && scriptsToRun.contains(tableScriptPath))
+    // If the tables need additional keys, running the script by hand would not work either.
+    const bool canRunScriptByHand = !server.requiresPrimaryKeys() ||
+                                    server.isVariableOn(u"sql_generate_invisible_primary_key"_s);
+    if (server.refusesZeroDates() && canRunScriptByHand && scriptsToRun.contains(tableScriptPath))
         issues.append(zeroDateIssue(tableScriptPath));
-    issues.append(findReplicationIssues(input, server));
+    issues.append(findWriteIssues(input, server));
     issues.append(findClockIssues(server));
     const QJsonObject facts{
         {u"sqlMode"_s, server.variables.value(u"sql_mode"_s)},
         {u"lowerCaseTableNames"_s, server.number(u"lower_case_table_names"_s)},
         {u"clockAheadSeconds"_s, server.clockAheadSeconds},
         {u"storageEngine"_s, server.variables.value(u"default_storage_engine"_s)},
+        {u"acceptedWrite"_s, server.testWrite.wasAccepted},
         {u"tables"_s, tableStatusByDatabase}};
     return combineIssues(
-        issues, Text::tr("The server settings are correct"),
+        issues,
+        server.testWrite.wasAccepted
+            ? Text::tr("The server settings are correct, and a test write succeeded")
+            : Text::tr("The server settings are correct, but no write was tested"),
         scriptsToRun.isEmpty()
             ? QString()
             : Text::tr("%1 or -Dsetup creates the tables").arg(scriptsToRun.join(u", "_s)),

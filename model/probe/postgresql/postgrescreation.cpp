@@ -62,7 +62,11 @@ Result<> createPostgresDatabases(ProbeRun &run, const ProbeInput &input,
     if (!handshake)
         return failWithFault(handshake.error().fault);
     const QList<PlannedDatabase> databasesInPlan = plannedDatabases(input.plan);
-    SqlSession session{handshake->database, server.user, mainDatabasePassword(input), {}};
+    SqlSession session{handshake->database,
+                       server.user,
+                       mainDatabasePassword(input),
+                       {},
+                       handshake->fallbackDatabase};
     for (const PlannedDatabase &database : databasesInPlan)
         session.statements.append(
             missingDatabaseStatementQuery(server, datasources, database.name));

@@ -3,6 +3,7 @@
 #include "probe/postgresql/postgrescreation.h"
 #include "probe/postgresql/postgresreader.h"
 #include "probe/postgresql/postgresrelay.h"
+#include "probe/postgresql/postgreswrites.h"
 #include "support/text.h"
 
 #include <QJsonArray>
@@ -77,8 +78,9 @@ SignInAttempts prepareSignInAttempts(ProbeRun &run, const ProbeInput &input,
         attemptedUsers.append(user);
         if (!handshake)
             return signInAttempts.failures.append(handshake.error().fault);
-        signInAttempts.sessions.append(
-            {handshake->database, user, password, buildServerInfoQueries(datasources)});
+        signInAttempts.sessions.append({handshake->database, user, password,
+                                        buildServerInfoQueries(datasources),
+                                        handshake->fallbackDatabase});
         handshakeOfAllUsers.authMethodByUser.insert(handshake->authMethodByUser);
         signInAttempts.needsScram = signInAttempts.needsScram ||
                                     handshake->greeting.authMethod == PostgresAuthMethod::Scram;
@@ -154,6 +156,48 @@ void inspectDatasources(ProbeRun &run, const ProbeInput &input, const PostgresHa
     }
 }
 
+/// Returns a copy of `input` whose only datasource is in the database `name`.
+ProbeInput withOnlyDatabase(ProbeInput input, const QString &name)
+{
+    input.plan.nodes.clear();
+    input.plan.databases = {};
+    input.plan.databases.users.name = name;
+    input.secrets = {{kDatabasePasswordName, mainDatabasePassword(input)}};
+    return input;
+}
+
+CheckResult testDriver(ProbeRun &run, const ProbeInput &input, const PostgresHandshake &handshake,
+                       bool needsScram, const QStringList &missingDatabaseNames)
+{
+    CheckResult result = checkJdbcDriver(input, needsScram);
+    if (result.status == ProbeStatus::Failed)
+        return result;
+    if (const std::optional<CheckResult> refusal =
+            findRefusedStartupParameter(run, input, handshake))
+        result = combineIssues({*refusal}, {}, {}, result.facts);
+    if (result.status == ProbeStatus::Failed)
+        return result;
+    // Without TLS, the JDBC driver connects through the relay, which keeps the server from
+    // obtaining the password by requesting a weaker authentication method.
+    const std::unique_ptr<Relay> relay =
+        handshake.tlsVersion.isEmpty() ? startPostgresRelay(handshake, input.plan.connection().port)
+                                       : nullptr;
+    const int relayPort = relay ? relay->port() : 0;
+    std::optional<CheckResult> jdbcResult =
+        testWithJdbcDriver(run, input, missingDatabaseNames, relayPort);
+    if (!jdbcResult) {
+        // The plan's databases may all be missing. The database of the sign-in can still show that
+        // the driver fails, but not that it connects to every datasource.
+        jdbcResult =
+            testWithJdbcDriver(run, withOnlyDatabase(input, handshake.database), {}, relayPort);
+        if (jdbcResult && jdbcResult->status != ProbeStatus::Failed)
+            return result;
+    }
+    // A timeout of the JDBC test is ignored. The server responded to the earlier checks, so Java
+    // was probably just slow to start.
+    return jdbcResult && run.remainingMs() > 0 ? *jdbcResult : result;
+}
+
 void testPostgres(ProbeRun &run, const ProbeInput &input)
 {
     const DatabaseConnection &connection = input.plan.connection();
@@ -177,26 +221,14 @@ void testPostgres(ProbeRun &run, const ProbeInput &input)
         reportResult(run, u"databases"_s, databasesResult);
         reportResult(run, u"rights"_s, checkPrivileges(server));
         reportResult(run, u"encoding"_s, checkCharacterSets(server));
+        performPostgresTrials(run, input, handshake, server);
         reportResult(run, u"settings"_s, checkServerSettings(input, server));
         reportResult(run, u"connections"_s, checkConnectionLimits(input, server));
     }
-    if (signInAttempts.failures.isEmpty()) {
-        CheckResult driverResult = checkJdbcDriver(input, signInAttempts.needsScram);
-        if (driverResult.status != ProbeStatus::Failed) {
-            // Without TLS, the JDBC driver connects through the relay, which keeps the server from
-            // obtaining the password by requesting a weaker authentication method.
-            const std::unique_ptr<Relay> relay =
-                handshake.tlsVersion.isEmpty() ? startPostgresRelay(handshake, connection.port)
-                                               : nullptr;
-            const auto jdbcResult =
-                testWithJdbcDriver(run, input, missingDatabaseNames, relay ? relay->port() : 0);
-            // A timeout of the JDBC test is ignored. The server responded to the earlier checks, so
-            // Java was probably just slow to start.
-            if (jdbcResult && run.remainingMs() > 0)
-                driverResult = *jdbcResult;
-        }
-        reportResult(run, u"driver"_s, driverResult);
-    }
+    if (signInAttempts.failures.isEmpty())
+        reportResult(
+            run, u"driver"_s,
+            testDriver(run, input, handshake, signInAttempts.needsScram, missingDatabaseNames));
     run.skipRemainingChecks(Text::tr("Requires the sign-in"));
 }
 

@@ -62,7 +62,8 @@ std::optional<ProbeFault> postgresSessionFault(const ProbeRun &run,
     if (!sessionResult.error.isEmpty())
         return postgresFault(run.redacted(stripLibpqErrorPrefix(sessionResult.error)),
                              sessionResult.code, {session.user, databaseHostAndPort(server)});
-    if (sessionResult.rowsPerStatement.size() == session.statements.size())
+    if (sessionResult.rowsPerStatement.size() ==
+        session.statements.size() + (session.triesPreparedStatement ? 1 : 0))
         return std::nullopt;
     if (run.isCancelled())
         return ProbeFault{Text::tr("Stopped")};
@@ -127,6 +128,10 @@ QString schemaInfoQuery(const PlannedDatasource &datasource)
                                "has_table_privilege(c.oid, 'INSERT') AND "
                                "has_table_privilege(c.oid, 'UPDATE') AND "
                                "has_table_privilege(c.oid, 'DELETE'))"_s) +
+           u", array_to_string(ARRAY(SELECT c.relname FROM pg_class c WHERE c.relnamespace = n.oid "
+           "AND c.relkind = 'r' AND c.relname ~ '^(reg|um)_[a-z_]+$' ORDER BY EXISTS (SELECT 1 "
+           "FROM "
+           "pg_index i WHERE i.indrelid = c.oid AND i.indisprimary), 1 LIMIT 6), ' ')"_s +
            u" FROM (SELECT "_s +
            (datasource.schema.isEmpty()
                 ? u"current_schema()"_s
@@ -139,8 +144,12 @@ std::optional<PostgresSchema> parseSchemaInfo(const SqlSessionResult &sessionRes
     if (sessionResult.rowsPerStatement.value(0).isEmpty())
         return std::nullopt;
     const QStringList row = sessionResult.rowsPerStatement[0].first();
-    return PostgresSchema{row.value(0), isSqlTrue(row.value(1)), isSqlTrue(row.value(2)),
-                          row.value(3).toInt(), row.value(4).toInt()};
+    return PostgresSchema{row.value(0),
+                          isSqlTrue(row.value(1)),
+                          isSqlTrue(row.value(2)),
+                          row.value(3).toInt(),
+                          row.value(4).toInt(),
+                          row.value(5).split(u' ', Qt::SkipEmptyParts)};
 }
 
 } // namespace das

@@ -160,7 +160,7 @@ CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &s
         if (!tablesExist && !script.isEmpty() && !scriptsToRun.contains(script))
             scriptsToRun.append(script);
     }
-    const QJsonObject facts{{u"tables"_s, tables}};
+    const QJsonObject facts{{u"tables"_s, tables}, {u"acceptedWrite"_s, server.hasAcceptedWrite}};
     const QString targetServerType =
         urlOption(input.plan.connection().urlOptions, u"targetServerType"_s);
     if (!server.isWritable && targetServerType.isEmpty())
@@ -171,20 +171,25 @@ CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &s
     constexpr int kFirstPostgresWithUpsert = 90500;
     const bool productUsesUpsert =
         input.profile == nullptr || input.profile->traits.hasWriteOptimizedStore;
+    QList<CheckResult> issues = server.trialIssues;
     if (server.serverVersionNum < kFirstPostgresWithUpsert && productUsesUpsert)
-        return {
-            ProbeStatus::Warned,
-            Text::tr(
-                "PostgreSQL %1 does not support ON CONFLICT, which Spark and the event store use")
-                .arg(server.version),
-            Text::tr("Use PostgreSQL 9.5 or newer"), facts};
-    return {ProbeStatus::Passed,
-            server.isWritable ? Text::tr("PostgreSQL %1 is supported").arg(server.version)
-                              : Text::tr("A standby, which the driver skips"),
-            scriptsToRun.isEmpty()
-                ? QString()
-                : Text::tr("%1 or -Dsetup creates the tables").arg(scriptsToRun.join(u", "_s)),
-            facts};
+        issues.append(
+            {ProbeStatus::Warned,
+             Text::tr(
+                 "PostgreSQL %1 does not support ON CONFLICT, which Spark and the event store use")
+                 .arg(server.version),
+             Text::tr("Use PostgreSQL 9.5 or newer")});
+    const QString supportedText =
+        server.hasAcceptedWrite ? Text::tr("PostgreSQL %1 is supported, and a test write succeeded")
+                                : Text::tr("PostgreSQL %1 is supported, but no write was tested");
+    return combineIssues(
+        issues,
+        server.isWritable ? supportedText.arg(server.version)
+                          : Text::tr("A standby, which the driver skips"),
+        scriptsToRun.isEmpty()
+            ? QString()
+            : Text::tr("%1 or -Dsetup creates the tables").arg(scriptsToRun.join(u", "_s)),
+        facts);
 }
 
 CheckResult checkConnectionLimits(const ProbeInput &input, const PostgresServer &server)

@@ -22,6 +22,8 @@ struct PostgresSchema {
     int tableCount = 0;
     /// The number of tables in the schema that the user cannot both read and write.
     int inaccessibleTableCount = 0;
+    /// A few of the registry and user tables, those without a primary key first.
+    QStringList sampleTables = {};
 };
 
 /// A datasource of the plan, together with what the test found in its PostgreSQL database.
@@ -63,6 +65,9 @@ struct PostgresServer {
     /// names differ from the plan only in letter case.
     QMap<QString, PostgresDatabase> databases;
     QList<PostgresDatasource> datasources;
+    /// The issues that performPostgresTrials() found.
+    QList<CheckResult> trialIssues;
+    bool hasAcceptedWrite = false;
 };
 
 /// Checks that each database of the plan exists, or that the connection's user may create it.
@@ -73,7 +78,8 @@ CheckResult checkPrivileges(const PostgresServer &server);
 /// Checks that the databases with the product's user and registry tables are encoded in UTF8, so
 /// that they can store any user name.
 CheckResult checkCharacterSets(const PostgresServer &server);
-/// Checks that the server is writable, and that its version supports the SQL of the product.
+/// Checks that the server is writable, that it passed the trials, and that its version supports
+/// the SQL of the product.
 CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &server);
 /// Checks that the connection limits of the server, the users and the databases are high enough for
 /// the connection pools of all nodes.

@@ -88,6 +88,15 @@ const QList<KnownDatabaseError<QLatin1StringView>> &knownPostgresErrors()
          QT_TRANSLATE_NOOP(
              "das",
              "Check both, and whether this user can connect from this computer. Response: %3")},
+        {{"55000"_L1},
+         QT_TRANSLATE_NOOP("das", "Response of %2: %3"),
+         QT_TRANSLATE_NOOP(
+             "das",
+             "If the database has a publication, create the tables first. Then run ALTER TABLE ... "
+             "REPLICA IDENTITY FULL for each table without a primary key")},
+        {{"no such database"_L1},
+         QT_TRANSLATE_NOOP("das", "The pooler %2 has no entry for the database: %3"),
+         QT_TRANSLATE_NOOP("das", "Add the databases of the plan to pgbouncer.ini")},
         {{"42704"_L1},
          QT_TRANSLATE_NOOP("das", "The user does not exist on %2: %3"),
          QT_TRANSLATE_NOOP(
@@ -149,7 +158,8 @@ tl::expected<void, PostgresFault> negotiateTls(ProbeSocket &socket, PostgresHand
 }
 
 PostgresHandshakeResult performHandshakeForDatabase(ProbeRun &run, const DatabaseConnection &server,
-                                                    const QString &user, const QString &database)
+                                                    const QString &user, const QString &database,
+                                                    const QStringList &parameters = {})
 {
     PostgresHandshake handshake;
     handshake.database = database;
@@ -159,7 +169,7 @@ PostgresHandshakeResult performHandshakeForDatabase(ProbeRun &run, const Databas
     handshake.address = socket.address();
     if (const auto tlsResult = negotiateTls(socket, handshake, server, run); !tlsResult)
         return tl::unexpected(tlsResult.error());
-    QByteArray response = socket.write(startupPacket(user, database))
+    QByteArray response = socket.write(startupPacket(user, database, parameters))
                               ? socket.read(kPostgresHeaderSize)
                               : QByteArray();
     if (const qsizetype length = postgresBodyLength(response); length > 0)
@@ -181,12 +191,13 @@ QByteArray postgresTlsRequest()
     return withLengthPrefix(bigEndianUInt32(kSslRequestCode));
 }
 
-QByteArray startupPacket(const QString &user, const QString &database)
+QByteArray startupPacket(const QString &user, const QString &database,
+                         const QStringList &parameters)
 {
-    const auto nulTerminated = [](const QString &value) { return value.toUtf8() + '\0'; };
-    return withLengthPrefix(bigEndianUInt32(kProtocolVersion3) + nulTerminated(u"user"_s) +
-                            nulTerminated(user) + nulTerminated(u"database"_s) +
-                            nulTerminated(database) + '\0');
+    QByteArray body = bigEndianUInt32(kProtocolVersion3);
+    for (const QString &text : QStringList{u"user"_s, user, u"database"_s, database} + parameters)
+        body += text.toUtf8() + '\0';
+    return withLengthPrefix(body + '\0');
 }
 
 qsizetype postgresBodyLength(const QByteArray &header)
@@ -243,11 +254,15 @@ PostgresHandshakeResult performPostgresHandshake(ProbeRun &run, const DatabaseCo
         performHandshakeForDatabase(run, server, user, u"postgres"_s);
     const auto firstDatasourceOfUser =
         std::ranges::find(datasources, user, &PlannedDatasource::user);
-    if (handshake && handshake->greeting.sqlState == kNoHbaEntrySqlState &&
-        firstDatasourceOfUser != datasources.end())
-        handshake = performHandshakeForDatabase(run, server, user, firstDatasourceOfUser->database);
+    const QString ownDatabase =
+        firstDatasourceOfUser == datasources.end() ? QString() : firstDatasourceOfUser->database;
+    if (handshake && !ownDatabase.isEmpty() &&
+        (handshake->greeting.sqlState == kNoHbaEntrySqlState ||
+         handshake->greeting.refusalReason.startsWith("no such database"_L1)))
+        handshake = performHandshakeForDatabase(run, server, user, ownDatabase);
     if (!handshake)
         return handshake;
+    handshake->fallbackDatabase = ownDatabase;
     const PostgresGreeting &greeting = handshake->greeting;
     if (!greeting.refusalReason.isEmpty())
         return tl::unexpected(PostgresFault{
@@ -264,6 +279,14 @@ PostgresHandshakeResult performPostgresHandshake(ProbeRun &run, const DatabaseCo
                                     "or turn on ssl on the server")},
                           *handshake});
     return handshake;
+}
+
+bool refusesStartupParameter(ProbeRun &run, const DatabaseConnection &server,
+                             const QString &database, const QString &name, const QString &value)
+{
+    const PostgresHandshakeResult handshake =
+        performHandshakeForDatabase(run, server, server.user, database, {name, value});
+    return handshake && handshake->greeting.refusalReason.contains(name);
 }
 
 ProbeFault postgresFault(const QString &serverMessage, const QString &sqlState,

@@ -33,7 +33,9 @@ struct PostgresGreeting {
 /// Returns the SSLRequest packet, to which a server responds with S (yes) or N (no).
 QByteArray postgresTlsRequest();
 /// Returns the startup packet that opens a session of `user` in `database`.
-QByteArray startupPacket(const QString &user, const QString &database);
+/// `parameters` lists further names and values in turn.
+QByteArray startupPacket(const QString &user, const QString &database,
+                         const QStringList &parameters = {});
 
 inline constexpr qsizetype kPostgresHeaderSize = 5;
 /// Returns the body length in bytes from the header of an authentication request or an error.
@@ -50,6 +52,9 @@ struct PostgresHandshake {
     QString address;
     /// The database that was named in the startup packet.
     QString database;
+    /// The user's first database in the plan. PgBouncer may report only after the sign-in that it
+    /// has no entry for `database`.
+    QString fallbackDatabase;
     /// True if TLS was requested and the server agreed to use it.
     bool offersTls = false;
     /// The TLS version, such as "TLSv1.3". Empty if the connection is not encrypted.
@@ -83,6 +88,11 @@ TlsMode postgresTlsMode(const QString &urlOptions);
 PostgresHandshakeResult performPostgresHandshake(ProbeRun &run, const DatabaseConnection &server,
                                                  const QList<PlannedDatasource> &datasources,
                                                  const QString &user);
+
+/// Returns whether the server refuses a connection of the main user because of a parameter in the
+/// startup packet. No password is sent.
+bool refusesStartupParameter(ProbeRun &run, const DatabaseConnection &server,
+                             const QString &database, const QString &name, const QString &value);
 
 /// Returns the user-facing description of a server error. The error is recognised by `sqlState`, or
 /// by `serverMessage` if the SQL state is empty.

@@ -16,6 +16,8 @@ QByteArray encodeSqlRequest(const SqlRequest &request)
     for (const SqlSession &session : request.sessions)
         sessions.append(
             QJsonObject{{u"database"_s, session.database},
+                        {u"fallbackDatabase"_s, session.fallbackDatabase},
+                        {u"triesPreparedStatement"_s, session.triesPreparedStatement},
                         {u"user"_s, session.user},
                         {u"password"_s, session.password},
                         {u"statements"_s, QJsonArray::fromStringList(session.statements)}});

@@ -15,6 +15,10 @@ struct SqlSession {
     QString user;
     QString password;
     QStringList statements;
+    /// The database to open if PgBouncer has no entry for `database`.
+    QString fallbackDatabase = {};
+    /// If true, tryPreparedStatement() runs first, and its outcome counts as the first result.
+    bool triesPreparedStatement = false;
 };
 
 /// The database server and the sessions that das-sql runs on it.

@@ -2,10 +2,12 @@
 // because a blocked Qt SQL driver can only be stopped by killing the process.
 //
 // The input is one line of JSON with `driver`, `host`, `port`, `options` and `sessions`; each
-// session is {database, user, password, statements}. Several sessions run in parallel, each until
-// its first failing statement. The output is one line of JSON per statement {session, rows} or per
-// failure {session, error, code}, or {noDriver} if the driver is not installed.
+// session is {database, fallbackDatabase, user, password, statements, triesPreparedStatement}.
+// Several sessions run in parallel, each until its first failing statement. The output is one line
+// of JSON per statement {session, rows} or per failure {session, error, code}, or {noDriver} if the
+// driver is not installed.
 
+#include "probe/sql/pooltrial.h"
 #include "support/literals.h"
 
 #include <QCoreApplication>
@@ -52,11 +54,29 @@ QJsonObject errorToJson(const QSqlError &error)
             {u"code"_s, error.nativeErrorCode()}};
 }
 
+bool openSession(QSqlDatabase &database, const QString &fallbackDatabase)
+{
+    if (!database.open() && !fallbackDatabase.isEmpty() &&
+        database.lastError().databaseText().contains("no such database"_L1)) {
+        database.setDatabaseName(fallbackDatabase);
+        database.open();
+    }
+    if (database.isOpen() && database.driverName() == "QPSQL"_L1)
+        QSqlQuery(database).exec(kUndoDriverSettingsSql);
+    return database.isOpen();
+}
+
 void runSession(QSqlDatabase &database, const QJsonObject &session,
                 const std::function<void(QJsonObject)> &writeResult)
 {
-    if (!database.open())
+    if (!openSession(database, session[u"fallbackDatabase"_s].toString()))
         return writeResult(errorToJson(database.lastError()));
+    if (session[u"triesPreparedStatement"_s].toBool()) {
+        const QJsonObject outcome = tryPreparedStatement(database);
+        writeResult(outcome);
+        if (outcome.contains(u"error"_s))
+            return;
+    }
     for (const QJsonValueRef statement : session[u"statements"_s].toArray()) {
         QSqlQuery query(database);
         query.setForwardOnly(true);

@@ -1,0 +1,59 @@
+#include "probe/databases/databasefixes.h"
+
+#include "plan/databases.h"
+#include "plan/databaseurls.h"
+#include "probe/hostaddress.h"
+#include "support/text.h"
+#include "validate/ruletools.h"
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+bool connectsTo(const DatabaseConnection &connection, const QString &target)
+{
+    return std::ranges::any_of(hostsOf(connection), [&target](const DatabaseHost &host) {
+        return formatHostAndPort(host.name, host.port) == target;
+    });
+}
+
+QString withPrepareThresholdZero(const QString &urlOptions)
+{
+    const QString otherOptions = withoutUrlOption(urlOptions, u"prepareThreshold"_s);
+    return (otherOptions.isEmpty() ? QString() : otherOptions + u'&') + u"prepareThreshold=0"_s;
+}
+
+/// Changes every place in the plan from which a JDBC URL of the server `target` is made.
+void turnOffPreparedStatements(ClusterPlan &plan, const QString &target)
+{
+    const auto changeUrl = [&target](QString &url) {
+        if (!url.isEmpty() && connectsTo(connectionForUrl(url, {}), target))
+            url = url.section(u'?', 0, 0) + u'?' + withPrepareThresholdZero(url.section(u'?', 1));
+    };
+    for (DatabaseConnection &connection : plan.connections) {
+        if (connection.url.isEmpty() && connectsTo(connection, target))
+            connection.urlOptions = withPrepareThresholdZero(connection.urlOptions);
+        changeUrl(connection.url);
+    }
+    for (const SharedDatabase &database : sharedDatabases())
+        changeUrl((plan.databases.*database.member).url);
+    changeUrl(plan.databases.local.url);
+    for (NodePlan &node : plan.nodes)
+        changeUrl(node.databaseUrl);
+}
+
+} // namespace
+
+Fix planFixForDatabaseTest(const QString &fixId, const QString &target)
+{
+    if (fixId == kUseInnoDbFixId)
+        return {Text::tr("Use InnoDB"), [](ClusterPlan &plan) { plan.eventStore.innoDb = true; }};
+    if (fixId == kPrepareThresholdFixId)
+        return {Text::tr("Add prepareThreshold=0"),
+                [target](ClusterPlan &plan) { turnOffPreparedStatements(plan, target); }};
+    return {};
+}
+
+} // namespace das

@@ -1,0 +1,24 @@
+#pragma once
+
+/// \file
+/// Finds out whether a MySQL server accepts the writes of the nodes. The binary log, replication
+/// and restrictions on tables can each make it refuse them, although the user has all privileges.
+
+#include "probe/mysql/mysqlserver.h"
+
+namespace das {
+
+class MySqlSession;
+
+/// Writes at the isolation level READ COMMITTED, as Carbon does, and rolls the write back.
+///
+/// If the product's tables exist, the write is a DELETE that matches no row, preferably in a table
+/// without a primary key. Otherwise it inserts a row into a temporary table without a primary key.
+/// Neither leaves anything behind if the connection ends early.
+MySqlTestWrite performTestWrite(MySqlSession &session, const ProbeInput &input, const ProbeRun &run,
+                                const MySqlServer &server);
+
+/// Returns the reasons why the server refuses or loses writes of the nodes, each with its remedy.
+QList<CheckResult> findWriteIssues(const ProbeInput &input, const MySqlServer &server);
+
+} // namespace das

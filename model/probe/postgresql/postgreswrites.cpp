@@ -1,0 +1,143 @@
+#include "probe/postgresql/postgreswrites.h"
+
+#include "pack/jars.h"
+#include "probe/databases/databasefixes.h"
+#include "probe/postgresql/postgresreader.h"
+#include "support/text.h"
+#include "validate/ruletools.h"
+
+#include <QSet>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// Returns the statements of a write that leaves nothing behind, or an empty list if the user may
+/// not write. checkPrivileges() reports that case.
+QStringList rolledBackWriteStatements(const DatabaseType &type, const PostgresSchema &schema)
+{
+    const QString prefix = quotedIdentifier(type, schema.name) + u'.';
+    QStringList statements;
+    if (schema.tableCount == 0 && schema.canCreateTables) {
+        const QString table = prefix + u"das_setup_test"_s;
+        statements =
+            QStringList{u"CREATE TABLE %1 (id int)"_s.arg(table),
+                        u"INSERT INTO %1 VALUES (1)"_s.arg(table), u"DELETE FROM "_s + table};
+    } else if (schema.inaccessibleTableCount == 0) {
+        for (const QString &table : schema.sampleTables)
+            statements.append(
+                u"DELETE FROM %1 WHERE false"_s.arg(prefix + quotedIdentifier(type, table)));
+    }
+    if (statements.isEmpty())
+        return {};
+    return QStringList{u"BEGIN ISOLATION LEVEL READ COMMITTED"_s} + statements +
+           QStringList{u"ROLLBACK"_s};
+}
+
+/// Returns the sessions of the trials. A pooler can have a different mode for each database and
+/// user, so each shared database is tried, and the first local registry.
+QList<SqlSession> trialSessions(const DatabaseType &type, const PostgresServer &server)
+{
+    QList<SqlSession> sessions;
+    QSet<QString> triedPurposes;
+    QSet<QStringList> triedPools;
+    for (const PostgresDatasource &datasource : server.datasources) {
+        const QStringList pool{datasource.database, datasource.user};
+        const bool usesPreparedStatements =
+            urlOption(datasource.url.section(u'?', 1), u"prepareThreshold"_s) != "0"_L1;
+        if (!datasource.inspectedSchema || triedPurposes.contains(datasource.purpose))
+            continue;
+        triedPurposes.insert(datasource.purpose);
+        SqlSession session{datasource.database, datasource.user, datasource.password, {}};
+        session.triesPreparedStatement = usesPreparedStatements && !triedPools.contains(pool);
+        if (session.triesPreparedStatement)
+            triedPools.insert(pool);
+        if (server.isWritable && datasource.tables == TableCreationMethod::ServerScript)
+            session.statements = rolledBackWriteStatements(type, *datasource.inspectedSchema);
+        if (session.triesPreparedStatement || !session.statements.isEmpty())
+            sessions.append(session);
+    }
+    return sessions;
+}
+
+CheckResult lostPreparedStatementIssue()
+{
+    return {ProbeStatus::Failed,
+            Text::tr("A pooler such as PgBouncer shares each server connection and its prepared "
+                     "statements among clients, so the nodes would lose events"),
+            Text::tr("Add prepareThreshold=0 to the URL parameters, or set pool_mode to session"),
+            {{kFixReportKey, kPrepareThresholdFixId}}};
+}
+
+} // namespace
+
+void performPostgresTrials(const ProbeRun &run, const ProbeInput &input,
+                           const PostgresHandshake &handshake, PostgresServer &server)
+{
+    const DatabaseConnection &connection = input.plan.connection();
+    QList<SqlSession> sessions = trialSessions(*connection.type, server);
+    // Before the plan's databases exist, the database of the sign-in reveals a pooler.
+    if (server.databases.isEmpty() && server.users.contains(connection.user) &&
+        urlOption(connection.urlOptions, u"prepareThreshold"_s) != "0"_L1)
+        sessions.append({.database = handshake.database,
+                         .user = connection.user,
+                         .password = mainDatabasePassword(input),
+                         .statements = {},
+                         .triesPreparedStatement = true});
+    if (sessions.isEmpty())
+        return;
+    const auto reply = runPostgresSessions(run, connection, handshake, sessions);
+    std::optional<CheckResult> firstFailure;
+    for (qsizetype i = 0; i < sessions.size(); ++i) {
+        const SqlSessionResult result =
+            reply ? reply->sessionResults[i] : SqlSessionResult{{}, reply.error().text(), {}};
+        const std::optional<ProbeFault> fault =
+            postgresSessionFault(run, connection, sessions[i], result);
+        if (sessions[i].triesPreparedStatement && server.trialIssues.isEmpty() &&
+            result.rowsPerStatement.value(0).value(0).value(0) == "lost"_L1)
+            server.trialIssues.append(lostPreparedStatementIssue());
+        if (!fault)
+            server.hasAcceptedWrite |= !sessions[i].statements.isEmpty();
+        else if (!firstFailure && result.error.isEmpty())
+            firstFailure = {ProbeStatus::Warned,
+                            Text::tr("The test transactions did not finish in time"), fault->hint};
+        else if (!firstFailure)
+            firstFailure = {ProbeStatus::Failed,
+                            Text::tr("A test transaction in %1 failed: %2")
+                                .arg(sessions[i].database, fault->summary),
+                            fault->hint};
+    }
+    if (firstFailure)
+        server.trialIssues.append(*firstFailure);
+}
+
+std::optional<CheckResult> findRefusedStartupParameter(ProbeRun &run, const ProbeInput &input,
+                                                       const PostgresHandshake &handshake)
+{
+    const DatabaseConnection &connection = input.plan.connection();
+    const auto isRefused = [&](const QString &name, const QString &value) {
+        return refusesStartupParameter(run, connection, handshake.database, name, value);
+    };
+    const bool usesSchema =
+        std::ranges::any_of(plannedDatasources(input), [](const PlannedDatasource &datasource) {
+            return !datasource.schema.isEmpty();
+        });
+    if (usesSchema && isRefused(u"search_path"_s, u"public"_s))
+        return CheckResult{
+            ProbeStatus::Failed,
+            Text::tr("The pooler refuses connections whose JDBC URL contains currentSchema"),
+            Text::tr("Remove the schema from the plan, and make it the default instead: ALTER ROLE "
+                     "... IN DATABASE ... SET search_path = ...")};
+    const QVersionNumber driverVersion = identifyJar(connection.driverJar).version;
+    if (driverVersion >= QVersionNumber(42, 7, 5) || !isRefused(u"extra_float_digits"_s, u"2"_s))
+        return std::nullopt;
+    return CheckResult{
+        driverVersion.isNull() ? ProbeStatus::Warned : ProbeStatus::Failed,
+        Text::tr("The pooler refuses the parameter extra_float_digits, which drivers before 42.7.5 "
+                 "send when they connect"),
+        Text::tr("Add ignore_startup_parameters = extra_float_digits to pgbouncer.ini")};
+}
+
+} // namespace das

@@ -1,0 +1,110 @@
+#include "probe/sql/pooltrial.h"
+
+#include "support/literals.h"
+
+#include <QJsonArray>
+#include <QLibrary>
+#include <QSet>
+#include <QSqlDriver>
+#include <QSqlError>
+#include <QSqlQuery>
+
+namespace das {
+
+namespace {
+
+constexpr const char *kStatementName = "das_setup_test";
+
+/// Calls a function of libpq on the connection, and returns whether it succeeded.
+///
+/// QSqlQuery::prepare() sends the SQL command PREPARE, which poolers treat differently from the
+/// protocol messages of the JDBC driver. Qt's driver has already loaded libpq, so the function is
+/// looked up at run time, and DAS Setup needs libpq only if the plan uses PostgreSQL.
+template <typename... Arguments>
+bool callLibpq(const QSqlDatabase &database, const char *functionName, Arguments... arguments)
+{
+    constexpr int kCommandOk = 1;
+    constexpr int kTuplesOk = 2;
+    QLibrary libpq(u"pq"_s, 5);
+    const auto function =
+        reinterpret_cast<void *(*)(void *, Arguments...)>(libpq.resolve(functionName));
+    const auto resultStatus = reinterpret_cast<int (*)(void *)>(libpq.resolve("PQresultStatus"));
+    const auto clear = reinterpret_cast<void (*)(void *)>(libpq.resolve("PQclear"));
+    if (function == nullptr || resultStatus == nullptr || clear == nullptr)
+        return false;
+    const QVariant handle = database.driver()->handle();
+    void *result = function(*static_cast<void *const *>(handle.constData()), arguments...);
+    const int status = resultStatus(result);
+    clear(result);
+    return status == kCommandOk || status == kTuplesOk;
+}
+
+/// Runs statements until the first one fails, and keeps the error of that statement.
+struct StatementRunner {
+    QString error;
+
+    /// Returns the first cell of the result, or an empty string.
+    QString run(const QSqlDatabase &database, const QString &statement)
+    {
+        QSqlQuery query(database);
+        if (error.isEmpty() && !query.exec(statement))
+            error = query.lastError().text();
+        return query.next() ? query.value(0).toString() : QString();
+    }
+};
+
+/// Returns true if a client changes its server process between transactions, or if two clients get
+/// the same process.
+bool sharesServerConnections(StatementRunner &runner, const QSqlDatabase &first,
+                             const QSqlDatabase &second)
+{
+    const QString query = u"SELECT pg_backend_pid()"_s;
+    QSet<QString> processesOfFirst;
+    QSet<QString> processesOfSecond;
+    // Each client asks twice in a row, because a pooler may lend its connections in turn.
+    for (const bool isFirst : {true, true, false, false, true, false})
+        (isFirst ? processesOfFirst : processesOfSecond)
+            .insert(runner.run(isFirst ? first : second, query));
+    return processesOfFirst.size() > 1 || processesOfSecond.size() > 1 ||
+           processesOfFirst == processesOfSecond;
+}
+
+bool survivesTransaction(StatementRunner &runner, const QSqlDatabase &database, bool isShared)
+{
+    const void *none = nullptr;
+    runner.run(database, u"BEGIN"_s);
+    if (runner.error.isEmpty() &&
+        !callLibpq(database, "PQprepare", kStatementName, "SELECT 1", 0, none))
+        runner.error = u"PQprepare failed"_s;
+    // A pooler that manages prepared statements gives them its own names. If the name is unchanged,
+    // the statement would pass to the next client, so it is removed before the transaction ends.
+    // Poolers close a server connection whose client disappears within a transaction.
+    const QString name = QString::fromLatin1(kStatementName);
+    const QString nameQuery = u"SELECT name FROM pg_prepared_statements WHERE name = '%1'"_s;
+    const bool isLost = isShared && runner.run(database, nameQuery.arg(name)) == name;
+    if (isLost)
+        runner.run(database, u"DEALLOCATE "_s + name);
+    runner.run(database, u"COMMIT"_s);
+    return !isLost && callLibpq(database, "PQexecPrepared", kStatementName, 0, none, none, none, 0);
+}
+
+} // namespace
+
+QJsonObject tryPreparedStatement(const QSqlDatabase &first)
+{
+    QSqlDatabase second = QSqlDatabase::cloneDatabase(first, first.connectionName() + u"-second"_s);
+    if (!second.open())
+        return {{u"error"_s, second.lastError().databaseText()}};
+    StatementRunner runner;
+    runner.run(second, kUndoDriverSettingsSql);
+    const bool isShared = sharesServerConnections(runner, first, second);
+    second.close();
+    const bool isKept = survivesTransaction(runner, first, isShared);
+    if (!runner.error.isEmpty())
+        return {{u"error"_s, runner.error}};
+    QJsonArray rows;
+    rows.append(QJsonArray{isKept ? u"kept"_s : u"lost"_s});
+    return {{u"rows"_s, rows}};
+}
+
+} // namespace das

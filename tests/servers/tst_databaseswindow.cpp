@@ -1,0 +1,118 @@
+#include "connections/connectiontests.h"
+#include "export/databasesql.h"
+#include "plan/sampleplan.h"
+#include "probe/probecatalog.h"
+#include "support/fileio.h"
+#include "support/mariadbserver.h"
+#include "support/resultmacros.h"
+#include "support/simulateduser.h"
+#include "support/standinpack.h"
+
+#include <QCheckBox>
+#include <QDir>
+#include <QPushButton>
+
+using namespace Qt::StringLiterals;
+
+namespace das {
+
+/// Operates the Databases page on a real MariaDB server.
+class TestDatabasesWindow : public QObject {
+    Q_OBJECT
+
+    test::MariaDbServer m_server;
+    QTemporaryDir m_pack;
+    std::unique_ptr<test::SimulatedUser> m_user;
+
+    ConnectionTests &tests() { return ConnectionTests::of(m_user->driver().session()); }
+
+    QPushButton *visibleButton(const QString &text)
+    {
+        for (QPushButton *button : m_user->driver().wizard().findChildren<QPushButton *>()) {
+            if (button->isVisible() && button->text().contains(text))
+                return button;
+        }
+        return nullptr;
+    }
+
+    void clickWhenShown(const QString &text)
+    {
+        QTRY_VERIFY_WITH_TIMEOUT(tests().counts().runningCount == 0 &&
+                                     visibleButton(text) != nullptr,
+                                 test::kBackgroundWorkTimeoutMs);
+        m_user->driver().saveScreenshot(u"databases-"_s + text);
+        QTest::mouseClick(visibleButton(text), Qt::LeftButton);
+    }
+
+    bool hasPassedWithTables()
+    {
+        const QList<ProbeReport> reports = tests().reports({kDatabaseProbeName});
+        return tests().counts({kDatabaseProbeName}).notPassedCount == 0 &&
+               std::ranges::any_of(reports, [](const ProbeReport &report) {
+                   return report.facts.value(u"tableCounts"_s)[u"regdb"_s].toInt() == 2;
+               });
+    }
+
+private slots:
+    void initTestCase()
+    {
+        DAS_NEEDS_PROGRAM("mariadbd");
+        QVERIFY2(m_server.start({u"--max-connections=1000"_s}), m_server.output().constData());
+        QVERIFY(m_server.execute({u"CREATE USER das@127.0.0.1 IDENTIFIED BY 'secret'"_s,
+                                  u"GRANT ALL PRIVILEGES ON *.* TO das@127.0.0.1"_s}));
+        QVERIFY_OK(test::StandInPack(u"wso2das-3.1.0"_s).writeTo(m_pack.path()));
+        QVERIFY(QDir(m_pack.path()).mkpath(u"dbscripts/metrics"_s));
+        QVERIFY_OK(writeFile(m_pack.filePath(u"dbscripts/mysql.sql"_s),
+                             "CREATE TABLE REG_PATH (ID INT);\n"
+                             "CREATE TABLE UM_USER (ID INT PRIMARY KEY);\n",
+                             kPublicFileMode));
+        QVERIFY_OK(writeFile(m_pack.filePath(u"dbscripts/metrics/mysql.sql"_s),
+                             "CREATE TABLE METRIC_GAUGE (ID INT PRIMARY KEY);\n", kPublicFileMode));
+    }
+
+    void init()
+    {
+        ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+        plan.source = m_pack.path();
+        m_server.configurePlan(plan, u"das"_s);
+        for (const PlannedDatabase &database : plannedDatabases(plan))
+            QVERIFY(m_server.execute({u"DROP DATABASE IF EXISTS "_s + database.name}));
+        m_user = std::make_unique<test::SimulatedUser>(plan);
+        tests().setTaskFactory(
+            [](const ProbeInput &input) { return probeTasks(input, {kDatabaseProbeName}); });
+        m_user->driver().session().setSecret(kDatabasePasswordName, u"secret"_s);
+        m_user->driver().wizard().resize(1024, 700);
+        m_user->driver().wizard().goToStep(u"databases"_s);
+    }
+
+    void cleanup() { m_user.reset(); }
+
+    void creating_the_databases_also_creates_their_tables()
+    {
+        clickWhenShown(u"Test connect"_s);
+        clickWhenShown(u"databases..."_s);
+        QTRY_VERIFY_WITH_TIMEOUT(hasPassedWithTables(), test::kBackgroundWorkTimeoutMs);
+        QCOMPARE(m_server.rows(u"SHOW TABLES FROM metrics"_s),
+                 QList<QStringList>{{u"METRIC_GAUGE"_s}});
+    }
+
+    void offered_fixes_make_a_restrictive_server_pass()
+    {
+        QVERIFY(m_server.execute(
+            {u"SET GLOBAL innodb_force_primary_key = ON, enforce_storage_engine = InnoDB"_s}));
+        clickWhenShown(u"Test connect"_s);
+        clickWhenShown(u"Use InnoDB"_s);
+        QVERIFY(m_user->plan().eventStore.innoDb);
+        clickWhenShown(u"Create tables"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(hasPassedWithTables(), test::kBackgroundWorkTimeoutMs);
+
+        m_user->driver().wizard().goToStep(u"event-store"_s);
+        QVERIFY(m_user->driver().find<QCheckBox>(u"innoDbCheck"_s)->isChecked());
+        m_user->driver().saveScreenshot(u"event-store-innodb"_s);
+    }
+};
+
+} // namespace das
+
+QTEST_MAIN(das::TestDatabasesWindow)
+#include "tst_databaseswindow.moc"

@@ -1,0 +1,354 @@
+#include "export/databasesql.h"
+#include "plan/sampleplan.h"
+#include "probe/databases/databasefixes.h"
+#include "probe/databases/preparation.h"
+#include "probe/probecatalog.h"
+#include "profile/profilecatalog.h"
+#include "support/faultserver.h"
+#include "support/mariadbserver.h"
+#include "support/postgresprocess.h"
+#include "support/proberun.h"
+#include "support/resultmacros.h"
+
+#include <QTest>
+#include <QVersionNumber>
+
+#include <unistd.h>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace das {
+
+namespace {
+
+/// Like the product's scripts, these create one table without a primary key.
+const QByteArray kScript = "CREATE TABLE REG_PATH (ID INTEGER, PRIMARY KEY (ID));\n"
+                           "CREATE TABLE REG_RESOURCE_TAG (\nTAG_ID INTEGER NOT NULL\n);\n"
+                           "CREATE TABLE UM_USER (ID INTEGER PRIMARY KEY);\n";
+const QByteArray kMetricsScript = "CREATE TABLE METRIC_GAUGE (ID INTEGER PRIMARY KEY);\n";
+const TableScriptsByPath kScripts{{u"dbscripts/mysql.sql"_s, kScript},
+                                  {u"dbscripts/postgresql.sql"_s, kScript},
+                                  {u"dbscripts/metrics/mysql.sql"_s, kMetricsScript},
+                                  {u"dbscripts/metrics/postgresql.sql"_s, kMetricsScript}};
+
+QVersionNumber pgBouncerVersion()
+{
+    const QByteArray output = test::runProgram(u"pgbouncer"_s, {u"--version"_s});
+    return QVersionNumber::fromString(QString::fromUtf8(output).section(u' ', 1));
+}
+
+} // namespace
+
+#define VERIFY_CHECK(checkId, expectedStatus, words)                                               \
+    do {                                                                                           \
+        m_report = test::reportOf(probe(), checkId);                                               \
+        QVERIFY2(m_report.status == ProbeStatus::expectedStatus &&                                 \
+                     (m_report.summary + m_report.hint).contains(words),                           \
+                 qPrintable(test::textOf({m_report})));                                            \
+    } while (false)
+#define VERIFY_SETTINGS(expectedStatus, words) VERIFY_CHECK(u"settings"_s, expectedStatus, words)
+
+/// Tests the servers that let a user sign in with all privileges, and still refuse or lose writes.
+/// Group replication needs MySQL, so tests/realservers/writes.py covers it.
+class TestDatabaseWrites : public QObject {
+    Q_OBJECT
+
+    test::MariaDbServer m_mariaDb;
+    test::PostgresProcess m_postgres;
+    std::unique_ptr<test::ServerProcess> m_pooler;
+    ClusterPlan m_plan;
+    ProbeReport m_report;
+
+    ProbeInput input() const
+    {
+        return {m_plan, profileById(m_plan.product), {{kDatabasePasswordName, u"secret"_s}}};
+    }
+
+    QList<ProbeReport> probe() const
+    {
+        return test::runProbeTask(databaseProbe().tasks(input()).first(), 60s);
+    }
+
+    void applyOfferedFix()
+    {
+        const Fix fix =
+            planFixForDatabaseTest(m_report.facts.value(kFixReportKey).toString(), m_report.target);
+        QVERIFY(fix.apply);
+        fix.apply(m_plan);
+    }
+
+    /// Points the plan to MariaDB, with default settings and empty databases.
+    void useMariaDb()
+    {
+        m_mariaDb.configurePlan(m_plan, u"das"_s);
+        QStringList statements{u"SET GLOBAL binlog_format = ROW, innodb_force_primary_key = OFF, "
+                               "enforce_storage_engine = NULL, init_connect = '', "
+                               "sql_mode = 'NO_ENGINE_SUBSTITUTION'"_s};
+        for (const PlannedDatabase &database : plannedDatabases(m_plan))
+            statements.append(u"DROP DATABASE IF EXISTS "_s + database.name);
+        QVERIFY(m_mariaDb.execute(statements));
+        QVERIFY_OK(createMissingDatabases(input()));
+    }
+
+    void usePostgres()
+    {
+        m_postgres.configurePlan(m_plan, u"das"_s);
+        for (const PlannedDatabase &database : plannedDatabases(m_plan))
+            QVERIFY(!m_postgres.run({u"DROP DATABASE IF EXISTS %1 (FORCE)"_s.arg(database.name)})
+                         .isEmpty());
+        QVERIFY_OK(createMissingDatabases(input()));
+    }
+
+    /// Starts PgBouncer with entries for the plan's databases only, and points the plan to it.
+    void usePooler(QByteArray settings)
+    {
+        usePostgres();
+        const int port = test::findFreePort();
+        if (pgBouncerVersion() >= QVersionNumber(1, 21))
+            settings.prepend("max_prepared_statements = 0\n");
+        QString text = u"[databases]\n"_s;
+        for (const PlannedDatabase &database : plannedDatabases(m_plan))
+            text += u"%1 = host=127.0.0.1 port=%2\n"_s.arg(database.name).arg(m_postgres.port());
+        text += u"[pgbouncer]\nlisten_addr = 127.0.0.1\nlisten_port = %1\nunix_socket_dir =\n"
+                "auth_type = md5\nauth_file = users.txt\n"_s.arg(port);
+        m_pooler = std::make_unique<test::ServerProcess>();
+        text.replace(u"users.txt"_s, m_pooler->path(u"users.txt"_s));
+        m_pooler->writeFile(u"users.txt"_s, "\"das\" \"secret\"\n");
+        m_pooler->writeFile(u"pgbouncer.ini"_s, text.toUtf8() + settings + '\n');
+        QFile::setPermissions(m_pooler->folder(), QFile::permissions(m_pooler->folder()) |
+                                                      QFile::ReadOther | QFile::ExeOther);
+        const QStringList user = ::geteuid() == 0 ? QStringList{u"--user=nobody"_s} : QStringList();
+        QVERIFY2(m_pooler->start(test::findProgram(u"pgbouncer"_s),
+                                 user + QStringList{m_pooler->path(u"pgbouncer.ini"_s)}, port),
+                 m_pooler->output().constData());
+        m_plan.connection().port = port;
+    }
+
+    QByteArray queryThroughPooler(const QString &query) const
+    {
+        const QString url =
+            u"postgresql://das:secret@127.0.0.1:%1/regdb"_s.arg(m_plan.connection().port);
+        return test::runProgram(u"psql"_s, {u"-XqAt"_s, url}, query.toUtf8()).trimmed();
+    }
+
+private slots:
+    void initTestCase()
+    {
+        DAS_NEEDS_PROGRAM("mariadbd");
+        DAS_NEEDS_PROGRAM("pgbouncer");
+        if (!test::PostgresProcess::isInstalled())
+            DAS_SKIP_MISSING_DEPENDENCY("PostgreSQL is not installed");
+        QVERIFY2(m_mariaDb.start({u"--log-bin=binlog"_s}), m_mariaDb.output().constData());
+        QVERIFY(m_mariaDb.execute(
+            {u"CREATE USER das@127.0.0.1 IDENTIFIED BY 'secret'"_s,
+             u"GRANT ALL PRIVILEGES ON *.* TO das@127.0.0.1"_s,
+             u"CREATE USER least@127.0.0.1 IDENTIFIED BY 'secret'"_s,
+             u"GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, ALTER, INDEX, DROP, REFERENCES ON *.* "
+             "TO least@127.0.0.1"_s}));
+        QVERIFY2(m_postgres.start({}), m_postgres.output().constData());
+        QVERIFY(!m_postgres.run({u"CREATE ROLE das LOGIN CREATEDB PASSWORD 'secret'"_s}).isEmpty());
+    }
+
+    void init()
+    {
+        m_pooler.reset();
+        m_plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+        m_plan.eventStore.kind = EventStoreKind::Database;
+        m_plan.databases.eventStore.name = u"events"_s;
+    }
+
+    void mariadb_write_changes_neither_tables_nor_the_binary_log()
+    {
+        useMariaDb();
+        const auto state = [this] {
+            return m_mariaDb.rows(u"SHOW MASTER STATUS"_s) +
+                   m_mariaDb.rows(u"SELECT COUNT(*) FROM information_schema.TABLES"_s);
+        };
+        QList<QStringList> before = state();
+        VERIFY_SETTINGS(Passed, u"a test write succeeded"_s);
+        QCOMPARE(state(), before);
+        QVERIFY_OK(createMissingTables(input(), kScripts));
+        const QString table = m_plan.nodes.first().database + u".REG_RESOURCE_TAG"_s;
+        QVERIFY(m_mariaDb.execute({u"INSERT INTO %1 VALUES (7)"_s.arg(table)}));
+        before = state();
+        VERIFY_SETTINGS(Passed, u"a test write succeeded"_s);
+        QCOMPARE(state(), before);
+        QCOMPARE(m_mariaDb.rows(u"SELECT * FROM "_s + table), QList<QStringList>{{u"7"_s}});
+    }
+
+    void user_without_temporary_tables_is_told_that_no_write_was_tested()
+    {
+        useMariaDb();
+        m_plan.connection().user = u"least"_s;
+        VERIFY_SETTINGS(Passed, u"no write was tested"_s);
+        QVERIFY_OK(createMissingTables(input(), kScripts));
+        VERIFY_SETTINGS(Passed, u"a test write succeeded"_s);
+    }
+
+    void statement_based_binary_log_fails_until_it_is_mixed()
+    {
+        useMariaDb();
+        QVERIFY(m_mariaDb.execute({u"SET GLOBAL binlog_format = STATEMENT"_s}));
+        VERIFY_SETTINGS(Failed, u"binlog_format is STATEMENT"_s);
+        QVERIFY_OK(createMissingTables(input(), kScripts));
+        VERIFY_SETTINGS(Failed, u"ROW or MIXED"_s);
+        QVERIFY(m_mariaDb.execute({u"SET GLOBAL binlog_format = MIXED"_s}));
+        VERIFY_SETTINGS(Passed, u"a test write succeeded"_s);
+    }
+
+    void refusal_that_no_variable_shows_is_found_by_the_write()
+    {
+        useMariaDb();
+        QVERIFY_OK(createMissingTables(input(), kScripts));
+        m_plan.connection().user = u"least"_s;
+        QVERIFY(m_mariaDb.execute(
+            {u"SET GLOBAL init_connect = 'SET SESSION TRANSACTION READ ONLY'"_s}));
+        VERIFY_SETTINGS(Failed, u"A test write failed"_s);
+    }
+
+    void tables_get_invisible_keys_where_the_server_requires_keys()
+    {
+        useMariaDb();
+        m_plan.connection().user = u"least"_s;
+        QVERIFY(m_mariaDb.execute({u"SET GLOBAL innodb_force_primary_key = ON"_s}));
+        VERIFY_SETTINGS(Failed, u"--create --tables"_s);
+        QCOMPARE(m_report.facts.value(kFixReportKey).toString(), kCreateTablesFixId);
+        QVERIFY_OK(createMissingTables(input(), kScripts));
+        VERIFY_SETTINGS(Passed, u"a test write succeeded"_s);
+        QVERIFY(m_mariaDb.execute({u"INSERT INTO regdb.REG_RESOURCE_TAG VALUES (7), (7)"_s}));
+        QCOMPARE(m_mariaDb.rows(u"SELECT * FROM regdb.REG_RESOURCE_TAG"_s),
+                 (QList<QStringList>{{u"7"_s}, {u"7"_s}}));
+    }
+
+    void refused_myisam_is_fixed_by_innodb_or_by_substitution()
+    {
+        useMariaDb();
+        const QString creation = u"CREATE TABLE events.t (id INT PRIMARY KEY) ENGINE='MyISAM'"_s;
+        QVERIFY(m_mariaDb.execute({u"SET GLOBAL enforce_storage_engine = InnoDB"_s}));
+        QTest::ignoreMessage(QtWarningMsg, QRegularExpression(u"NO_ENGINE_SUBSTITUTION"_s));
+        QVERIFY(!m_mariaDb.execute({creation}));
+        VERIFY_SETTINGS(Failed, u"MyISAM is disabled"_s);
+        applyOfferedFix();
+        VERIFY_SETTINGS(Passed, u"correct"_s);
+
+        m_plan.eventStore.innoDb = false;
+        QVERIFY(m_mariaDb.execute({u"SET GLOBAL sql_mode = ''"_s}));
+        QVERIFY(m_mariaDb.execute({creation}));
+        VERIFY_SETTINGS(Passed, u"correct"_s);
+    }
+
+    void postgresql_write_leaves_no_table()
+    {
+        usePostgres();
+        VERIFY_SETTINGS(Passed, u"a test write succeeded"_s);
+        QCOMPARE(m_postgres.run({u"SELECT count(*) FROM pg_class WHERE relname ~ 'das_setup'"_s},
+                                u"regdb"_s),
+                 "done\n0\n");
+    }
+
+    void publication_that_refuses_tables_without_a_key_fails_until_they_have_an_identity()
+    {
+        usePostgres();
+        QVERIFY(!m_postgres.run({u"CREATE PUBLICATION p FOR ALL TABLES"_s}, u"regdb"_s).isEmpty());
+        VERIFY_SETTINGS(Failed, u"REPLICA IDENTITY FULL"_s);
+        QVERIFY_OK(createMissingTables(input(), kScripts));
+        VERIFY_SETTINGS(Failed, u"reg_resource_tag"_s);
+        QVERIFY(
+            !m_postgres.run({u"ALTER TABLE reg_resource_tag REPLICA IDENTITY FULL"_s}, u"regdb"_s)
+                 .isEmpty());
+        VERIFY_SETTINGS(Passed, u"a test write succeeded"_s);
+    }
+
+    void transaction_pooling_fails_until_the_fix_is_applied_data()
+    {
+        QTest::addColumn<QByteArray>("settings");
+        QTest::newRow("default") << ""_ba;
+        QTest::newRow("one server connection") << "default_pool_size = 1"_ba;
+        QTest::newRow("round robin") << "server_round_robin = 1\nmin_pool_size = 2"_ba;
+    }
+    void transaction_pooling_fails_until_the_fix_is_applied()
+    {
+        QFETCH(const QByteArray, settings);
+        usePooler("pool_mode = transaction\n" + settings);
+        VERIFY_SETTINGS(Failed, u"prepareThreshold=0"_s);
+        QCOMPARE(queryThroughPooler(u"SELECT count(*) FROM pg_prepared_statements"_s), "0");
+        applyOfferedFix();
+        QCOMPARE(m_plan.connection().urlOptions, u"prepareThreshold=0"_s);
+        QVERIFY_OK(createMissingDatabases(input()));
+        QVERIFY_OK(createMissingTables(input(), kScripts));
+        VERIFY_SETTINGS(Passed, u"a test write succeeded"_s);
+    }
+
+    void next_client_of_the_pooler_inherits_no_setting()
+    {
+        usePooler("pool_mode = transaction\ndefault_pool_size = 1");
+        VERIFY_SETTINGS(Failed, u"PgBouncer"_s);
+        QCOMPARE(queryThroughPooler(u"SHOW bytea_output"_s), "hex");
+    }
+
+    void session_pooling_passes()
+    {
+        usePooler("pool_mode = session");
+        VERIFY_SETTINGS(Passed, u"a test write succeeded"_s);
+    }
+
+    void statement_pooling_fails()
+    {
+        usePooler("pool_mode = statement");
+        VERIFY_SETTINGS(Failed, u"A test transaction in"_s);
+    }
+
+    void pooler_that_manages_prepared_statements_passes()
+    {
+        if (pgBouncerVersion() < QVersionNumber(1, 21))
+            QSKIP("PgBouncer manages prepared statements since version 1.21");
+        usePooler("pool_mode = transaction\nmax_prepared_statements = 10");
+        VERIFY_SETTINGS(Passed, u"a test write succeeded"_s);
+    }
+
+    void startup_parameters_that_the_pooler_refuses_are_reported()
+    {
+        usePooler("pool_mode = session");
+        VERIFY_CHECK(u"driver"_s, Failed, u"ignore_startup_parameters = extra_float_digits"_s);
+        m_plan.connection().driverJar = u"postgresql-42.7.8.jar"_s;
+        VERIFY_CHECK(u"driver"_s, Passed, QString());
+        m_pooler.reset();
+        usePooler("ignore_startup_parameters = extra_float_digits");
+        VERIFY_CHECK(u"driver"_s, Passed, QString());
+        m_plan.databases.users.schema = u"public"_s;
+        VERIFY_CHECK(u"driver"_s, Failed, u"currentSchema"_s);
+    }
+
+    void jdbc_driver_is_tried_before_the_databases_exist()
+    {
+        DAS_NEEDS_PROGRAM("java");
+        m_postgres.configurePlan(m_plan, u"das"_s);
+        m_plan.nodes.clear();
+        m_plan.databases = {};
+        m_plan.databases.users.name = u"missing"_s;
+        m_plan.connection().driverJar = u"/usr/share/java/postgresql.jar"_s;
+        m_plan.connection().driverClass = u"org.postgresql.Nowhere"_s;
+        VERIFY_CHECK(u"driver"_s, Failed, u"org.postgresql.Nowhere"_s);
+    }
+
+    void fix_changes_every_url_of_the_tested_server_and_no_other()
+    {
+        m_postgres.configurePlan(m_plan, u"das"_s);
+        m_plan.databases.users.url =
+            u"jdbc:postgresql://pool:6432/um?prepareThreshold=5&ssl=true"_s;
+        m_plan.nodes.first().databaseUrl = u"jdbc:postgresql://pool:6432/own"_s;
+        m_plan.databases.metrics.url = u"jdbc:postgresql://pool/metrics"_s;
+        ClusterPlan expected = m_plan;
+        expected.databases.users.url =
+            u"jdbc:postgresql://pool:6432/um?ssl=true&prepareThreshold=0"_s;
+        expected.nodes.first().databaseUrl += u"?prepareThreshold=0"_s;
+        planFixForDatabaseTest(kPrepareThresholdFixId, u"pool:6432"_s).apply(m_plan);
+        QVERIFY(m_plan == expected);
+    }
+};
+
+} // namespace das
+
+QTEST_GUILESS_MAIN(das::TestDatabaseWrites)
+#include "tst_databasewrites.moc"
