@@ -10,6 +10,7 @@ import traceback
 from pathlib import Path
 
 from administrator import AdministratorPassword
+from availability import Availability
 from checks import Failure, report
 from hosts import read_log
 from keys import SecuredPair
@@ -21,7 +22,7 @@ from seven import SevenNodes, SevenNodesInOneFolder
 from update import UpdatedPair
 
 SCENARIOS = {'seven': SevenNodes, 'seven-one-folder': SevenNodesInOneFolder, 'keys': SecuredPair, 'update': UpdatedPair,
-             'administrator': AdministratorPassword,
+             'administrator': AdministratorPassword, 'availability': Availability,
              'pair': DeployedPair, 'imported-pair': ImportedPair, 'first-hour': FirstHour, 'sandbox': Sandbox}
 # The logs of MySQL and the publisher, of Hadoop, of the servers, and of Spark's executors.
 LOG_PATTERNS = ('*.log', 'node*/opt/*.log', 'node*/opt/**/logs/wso2carbon.log', 'node*/opt/**/work/app-*/*/std*',
@@ -32,6 +33,7 @@ def parse_arguments():
     parser = argparse.ArgumentParser(prog='run.sh')
     for option in '--store', '--stock', '--folder':
         parser.add_argument(option, type=Path, help=argparse.SUPPRESS)
+    parser.add_argument('--baseline', help='another das-setup, with which the same steps run afterwards')
     parser.add_argument('program', type=lambda path: Path(path).resolve(), help='the das-setup to test')
     parser.add_argument('scenario', choices=SCENARIOS)
     parser.add_argument('steps', nargs='*', default=[], help='run only these steps')
@@ -59,6 +61,7 @@ def run_scenario(arguments):
     scenario = SCENARIOS[arguments.scenario]
     store = Store(arguments.store)
     pack = arguments.folder / 'wso2das-3.1.0.zip'
+    report(f'Testing {arguments.program}')
     report(f'Building the pack {"with" if arguments.stock.is_dir() else "without"} the original configuration files of DAS 3.1.0')
     PackBuilder(store).build_pack(pack, arguments.stock, scenario.NEEDS_EVENTS)
     report('Starting the hosts and services')
@@ -69,18 +72,19 @@ def run_scenario(arguments):
     report(f'The scenario {arguments.scenario} passed')
 
 
-def run_in_namespaces():
+def run_in_namespaces(program, arguments):
     """Runs this script again without access to any network. All processes and mounts of the test end with it."""
     with tempfile.TemporaryDirectory(prefix='das-realcluster-') as folder:
         return subprocess.run(['unshare', '--net', '--mount', '--pid', '--fork', '--kill-child', '--mount-proc',
-                               sys.executable, '-B', __file__, '--folder', folder, *sys.argv[1:]], check=False).returncode
+                               sys.executable, '-B', __file__, '--folder', folder, '--store', arguments.store, '--stock', arguments.stock,
+                               program, arguments.scenario, *arguments.steps], check=False).returncode
 
 
 def main():
     arguments = parse_arguments()
     if not arguments.folder:
         Store(arguments.store).download(arguments.program)
-        return run_in_namespaces()
+        return max(run_in_namespaces(program, arguments) for program in (arguments.program, arguments.baseline) if program)
     os.umask(0o022)  # The user of the servers must be able to read the files of the hosts.
     try:
         run_scenario(arguments)

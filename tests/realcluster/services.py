@@ -21,7 +21,8 @@ class Database:
         wait_for('MySQL starts', lambda: read_log(self.log), lambda text: 'ready for connections' in text)
 
     def execute(self, statements):
-        run(*self.client, '--execute', statements)
+        """Runs SQL statements, and returns the rows of their results without headings."""
+        return run(*self.client, '--skip-column-names', '--execute', statements)
 
 
 def start_subversion(folder, user, password):
