@@ -338,6 +338,7 @@ das_add_test(servers/tst_remoteimport das_guitestsupport das_english das_testser
 das_add_test(servers/tst_rollingupdate das_testservers LABELS server slow)
 das_add_test(servers/tst_sandbox das_testcli LABELS cli server)
 das_add_test(servers/tst_sandboxwindow das_guitestsupport das_english LABELS gui server)
+das_add_test(servers/tst_eventports das_testservers LABELS server slow)
 das_add_test(servers/tst_service das_testservers LABELS server slow)
 das_add_test(servers/tst_clusterpage das_guitestsupport das_english das_testservers LABELS gui server)
 das_add_test(servers/tst_windowrollout das_guitestsupport das_english das_testservers LABELS gui server slow)

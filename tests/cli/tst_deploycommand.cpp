@@ -285,6 +285,15 @@ private slots:
         QVERIFY2(done.exitCode == ExitDone, (done.out + done.err).constData());
     }
 
+    void dry_run_says_what_a_restart_may_lose()
+    {
+        m_plan.connection().user = u"other"_s;
+        const test::CliRun review = run(u"deploy"_s, {u"--dry-run"_s});
+        QVERIFY2(review.err.contains("can be lost without an error") &&
+                     review.err.contains("use --close-event-ports"),
+                 (review.out + review.err).constData());
+    }
+
     void indexer_that_drops_out_is_restarted()
     {
         setFaultCount(u"dropouts"_s, 1);

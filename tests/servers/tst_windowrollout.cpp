@@ -278,6 +278,7 @@ private slots:
         driver().click(u"writeRemedyButton"_s);
         deployAll(); // This run only announces the restart.
         QCOMPARE(headline(), u"1 node will change, one after another"_s);
+        driver().saveScreenshot(u"windowrollout-risks"_s);
         deployAll();
         QCOMPARE(filesWrittenSince(first), reviewed);
     }

@@ -127,7 +127,16 @@ void RolloutFields::addServerFields()
     setHelp(*m_makesDatabases,
             RolloutTarget::tr("Creates missing databases and tables before the first start. This "
                               "computer must reach the database server."));
-    qobject_cast<QGridLayout *>(layout())->addWidget(m_makesDatabases, 2, 2, 1, 4, Qt::AlignLeft);
+    auto *grid = qobject_cast<QGridLayout *>(layout());
+    grid->addWidget(m_makesDatabases, 2, 2, 1, 4, Qt::AlignLeft);
+    m_closesEventPorts = new QCheckBox(
+        RolloutTarget::tr("C&lose the event ports with a firewall rule while a receiver restarts"));
+    m_closesEventPorts->setObjectName(u"rolloutEventPortsCheck"_s);
+    setHelp(*m_closesEventPorts,
+            RolloutTarget::tr("A restarting receiver accepts events and loses them. This temporary "
+                              "rule keeps clients away until it stores events again. It needs "
+                              "root, and nft or iptables on the host."));
+    grid->addWidget(m_closesEventPorts, 3, 1, 1, 5, Qt::AlignLeft);
 }
 
 void RolloutFields::load()
@@ -163,6 +172,11 @@ void RolloutFields::setCanMakeDatabases(bool canMakeDatabases)
 bool RolloutFields::makesDatabases() const
 {
     return m_canMakeDatabases && m_makesDatabases->isChecked();
+}
+
+bool RolloutFields::closesEventPorts() const
+{
+    return m_closesEventPorts->isChecked();
 }
 
 QWidget *RolloutFields::fieldFor(const QString &planKey) const

@@ -21,6 +21,8 @@ public:
     /// Shows or hides the option to create databases, which needs the database password.
     void setCanMakeDatabases(bool canMakeDatabases);
     bool makesDatabases() const;
+    /// Returns true if the user allows a temporary firewall rule on restarting receivers.
+    bool closesEventPorts() const;
     /// Returns the field for a plan setting such as "ssh/user", or nullptr if there is none.
     QWidget *fieldFor(const QString &planKey) const;
 
@@ -41,6 +43,7 @@ private:
     PlanSession &m_session;
     QMap<QString, QLineEdit *> m_edits; ///< The fields by plan key.
     QCheckBox *m_makesDatabases = nullptr;
+    QCheckBox *m_closesEventPorts = nullptr;
     bool m_canMakeDatabases = true;
 };
 

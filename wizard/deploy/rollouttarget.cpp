@@ -206,7 +206,8 @@ void RolloutTarget::askToPutBack()
     page().dialogs().confirm(
         tr("Restore %n nodes?", nullptr, nodes),
         tr("Restores the previous files. Servers that ran before are restarted, "
-           "the others are stopped. If a file was edited later, nothing changes."),
+           "the others are stopped. If a file was edited later, nothing changes.") +
+            u' ' + tr("Events can be lost while a receiver restarts."),
         tr("&Restore"), tr("Cancel"), [this](bool isWanted) {
             if (!isWanted || m_watcher.isRunning())
                 return m_toPutBack.reset();
@@ -251,6 +252,9 @@ DeploymentOptions RolloutTarget::takeOptions()
         if (holder != accepted)
             m_openQuestions.holder = holder;
         return holder == accepted;
+    };
+    options.confirmClosingEventPorts = [isAllowed = m_fields->closesEventPorts()] {
+        return isAllowed;
     };
     options.confirmChanges = [this, isUndo = m_kind == DeploymentKind::Undo,
                               mayStopServers = m_isReviewShown, files = agreedFiles(),
@@ -389,7 +393,8 @@ void RolloutTarget::finishEarly(const DeploymentResult &result, DeploymentKind k
         m_unreviewedFiles += filesBeyond(agreedFiles(), *m_openQuestions.review);
         m_removedNodeCount = m_openQuestions.review->removedNodeCount;
         m_model->setRows(m_openQuestions.review->nodes);
-        return emit finished(DeployPhase::Stopped, reviewMessage());
+        return emit finished(DeployPhase::Stopped,
+                             withWarning(reviewMessage(), m_openQuestions.review->risks));
     }
     if (std::ranges::any_of(result.nodes, &NodeProgress::hasNewHostKey)) {
         m_canPutBack = false; // The button then checks the nodes, which offers to trust the keys.
