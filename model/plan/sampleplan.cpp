@@ -146,6 +146,7 @@ ClusterPlan samplePlan(Pattern pattern, const QString &productId)
     plan.cluster.domain = isDasProduct(productId)
                               ? u"wso2.qa.das.domain"_s
                               : u"wso2.%1.analytics.domain"_s.arg(shortProductName(productId));
+    plan.cluster.failoverSeconds = kRecommendedFailoverSeconds;
     plan.spark.masterCount = 2;
     plan.spark.symbolicLink = u"/home/das_symlink"_s;
     return plan;

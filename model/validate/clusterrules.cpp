@@ -1,3 +1,4 @@
+#include "plan/sampleplan.h"
 #include "profile/facts.h"
 #include "support/text.h"
 #include "validate/rules.h"
@@ -363,6 +364,46 @@ void checkPublicNameLeadsToNode(const RuleInput &input, Issues &issues)
                    manualFix(Text::tr("Use the name and address of the load balancer")));
 }
 
+Fix recommendedFailoverFix()
+{
+    return {Text::tr("Fail over after %1 seconds").arg(kRecommendedFailoverSeconds),
+            [](ClusterPlan &plan) { plan.cluster.failoverSeconds = kRecommendedFailoverSeconds; }};
+}
+
+void checkNegativeFailoverTime(const RuleInput &input, Issues &issues)
+{
+    if (input.plan.cluster.failoverSeconds < 0)
+        issues.add(u"cluster/failoverSeconds"_s,
+                   Text::tr("The failover time is not a number of seconds"), {},
+                   recommendedFailoverFix());
+}
+
+/// Reports a cluster that keeps a failed node for as long as Carbon does by default, or longer
+/// (facts: clustering, heartbeat).
+void checkSlowFailover(const RuleInput &input, Issues &issues)
+{
+    constexpr int kCarbonFailoverSeconds = 600;
+    const int seconds = input.plan.cluster.failoverSeconds;
+    if (input.plan.nodes.size() < 2 || (seconds != 0 && seconds < kCarbonFailoverSeconds))
+        return;
+    issues.add(u"cluster/failoverSeconds"_s,
+               seconds == 0 ? Text::tr("No failover time is set, and the default is ten minutes")
+                            : Text::tr("A failover takes ten minutes or more"),
+               Text::tr("If the host of the active receiver fails, no events are stored for that "
+                        "long."),
+               recommendedFailoverFix());
+}
+
+void checkHastyFailover(const RuleInput &input, Issues &issues)
+{
+    constexpr int kShortestSafeSeconds = 10;
+    const int seconds = input.plan.cluster.failoverSeconds;
+    if (seconds > 0 && seconds < kShortestSafeSeconds)
+        issues.add(u"cluster/failoverSeconds"_s, Text::tr("The failover time is very short"),
+                   Text::tr("A pause of Java that is longer than this time splits the cluster."),
+                   recommendedFailoverFix());
+}
+
 constexpr Rule kClusterRules[] = {
     {"product.unsupported", Severity::Error, checkProductSupported, "versions, later products"},
     {"pattern.unsupported", Severity::Error, checkDeploymentPatternSupported,
@@ -398,6 +439,10 @@ constexpr Rule kClusterRules[] = {
      "clients, public name"},
     {"cluster.public-name.node", Severity::Warning, checkPublicNameLeadsToNode,
      "clients, public name"},
+    {"cluster.failover.invalid", Severity::Error, checkNegativeFailoverTime,
+     "clustering, heartbeat"},
+    {"cluster.failover.slow", Severity::Warning, checkSlowFailover, "clustering, heartbeat"},
+    {"cluster.failover.short", Severity::Warning, checkHastyFailover, "clustering, heartbeat"},
 };
 
 } // namespace

@@ -16,6 +16,7 @@
     <use part="platform"/>
     <use part="portal"/>
     <use part="purged-tables-apim"/>
+    <use part="start-delay"/>
     <use part="statistics"/>
     <use part="geolocation"/>
 </profile>

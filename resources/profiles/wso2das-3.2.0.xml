@@ -15,5 +15,6 @@
     <use part="platform"/>
     <use part="portal"/>
     <use part="purged-tables-das"/>
+    <use part="start-delay"/>
     <use part="tasks"/>
 </profile>

@@ -14,6 +14,7 @@
     <use part="platform"/>
     <use part="portal"/>
     <use part="purged-tables-esb"/>
+    <use part="start-delay"/>
     <use part="tasks"/>
     <use part="spark-link-variables"/>
 </profile>

@@ -14,5 +14,6 @@
     <use part="platform"/>
     <use part="portal"/>
     <use part="purged-tables-identity"/>
+    <use part="start-delay"/>
     <use part="geolocation"/>
 </profile>

@@ -169,7 +169,8 @@ class TestSnapshots : public QObject {
             QCOMPARE(readFile(added + file), readFile(home(peer) + file));
         QCOMPARE(readFile(added + kConf + u"etc/jmx.xml"_s).value(),
                  "<HostName>192.0.2.99</HostName>");
-        QCOMPARE(readFile(added + kConf + u"hazelcast.properties"_s).value(), "a=192.0.2.99");
+        QCOMPARE(readFile(added + kConf + u"hazelcast.properties"_s).value(),
+                 "a=192.0.2.99\nhazelcast.max.no.heartbeat.seconds=30\n");
         QVERIFY(!QFile::permissions(added + kKeystore).testFlag(QFile::ReadOther));
         const QByteArray axis2 = readFile(added + kConf + u"axis2/axis2.xml"_s).value();
         QVERIFY(axis2.contains("\"localMemberHost\">192.0.2.99<"));
@@ -390,8 +391,8 @@ private slots:
             // Secure Vault needs the files of its aliases.
             const QStringList paths = snapshot.files.keys();
             const QByteArray aliases = snapshot.files[paths.filter(u"cipher-tool"_s).value(0)];
-            for (const char *name : {"analytics-data-config.xml", "data-bridge-config.xml"})
-                QCOMPARE(paths.filter(QLatin1StringView(name)).size(), aliases.contains(name));
+            QCOMPARE(paths.filter(u"analytics-data-config.xml"_s).size(),
+                     aliases.contains("analytics-data-config.xml"));
             for (auto [name, bytes] : snapshot.files.asKeyValueRange()) {
                 QByteArray known = bytes;
                 for (const QString &place : secretPlaceholdersIn(bytes))

@@ -90,6 +90,43 @@ private slots:
         QVERIFY(effects.keys(EditEffect::NeedsRestart).contains(u"clustering.host"_s));
     }
 
+    void failover_time_creates_its_file_or_keeps_the_other_lines()
+    {
+        const QString path = u"repository/conf/hazelcast.properties"_s;
+        ClusterPlan plan = samplePlan(Pattern::MinimumHa, kProduct);
+        const NodeChanges created = changesOf(plan, u"node1"_s, *samplePack()).value();
+        QVERIFY(fileOf(created, path)->isNew);
+        QCOMPARE(fileOf(created, path)->after, "hazelcast.max.no.heartbeat.seconds=30\n"_ba);
+
+        const ChangedPack edited({{path, "a=b\nhazelcast.max.no.heartbeat.seconds = 90\n"_ba}});
+        const NodeChanges changed = changesOf(plan, u"node1"_s, edited).value();
+        QVERIFY(!fileOf(changed, path)->isNew);
+        QCOMPARE(fileOf(changed, path)->after, "a=b\nhazelcast.max.no.heartbeat.seconds = 30\n"_ba);
+
+        plan.cluster.failoverSeconds = 0;
+        QVERIFY(fileOf(changesOf(plan, u"node1"_s, edited).value(), path) == nullptr);
+    }
+
+    void start_delay_is_added_where_the_version_has_one_and_none_is_set()
+    {
+        const QString path = u"repository/conf/data-bridge/data-bridge-config.xml"_s;
+        const auto isDelayAdded = [&path](const QString &product, const QByteArray &settings) {
+            const ClusterPlan plan = samplePlan(Pattern::MinimumHa, product);
+            const QByteArray original = "<dataBridgeConfiguration><dataReceiver name=\"Thrift\">" +
+                                        settings + "</dataReceiver></dataBridgeConfiguration>";
+            const ChangedPack pack({{path, original}},
+                                   std::make_unique<test::StandInPack>(product));
+            const NodeChanges changes =
+                computeChanges(*profileById(product), plan, plan.nodes[0], kSecrets, pack).value();
+            return fileOf(changes, path) != nullptr &&
+                   fileOf(changes, path)->after.contains(">60000<");
+        };
+        QVERIFY(isDelayAdded(u"wso2das-3.2.0"_s, {}));
+        QVERIFY(!isDelayAdded(u"wso2das-3.1.0"_s, {}));
+        QVERIFY(!isDelayAdded(u"wso2das-3.2.0"_s,
+                              R"(<config name="waitingTimeInMilliSeconds">5</config>)"));
+    }
+
     void members_are_all_other_nodes_or_the_nodes_of_one_role()
     {
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);

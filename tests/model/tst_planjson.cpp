@@ -159,6 +159,7 @@ void TestPlanJson::version_1_plan_gets_one_connection_named_mysql()
 {
     ClusterPlan plan =
         test::samplePlanWithGuidePaths(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
+    plan.cluster.failoverSeconds = 0;
     plan.connection().name = u"mysql"_s;
     plan.connection().urlOptions.clear();
     for (const SharedDatabase &shared : sharedDatabases())

@@ -412,12 +412,12 @@ void TestProductValues::checkFile(const FileChange &file)
     const auto bareLineFeeds = [](const QByteArray &bytes) {
         return bytes.count('\n') - bytes.count("\r\n");
     };
-    if (bareLineFeeds(file.before) == 0)
+    if (!file.isNew && bareLineFeeds(file.before) == 0)
         QCOMPARE_EQ(bareLineFeeds(file.after), 0);
     if (file.before.count('\r') == 0)
         QCOMPARE_EQ(file.after.count('\r'), 0);
     QCOMPARE_EQ(file.after.count('\r'), file.after.count("\r\n"));
-    QCOMPARE_EQ(file.after.endsWith('\n'), file.before.endsWith('\n'));
+    QVERIFY(file.isNew || file.after.endsWith('\n') == file.before.endsWith('\n'));
 
     for (const Change &change : file.changes) {
         QVERIFY2(!change.after.contains(kMySqlPassword) && !change.after.contains(kSvnPassword),

@@ -243,6 +243,12 @@ void TestRules::each_mistake_is_reported_and_its_fix_resolves_it_data()
         [](ClusterPlan &p) { p.cluster.domain.clear(); });
     row("warning cluster.domain.blanks cluster/domain",
         [](ClusterPlan &p) { p.cluster.domain = u"wso2 qa"_s; });
+    row("error cluster.failover.invalid cluster/failoverSeconds",
+        [](ClusterPlan &p) { p.cluster.failoverSeconds = -1; });
+    row("warning cluster.failover.slow cluster/failoverSeconds",
+        [](ClusterPlan &p) { p.cluster.failoverSeconds = 0; });
+    row("warning cluster.failover.short cluster/failoverSeconds",
+        [](ClusterPlan &p) { p.cluster.failoverSeconds = 3; });
 
     row("error node.id.invalid nodes/0/id", [](ClusterPlan &p) {
         p.nodes[0].id = u"../receiver1"_s;

@@ -212,6 +212,12 @@ void NodesPage::addAdvancedTabFields()
     row->setExplanation(tr("The host name of a load balancer in front of the dashboards."));
 
     row = m_advancedForm->addRow();
+    row->addSpinBox(u"cluster/failoverSeconds"_s, u"failoverSecondsEdit"_s);
+    row->addSecondaryLabel(u"failoverUnitLabel"_s)->setText(tr("seconds"));
+    row->setExplanation(
+        tr("If a host stops responding, the other nodes take over after this time."));
+
+    row = m_advancedForm->addRow();
     row->addSpinBox(u"spark/masterCount"_s, u"sparkMasterCountEdit"_s);
     m_analyzerCountLabel = row->addSecondaryLabel(u"sparkAnalyzersLabel"_s);
     row->setExplanation(

@@ -61,6 +61,7 @@ ClusterPlan createInitialPlan(Pattern pattern, const QString &productId)
     if (findKeytool())
         plan.security.keystore = kNewKeystore;
     plan.security.ownAdminPassword = true;
+    plan.cluster.failoverSeconds = sample.cluster.failoverSeconds;
     plan.eventStore.kind = sample.eventStore.kind;
     plan.eventStore.dfsDataDir = sample.eventStore.dfsDataDir;
     plan.deploymentSync.kind =
