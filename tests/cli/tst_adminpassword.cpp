@@ -144,7 +144,7 @@ private slots:
         // These edits are those of ciphertool.sh.
         pair.edit(u"security/cipher-text.properties"_s, uR"(=\[[^\n]*\])"_s, u"=Y2lwaGVy"_s);
         pair.edit(kUserFile, u"<UserManager>"_s,
-                  uR"(<UserManager xmlns:svns="http://org.wso2.securevault/configuration">)"_s);
+                  u"<UserManager xmlns:svns=\"http://org.wso2.securevault/configuration\">"_s);
         pair.edit(
             kUserFile, QString::fromUtf8(kElement),
             uR"(<Password svns:secretAlias="UserManager.AdminUser.Password">password</Password>)"_s);

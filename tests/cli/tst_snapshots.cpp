@@ -334,7 +334,7 @@ private slots:
             row("bin/wso2server.sh", text);
         row("repository/conf/security/cipher-tool.properties", "# Qq\n#A.Password=Zz\nB=Qq");
         for (const char *text :
-             {R"({"oauth": {"password": "Qq\"Zz", "list": ["Qq", {"port": "Zz"}]}})",
+             {"{\"oauth\": {\"password\": \"Qq\\\"Zz\", \"list\": [\"Qq\", {\"port\": \"Zz\"}]}}",
               "{\"host\": {\"hostname\": \"a:Qq@b\",\r\n \"port\": Zz}}", "{\"Qq Zz\": 1}",
               "{\"a\": \"Qq, Zz: 1}", "// Qq \"Zz\": \n{}"})
             row("repository/deployment/server/jaggeryapps/portal/configs/designer.json", text);

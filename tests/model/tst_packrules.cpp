@@ -547,8 +547,8 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue()
 void TestPackRules::expired_certificate_is_renewed_with_the_same_key()
 {
     PackSurveys packs{goodSurvey(), {}};
-    packs.homes.insert(plan().nodes[0].home, goodSurvey())->certificate = {
-        QDateTime::currentDateTimeUtc().addDays(-1), false};
+    packs.homes.insert(plan().nodes[0].home, goodSurvey())->keystore.survey.certificate =
+        ServerCertificate{.expiryTime = QDateTime::currentDateTimeUtc().addDays(-1)};
     const QList<Issue> issues = issuesOf(plan(), packs);
     const auto issue = std::ranges::find(issues, u"pack.certificate"_s, &Issue::id);
     QVERIFY(issue != issues.end());
