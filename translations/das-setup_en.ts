@@ -136,6 +136,27 @@
             <numerusform>%n more changes</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>All %n databases of the plan exist</source>
+        <translation>
+            <numerusform>The database of the plan exists</numerusform>
+            <numerusform>All %n databases of the plan exist</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 and %2 both open %3 and %n more ports</source>
+        <translation>
+            <numerusform>%1 and %2 both open %3 and %n more port</numerusform>
+            <numerusform>%1 and %2 both open %3 and %n more ports</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes will move to new folders</source>
+        <translation>
+            <numerusform>%n node will move to a new folder</numerusform>
+            <numerusform>%n nodes will move to new folders</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::BackupsTarget</name>
@@ -213,6 +234,13 @@
         <translation>
             <numerusform>%n node was not compared, because the product pack is missing.</numerusform>
             <numerusform>%n nodes were not compared, because the product pack is missing.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Deploy asks for %n passwords.</source>
+        <translation>
+            <numerusform>Deploy asks for %n password.</numerusform>
+            <numerusform>Deploy asks for %n passwords.</numerusform>
         </translation>
     </message>
 </context>
@@ -552,6 +580,20 @@
         <translation>
             <numerusform>This takes about %n minute.</numerusform>
             <numerusform>This takes about %n minutes.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This affects %n nodes.</source>
+        <translation>
+            <numerusform>This affects %n node.</numerusform>
+            <numerusform>This affects %n nodes.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Cannot sign in to %n nodes</source>
+        <translation>
+            <numerusform>Cannot sign in to %n node</numerusform>
+            <numerusform>Cannot sign in to %n nodes</numerusform>
         </translation>
     </message>
 </context>

@@ -1047,16 +1047,8 @@
         <translation>O HBase encaminha seus clientes a nomes que não são resolvidos aqui: %1</translation>
     </message>
     <message>
-        <source>Add their addresses to the hosts table of the plan</source>
-        <translation>Informe os endereços deles na tabela de hosts do plano</translation>
-    </message>
-    <message>
         <source>The names do not resolve</source>
         <translation>Os nomes não são resolvidos</translation>
-    </message>
-    <message>
-        <source>Correct the hosts table of the plan, or the hosts file of this computer</source>
-        <translation>Corrija a tabela de hosts do plano ou o arquivo hosts desta máquina</translation>
     </message>
     <message>
         <source>HBase has no active master</source>
@@ -1399,10 +1391,6 @@
         <translation>%1 não é resolvido nesta máquina</translation>
     </message>
     <message>
-        <source>Check the spelling, or add its address to the hosts table of the plan</source>
-        <translation>Verifique a grafia ou informe o endereço na tabela de hosts do plano</translation>
-    </message>
-    <message>
         <source>Stopped</source>
         <translation>Interrompido</translation>
     </message>
@@ -1545,10 +1533,6 @@
     <message>
         <source>%1 uses a sign-in method that is not available here: %3</source>
         <translation>%1 se autentica por um método indisponível aqui: %3</translation>
-    </message>
-    <message>
-        <source>Set the user&apos;s method to mysql_native_password or caching_sha2_password. The latter requires the package libmariadb3 here</source>
-        <translation>Dê à conta mysql_native_password ou caching_sha2_password. Para este último, este programa precisa dos plugins do pacote libmariadb3</translation>
     </message>
     <message>
         <source>%2 requires a sign-in method for %1 that is not secure, or not supported here</source>
@@ -1759,10 +1743,6 @@
         <translation>%1 pode criá-los: das-setup databases PLAN --create</translation>
     </message>
     <message>
-        <source>All %1 databases of the plan exist</source>
-        <translation>Todos os %1 bancos de dados do plano existem</translation>
-    </message>
-    <message>
         <source>%1 has all privileges on every database</source>
         <translation>%1 pode criar e usar as tabelas de todos os bancos de dados</translation>
     </message>
@@ -1783,10 +1763,6 @@
         <translation>Defina max_connections como %1 em my.cnf</translation>
     </message>
     <message>
-        <source>%1 can use %2 connections, but this cluster may open %3</source>
-        <translation>%1 pode manter %2 conexões, este cluster pode abrir %3</translation>
-    </message>
-    <message>
         <source>Increase MAX_USER_CONNECTIONS of the user to %1</source>
         <translation>Aumente MAX_USER_CONNECTIONS da conta para %1</translation>
     </message>
@@ -1799,40 +1775,12 @@
         <translation>%1 é %2; o script desta versão é feito para latin1</translation>
     </message>
     <message>
-        <source>The server belongs to a %1, which does not replicate the MyISAM tables of the stores</source>
-        <translation>O servidor faz parte de um %1: ele não replica as tabelas MyISAM dos armazenamentos nem exclusões em tabelas sem chave</translation>
-    </message>
-    <message>
-        <source>The server belongs to a %1, but some tables have no primary key</source>
-        <translation>O servidor faz parte de um %1, onde faltam chaves primárias a algumas tabelas dos scripts</translation>
-    </message>
-    <message>
-        <source>Galera cluster</source>
-        <translation>cluster Galera</translation>
-    </message>
-    <message>
-        <source>replication group</source>
-        <translation>grupo de replicação</translation>
-    </message>
-    <message>
         <source>Use a server with a simple replica, or the same cluster member for all nodes</source>
         <translation>Use um servidor com uma réplica simples ou faça todos os nós usarem um só membro</translation>
     </message>
     <message>
-        <source>The server rejects tables without a primary key, which the scripts contain</source>
-        <translation>O servidor recusa tabelas sem chave primária, que existem nos scripts</translation>
-    </message>
-    <message>
-        <source>Turn off sql_require_primary_key or innodb_force_primary_key</source>
-        <translation>Desative sql_require_primary_key ou innodb_force_primary_key</translation>
-    </message>
-    <message>
         <source>MyISAM is disabled on the server, but the stores use it</source>
         <translation>O servidor desativa o MyISAM, que os armazenamentos usam</translation>
-    </message>
-    <message>
-        <source>Remove MyISAM from disabled_storage_engines</source>
-        <translation>Remova MyISAM de disabled_storage_engines</translation>
     </message>
     <message>
         <source>The server is read-only</source>
@@ -1861,10 +1809,6 @@
     <message>
         <source>The character sets are correct</source>
         <translation>Os conjuntos de caracteres servem para os scripts e índices</translation>
-    </message>
-    <message>
-        <source>The server settings are correct</source>
-        <translation>sql_mode, maiúsculas/minúsculas e replicação são adequados ao produto</translation>
     </message>
     <message>
         <source>%1 or -Dsetup creates the tables</source>
@@ -2403,10 +2347,6 @@
         <translation>Adicione um segundo nó</translation>
     </message>
     <message>
-        <source>Fewer than two %1 nodes are well-known members</source>
-        <translation>Menos de dois nós %1 seriam os membros conhecidos</translation>
-    </message>
-    <message>
         <source>If all of them are down, no node can join.</source>
         <translation>Enquanto nenhum deles estiver ativo, nenhum nó pode entrar.</translation>
     </message>
@@ -2433,10 +2373,6 @@
     <message>
         <source>List only the receivers</source>
         <translation>Liste apenas os receptores</translation>
-    </message>
-    <message>
-        <source>No node is %1</source>
-        <translation>Nenhum nó é %1</translation>
     </message>
     <message>
         <source>The cluster needs every role at least once.</source>
@@ -3039,10 +2975,6 @@
         <translation>%1 e %2 abrem ambos %3</translation>
     </message>
     <message>
-        <source>%1 and %2 both open %3, and further ports: %4</source>
-        <translation>%1 e %2 abrem ambos %3 e outras portas: %4</translation>
-    </message>
-    <message>
         <source>No other service on the host may use the cluster port. The port offset does not change it.</source>
         <translation>A porta do cluster precisa de um número que nenhum outro serviço da máquina tenha; o offset não a move.</translation>
     </message>
@@ -3203,20 +3135,12 @@
         <translation>Todos os nós devem resolver todos os hosts do Hadoop, por DNS ou pelo arquivo hosts.</translation>
     </message>
     <message>
-        <source>A host name in the hosts table is missing</source>
-        <translation>Uma linha da tabela de hosts não tem nome</translation>
-    </message>
-    <message>
         <source>It would make the hosts file invalid.</source>
         <translation>Ela quebraria o arquivo hosts.</translation>
     </message>
     <message>
         <source>Remove the line</source>
         <translation>Remova a linha</translation>
-    </message>
-    <message>
-        <source>The hosts table contains %1 twice</source>
-        <translation>A tabela de hosts tem %1 duas vezes</translation>
     </message>
     <message>
         <source>Only the first line would be used.</source>
@@ -3297,18 +3221,6 @@
     <message>
         <source>The repository user is missing</source>
         <translation>O repositório não tem usuário</translation>
-    </message>
-    <message>
-        <source>The node that commits needs a user with write access.</source>
-        <translation>O nó que faz commit grava, o que poucos repositórios permitem a qualquer um.</translation>
-    </message>
-    <message>
-        <source>Choose the node that commits</source>
-        <translation>Escolha o nó que faz commit</translation>
-    </message>
-    <message>
-        <source>Commit on %1</source>
-        <translation>Deixe o commit com %1</translation>
     </message>
     <message>
         <source>No node commits</source>
@@ -4011,14 +3923,6 @@
         <translation>Reúna os dois em um só cluster e inicie um deles novamente</translation>
     </message>
     <message>
-        <source>Lost the event sync connection to %1</source>
-        <translation>A sincronização de eventos com %1 foi perdida</translation>
-    </message>
-    <message>
-        <source>Start that node, and open its event sync port</source>
-        <translation>Verifique se esse nó está em execução e abra a porta de sincronização de eventos dele</translation>
-    </message>
-    <message>
         <source>The stores may not be running</source>
         <translation>Nenhuma linha mostra que os armazenamentos estão ativos</translation>
     </message>
@@ -4096,10 +4000,6 @@
     <message>
         <source>Includes the whole product pack, which must be a zip</source>
         <translation>Põe o pacote completo em cada zip; “source” do plano deve ser um zip</translation>
-    </message>
-    <message>
-        <source>Checks the plan, the product pack and the installation folders</source>
-        <translation>Aplica as regras a todo o cluster e aos pacotes acessíveis</translation>
     </message>
     <message>
         <source>Prints one line for each issue: severity, rule, key, message, fix. Exit code 1: an error was found.</source>
@@ -4782,10 +4682,6 @@
         <translation>Os eventos estão no %1.</translation>
     </message>
     <message>
-        <source>Add it to the hosts table. For an HA nameservice, enter the active NameNode as hdfs://host:port</source>
-        <translation>Adicione-o ali. Se for um nameservice de HA, indique o NameNode ativo como hdfs://host:port</translation>
-    </message>
-    <message>
         <source>the log contains several containers, such as %1; save each in a separate file</source>
         <translation>o log é de vários contêineres, entre eles %1: salve o de cada um separadamente</translation>
     </message>
@@ -5046,14 +4942,6 @@
         <translation>Use endereços IP para todos os nós, ou nomes DNS para todos.</translation>
     </message>
     <message>
-        <source>This is correct only for a load balancer.</source>
-        <translation>Correto se for o de um balanceador de carga; caso contrário, leva no máximo a um deles.</translation>
-    </message>
-    <message>
-        <source>Enter a different host name for each node</source>
-        <translation>Dê a cada nó seu próprio nome de host ou deixe como está</translation>
-    </message>
-    <message>
         <source>the service</source>
         <translation>o serviço</translation>
     </message>
@@ -5206,20 +5094,12 @@
         <translation>%1 abre todas as fontes de dados: %2 %3</translation>
     </message>
     <message>
-        <source>This requires the package %1</source>
-        <translation>Isto precisa do pacote %1</translation>
-    </message>
-    <message>
         <source>The URL parameters turn off encryption</source>
         <translation>As opções da URL desativam a criptografia</translation>
     </message>
     <message>
         <source>Add sslrootcert with the CA certificate to the JDBC URL, or set sslmode=require</source>
         <translation>Indique o certificado da autoridade dele com sslrootcert nas opções da URL ou defina sslmode=require</translation>
-    </message>
-    <message>
-        <source>Install the package %1, and test again</source>
-        <translation>Instale o pacote %1 e teste de novo</translation>
     </message>
     <message>
         <source>%1 signed in</source>
@@ -5280,10 +5160,6 @@
     <message>
         <source>Use PostgreSQL 9.5 or newer</source>
         <translation>Use o PostgreSQL 9.5 ou mais novo</translation>
-    </message>
-    <message>
-        <source>PostgreSQL %1 is supported</source>
-        <translation>O PostgreSQL %1 é adequado ao produto</translation>
     </message>
     <message>
         <source>A standby, which the driver skips</source>
@@ -5410,20 +5286,12 @@
         <translation>As contas podem criar tabelas em todos os bancos de dados</translation>
     </message>
     <message>
-        <source>Install the packages %1, and test again</source>
-        <translation>Instale os pacotes %1 e teste de novo</translation>
-    </message>
-    <message>
         <source>Requires Java, and the JDBC driver in the plan</source>
         <translation>Precisa do Java, e do jar do driver no plano</translation>
     </message>
     <message>
         <source>Ansible ended without a message</source>
         <translation>O Ansible terminou sem dizer nada</translation>
-    </message>
-    <message>
-        <source>Ansible is not installed on this computer; run `sudo apt install ansible-core`, or `pipx install ansible-core`</source>
-        <translation>O Ansible, que faz o trabalho, não está instalado neste computador; execute `sudo apt install ansible-core` ou `pipx install ansible-core`</translation>
     </message>
     <message>
         <source>On %1, the passwords in %2 are not encrypted</source>
@@ -5553,10 +5421,6 @@
         <translation>A URL de receptor de um publicador de eventos, ou do DataPublisher de um programa próprio, conforme o protocolo. Uma conta dos nós a acompanha.</translation>
     </message>
     <message>
-        <source>To use one name for all dashboards, enter it as both host names of each node. In %1, add proxyPort=&quot;443&quot; to the HTTPS connector of each node.</source>
-        <translation>Para que um só nome leve a todos os dashboards. Dê esse nome aos nós no plano, como nome de host e nome de host de gerenciamento, e em cada um deles adicione ao conector da porta HTTPS, em %1, o atributo proxyPort=&quot;443&quot;.</translation>
-    </message>
-    <message>
         <source>Load balance the dashboards with nginx</source>
         <translation>Colocar o nginx na frente dos dashboards</translation>
     </message>
@@ -5664,36 +5528,8 @@
         <translation>Informe o caminho completo</translation>
     </message>
     <message>
-        <source>Anyone could sign in to the management console.</source>
-        <translation>Todos a conhecem, e ela abre o console e tudo o que os servidores guardam.</translation>
-    </message>
-    <message>
-        <source>Before the first start, change it in AdminUser of user-mgt.xml on all nodes; later, also in the console</source>
-        <translation>Antes da primeira inicialização, escreva outra em AdminUser de user-mgt.xml, a mesma em todos os nós; mais tarde, altere-a também no console</translation>
-    </message>
-    <message>
-        <source>Create your own key, as described in RUNBOOK.md</source>
-        <translation>Crie sua própria chave, como descrito em RUNBOOK.md</translation>
-    </message>
-    <message>
-        <source>The server still has the default private key: %1</source>
-        <translation>A chave privada do servidor é a de todos os pacotes: %1</translation>
-    </message>
-    <message>
-        <source>Anyone with a product pack could decrypt its traffic or impersonate it.</source>
-        <translation>Quem tem um pacote pode ler o que é enviado criptografado e se passar por este servidor.</translation>
-    </message>
-    <message>
         <source>Only the file permissions protect the key.</source>
         <translation>Todos a conhecem: só as permissões do arquivo protegem a chave.</translation>
-    </message>
-    <message>
-        <source>The certificate of the server has expired: %1</source>
-        <translation>O certificado do servidor expirou: %1</translation>
-    </message>
-    <message>
-        <source>The certificate of the server expires within %1 days: %2</source>
-        <translation>O certificado do servidor expira em menos de %1 dias: %2</translation>
     </message>
     <message>
         <source>Choose a supported product</source>
@@ -5867,14 +5703,6 @@
         <translation>continua em execução, com os arquivos antigos</translation>
     </message>
     <message>
-        <source>Browsers show a warning. Clients that trust only its issuer cannot send events.</source>
-        <translation>Os navegadores alertam sobre isso. Os clientes que confiam apenas no emissor dele não enviam eventos.</translation>
-    </message>
-    <message>
-        <source>Then browsers show a warning, and clients that trust only its issuer cannot send events.</source>
-        <translation>Os navegadores alertarão sobre isso. Os clientes que confiam apenas no emissor dele não enviarão eventos.</translation>
-    </message>
-    <message>
         <source>%1 is an IPv6 address, but the servers support only IPv4</source>
         <translation>%1 é um endereço IPv6; os servidores rodam apenas com IPv4</translation>
     </message>
@@ -5993,10 +5821,6 @@
     <message>
         <source>The download has a wrong checksum</source>
         <translation>O download tem uma soma de verificação incorreta</translation>
-    </message>
-    <message>
-        <source>Maven is not installed on this computer</source>
-        <translation>O Maven não está instalado neste computador</translation>
     </message>
     <message>
         <source>Maven failed. To see why, run: %1</source>
@@ -7019,10 +6843,6 @@
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>First replace the default key, as described in section 4 of the runbook. The command asks for the keystore password.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Each start needs the file password-tmp. See section 5 of the runbook.</source>
         <translation type="unfinished">Cada inicialização precisa de um arquivo password-tmp: seção 4 do runbook. {5 ?}</translation>
     </message>
@@ -7040,10 +6860,6 @@
     </message>
     <message>
         <source>To avoid them, give all analyzers the same installation folder</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Renew the certificate with the same key, as described in section 8 of RUNBOOK.md</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -7607,10 +7423,6 @@
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The password of the product&apos;s administrator, for the test event</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Commands:</source>
         <translation type="unfinished"></translation>
     </message>
@@ -7648,10 +7460,6 @@
     </message>
     <message>
         <source>Passwords</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The nodes have started. They accept the default user admin on all network interfaces.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -8089,10 +7897,6 @@
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Check the administrator&apos;s password (%1), and that this user has the permission to publish events</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Sending the event</source>
         <translation type="unfinished"></translation>
     </message>
@@ -8414,14 +8218,6 @@
     </message>
     <message>
         <source>Download them with --fetch-jars</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The default administrator password, admin, is still used on %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The default keystore password, wso2carbon, is still used on %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -8818,6 +8614,1187 @@
         <source>Add a second dashboard node</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>%1: the product pack was unpacked in %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: has moved to %2 with its settings, node ID, index and applications. %3 remains for undo; do not start its server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Checks the plan, the product pack, the keystore and the installation folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A restarting receiver loses events. Close its event ports with a temporary firewall rule until it stores events again?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The event ports stay open during restarts. To close them, use --close-event-ports.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Move these nodes to their new installation folders: %1?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keeps clients away from each restarting receiver with a temporary firewall rule. This needs root on the hosts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password of the product&apos;s administrator</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password of the cluster&apos;s keystore</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The plan has no keystore to renew. Run `das-setup keys` without --renew, or enter the nodes&apos; keystore as security/keystore</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The plan&apos;s keystore does not exist. Restore it, or remove security/keystore from the plan to create a new key pair</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Created a key pair, and entered its keystore in the plan. Keep the keystore private, and back it up.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copied the keystore into the JKS format, and entered the copy in the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The plan already has a keystore, which is not changed. To renew its certificate, use --renew.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Renewed the certificate. The key is the same, so Secure Vault and WSO2&apos;s publishers keep working.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keystore: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Certificate: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Names: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Valid until: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy the certificate to each publisher, and import it there:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The certificate cannot contain %1, because a name in it may only have letters, digits, hyphens and dots.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Creates the cluster&apos;s key pair, or renews its certificate</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Creates a keystore and its certificate file beside the plan, and enters the keystore in the plan. Without a password for it, one is generated. If the plan has a keystore, its key is never replaced, but a PKCS12 file is copied into the JKS format. This command needs Java&apos;s keytool.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Creates a new certificate for the same key, with the names of all nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The node has returned from %1 to %2. Enter that folder in the plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes have started, and listen on all network interfaces. Sign in as admin, with admin.password from the file above.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 was generated and saved in %2. Keep this file private, and back it up</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is missing, and the cluster has one already. Restore %2, or use --secrets FILE or %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 must have 5 to 30 characters and no spaces; the server refuses to sign in with any other password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>After the cluster&apos;s first start, the administrator&apos;s password in user-mgt.xml has no effect. Change it in the management console too, under Configure, Users and Roles, Change My Password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The truststore %1 is not changed, because it has its own password, format or folder; import the cluster&apos;s certificate there with keytool -importcert</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Trusts the cluster&apos;s certificate instead of WSO2&apos;s default one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Secure Vault has encrypted these passwords with the node&apos;s current key, and a different key cannot decrypt them. Enter them here as plain text in square brackets, with the new keystore password. Then deploy, and encrypt them again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A keystore in the PKCS12 format cannot be read without its password; convert it with `das-setup keys`</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The keystore password is in Secure Vault, and is not changed; make sure that it is the new keystore&apos;s</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s key pair</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s key pair is not created yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>proxyPort in catalina-server.xml and the host in the portal&apos;s designer.json are not changed; reset them if the node is no longer behind a load balancer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>analytics-config.xml has its own list of tables to purge, which is not changed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Purging stays on and deletes old events; to stop it, set purging-enable to false in analytics-config.xml of all nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The applications in %1 are not copied, because the snapshot of %2 does not list them; create it again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The web application %1 is not copied; copy it from %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The node is in %1, but the plan has %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the plan to move the node, or enter its current installation folder in the plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the administrator&apos;s password (%1), and that this user has the permission to publish events. After the cluster&apos;s first start, only the management console can change the password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The program ansible-playbook is not installed on this computer. Install the package ansible-core, or run `pipx install ansible-core`</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A temporary firewall rule keeps Thrift and binary clients away from each restarting receiver. Events can still be lost if a client&apos;s queue fills up, or if they arrive in another way.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>While a receiver restarts, the events of up to a minute can be lost without an error. Closing the event ports prevents most of that.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Events can be lost until the receivers run again. Stop the clients first if every event counts.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Searches can miss events for a while, and a running Spark script can fail.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Inspecting the nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Comparing the files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Checking the hosts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reviewing the changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Checking the running servers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Preparing the databases</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Configuring the nodes</source>
+        <translation type="unfinished">Configurando os nós</translation>
+    </message>
+    <message>
+        <source>Checking the cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Recording the deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Updating the snapshots</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot return with its old index node ID, which %2 uses now. Move its installation folder away, then deploy again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: unpack the product pack there, or choose its zip</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>stop the server of %1 first: it runs in %2, and moves to %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>cannot be given to the owner of %1; deploy as that user</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the node has moved here from %1; undo that over SSH, or run &quot;sh das-setup/node.sh undo&quot; in this folder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the node has moved to %1; use that folder instead</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: it hands its index shards to the other indexers and stops, and its original files are restored</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1; these files also change: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>starts, and rebuilds the index shards of its predecessor</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot move to %2 while the database password changes. Deploy the new password first, with the previous installation folders</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>returns to %1 with its previous settings and its current index and applications; enter that folder in the plan afterwards</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>its server did not start to hand its index shards back: the next indexer that you add takes them over</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a JSON file supports only setting a value</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Trust the cluster&apos;s certificate</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Publishers sign in over TLS, so they send no events until they trust this certificate. Copy %1 to each publisher, run this command in the folder of its truststore, and restart it. In WSO2&apos;s products, the folder is repository/resources/security, and the password is originally wso2carbon.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This publishes the dashboards, but not the management console. The dashboard nodes also connect to %1, so they must resolve that name to the load balancer and trust its certificate. Their consoles redirect to port 443, so allow the addresses of your administrators where the comment says so.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The certificate file must also contain the private key.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Install the bundles with the cluster&apos;s key pair first. The command asks for the keystore password.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>moves from %1 to %2 with its settings, node ID, index and applications; the old folder remains for undo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Some files differ between the node and the new pack. Read %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No synchronizer copies applications between these nodes. A receiver drops the events of a stream that it lacks.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 lacks applications that %2 has: %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy them from %1, unless the difference is intended</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 and %2 have different versions of applications: %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compare them with those of %1, and keep the right version on both</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The links of %1 do not use port 443 of the load balancer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>DAS Setup keeps this setting, but its links and examples use port 443.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If the load balancer listens on port 443, set proxyPort=&quot;443&quot; there, and enter its name in the portal&apos;s designer.json</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The portal of %1 fetches its gadgets from %2, port %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Unless the load balancer runs on that host, dashboards stay empty.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the name of the load balancer there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the public name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the port of the load balancer</source>
+        <translation type="unfinished">a porta do balanceador de carga</translation>
+    </message>
+    <message>
+        <source>the host name of the portal</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter %1 there. The datasource %2 is defined but not used. Users who exist only in the node&apos;s own database must be created again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Purging is on at %1, but names no table</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server reads only the tables in purge-include-tables, so it deletes nothing.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>List the tables in purge-include-tables, or set eventStore.keepDays in the plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 purges all tables, including the summaries</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The dashboards lose their history together with the raw events.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set eventStore.keepDays in the plan, which purges only the tables of raw events</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the use of purging</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the number of days to keep events</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: more settings differ from those of %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compare the file with %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nodes with the same role usually need the same settings.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Unless this is intended, make it the same as in %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: a setting differs from that of %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: %2 is missing, but %3 has it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: %2 is set, but is missing on %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: %2 is &quot;%3&quot;, but &quot;%4&quot; on %5</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: %2 has another value than on %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy it from %1, or remove it there</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: a deployment would change %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Review the change with `das-setup diff`</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The program mvn (Maven) is not installed on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The file is damaged, or its format is neither JKS nor PKCS12</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The certificate of the key %1 is damaged</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The keystore cannot be read: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A server does not start without its keystore.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the file and the keystore password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The keystore contains no private key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A server needs the private key of its certificate.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use the keystore with which the certificate was requested</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The keystore has no key with the alias %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spark and other parts of the server fail to start.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set KeyAlias in carbon.xml to one of these: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The keystore contains several private keys: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The receivers ignore the alias, and may present any of the certificates.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remove all keys but one with keytool -delete</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The key password differs from the keystore password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Thrift receiver has one setting for both, and fails to start with &quot;Cannot recover key&quot;.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give the key the password of the keystore with keytool -keypasswd</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Secure Vault needs an RSA key, and the keystore has none</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>EC and DSA keys cannot encrypt, so ciphertool.sh fails.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use a keystore with an RSA key, or turn Secure Vault off</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The key usage of the certificate does not let Secure Vault encrypt</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ciphertool.sh fails with &quot;Wrong key usage&quot;.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Request a certificate whose key usage includes dataEncipherment. Otherwise turn Secure Vault off, or set it up by hand with a separate key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cannot create a temporary folder for keytool: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 did not finish: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>keytool has failed: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Java&apos;s keytool is missing on this computer. Install Java, for example the package default-jre-headless</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password is wrong, or the file is damaged</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>is not a regular file, so %1 cannot be saved beside it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Days to &amp;keep events</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Turns on purging in analytics-config.xml, which deletes older events every night. If it is not set, the nodes keep the purging settings that they have.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Use InnoDB instead of MyISAM</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sets the category of the stores in analytics-config.xml. Group replication and many managed MySQL services refuse MyISAM. Existing tables stay unchanged.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Failover time</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sets the heartbeat timeout in hazelcast.properties, in seconds. Choose more than the longest pause of Java. With 0, DAS Setup sets no time.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Pu&amp;blic name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host name of a load balancer in front of the dashboards. Leave it empty if dashboard users connect to the nodes directly.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set the administrator&apos;s pass&amp;word</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Otherwise new nodes have the password of the product pack, which is admin.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Keystore</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The file with the cluster&apos;s private key. It replaces wso2carbon.jks on all nodes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Both databases of the plan exist</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>All %n databases of the plan exist</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The cluster needs up to %3 connections; %1 is limited to %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use InnoDB</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add prepareThreshold=0</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter their IP addresses under Host names (plan key &quot;hosts&quot;)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Correct the address under Host names, or in /etc/hosts on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add ignore_startup_parameters = extra_float_digits to pgbouncer.ini</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server settings are correct, and a test write succeeded</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server settings are correct, but no write was tested</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set the user&apos;s method to mysql_native_password or caching_sha2_password. The latter requires the plugins of MariaDB Connector/C on this computer (on Debian: libmariadb3)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The sign-in was not tested, because a plugin is missing on this computer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reinstall MariaDB Connector/C, or the portable download of DAS Setup. Details: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Let the stores use InnoDB: set eventStore/innoDb to true in the plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Group replication refuses writes to the MyISAM tables of the stores</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Galera does not replicate the MyISAM tables of the stores</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Group replication refuses writes to these MyISAM tables: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run this for each of these tables: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Group replication refuses writes to these tables without a primary key: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use a server that accepts such tables, or MySQL 8.0.23 or newer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Group replication refuses writes to tables without a primary key, which the product&apos;s script would create in %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server refuses tables without a primary key, which the product&apos;s script would create in %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Let DAS Setup create the tables with invisible keys: das-setup databases PLAN --create --tables</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>binlog_format is STATEMENT, so the server refuses writes at the isolation level READ COMMITTED, and the nodes cannot start</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set binlog_format to ROW or MIXED in my.cnf, and restart the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A test write failed: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server belongs to a Galera cluster, but some tables have no primary key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Install the Qt SQL driver QPSQL (on Debian: libqt6sql6-psql), and try again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>PostgreSQL %1 is supported, and a test write succeeded</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>PostgreSQL %1 is supported, but no write was tested</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If the database has a publication, create the tables first. Then run ALTER TABLE ... REPLICA IDENTITY FULL for each table without a primary key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The pooler %2 has no entry for the database: %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add the databases of the plan to pgbouncer.ini</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A pooler such as PgBouncer shares each server connection and its prepared statements among clients, so the nodes would lose events</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add prepareThreshold=0 to the URL parameters, or set pool_mode to session</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The test transactions did not finish in time</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A test transaction in %1 failed: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The pooler refuses connections whose JDBC URL contains currentSchema</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remove the schema from the plan, and make it the default instead: ALTER ROLE ... IN DATABASE ... SET search_path = ...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The pooler refuses the parameter extra_float_digits, which drivers before 42.7.5 send when they connect</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the spelling, or enter its IP address under Host names (plan key &quot;hosts&quot;)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Install FreeTDS and the Qt SQL driver QODBC (on Debian: tdsodbc and libqt6sql6-odbc). The portable download cannot use them, and signs in only with Java and the JDBC driver of the plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Load balancer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Fewer than two nodes with the role %1 are well-known members</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No node has the role %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the host name of the load balancer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid public name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It is the name that dashboard users enter, without https:// and without a port. The load balancer must listen on port 443.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The public name %1 leads to the node %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This works only if the load balancer runs on the host of that node.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use the name and address of the load balancer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Fail over after %1 seconds</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The failover time is not a number of seconds</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No failover time is set, and the default is ten minutes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A failover takes ten minutes or more</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If the host of the active receiver fails, no events are stored for that long.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The failover time is very short</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A pause of Java that is longer than this time splits the cluster.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1. Then run `das-setup keys`</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run `das-setup keys` to create a key pair for this cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Anyone with a product pack could decrypt the traffic or impersonate a server.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The keystore is in the PKCS12 format, which older versions of Java reject</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Java 8u192 reports &quot;Invalid keystore format&quot; for the files of current tools. DAS Setup also cannot read the certificate of a running node.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>With this keystore in the plan, run `das-setup keys` to convert it to JKS</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The certificate has expired on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The certificate expires on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Browsers warn about an expired certificate, and clients that trust only its issuer cannot send events.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The certificate lacks these names: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>HTTPS clients refuse a server whose certificate lacks its name. Dashboards stay empty without the name by which the server calls itself.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password of the key is not tested</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The contents of the keystore are not checked</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This needs the keystore password and Java&apos;s keytool.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the keystore password, which is called %1 in a secrets file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 (on %2)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its password is in Secure Vault, or has stayed on the node.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Read its expiry date on the node with keytool -list -v</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These files name another keystore than carbon.xml: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>HTTPS or the receivers present the certificate of that keystore, which may be WSO2&apos;s default one.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter your keystore in the plan, so that all files name it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The truststore lacks the server&apos;s own certificate</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server refuses TLS connections to itself and to the other nodes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter your keystore in the plan, or import its certificate with keytool -importcert</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes will have WSO2&apos;s default private key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remove this keystore from the plan, and create a key pair</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server still has WSO2&apos;s default private key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The keystore still has the default password, wso2carbon</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use %1 as the public name of a load balancer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>DAS Setup leaves this name out of the hosts files.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keep it if it is the name of a load balancer. Otherwise enter the node&apos;s own name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Purging is off, so the event store grows without limit</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Turn it on early, because purging a very large table can hang.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the number of days to keep events</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Without them, nothing is synchronized. These files are missing: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 and %2 both open %3 and %n more ports</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Set security/ownAdminLogin, so that a password is generated</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The plan keeps the default administrator password, admin</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Anyone can sign in to the management console, unless you supply admin.password with every deployment.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>user-mgt.xml contains the default administrator password, admin, on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Anyone can sign in with it, unless it was changed after the first start.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Change it in the management console, under Configure, Users and Roles, Change My Password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add it under Host names. For an HA nameservice, enter the active NameNode as hdfs://host:port</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A line under Host names has no name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is listed twice under Host names</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not a valid number of days</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The servers would delete all events.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Events may be deleted before they are summarized</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>With one day, the purge at midnight deletes all events of the day that has just ended.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keep events for two days</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Purging also deletes the old results of your Spark scripts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It applies to all tables, unless analytics-config.xml lists others.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To keep the results, list only the tables of events under purge-include-tables in analytics-config.xml</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The committing node needs a user with write access.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose the committing node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Make %1 the committing node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This receiver no longer passes its events to %1. While it is the standby, those events are lost</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start or restart any node. The receivers connect again when a node joins the cluster</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 would lack the user stores of %2 (%3). Choose the node whose settings it takes (&quot;like&quot;)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An authority has issued this certificate. Request a new one for the same key with keytool -certreq, and import it with keytool -importcert</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Request a new certificate with the same key, using keytool -certreq</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Create tables...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>administrator</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes will move to new folders</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The server of a node stops while it moves, one node at a time.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A pooler such as PgBouncer shares prepared statements among clients, so events are lost</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add the URL parameter prepareThreshold=0, then deploy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Drop the database, then run das-setup databases --create --tables, which adds the keys</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>MySQL refuses the server&apos;s writes, because its binlog_format is STATEMENT</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>MySQL&apos;s group replication refuses writes to MyISAM tables and to tables without a primary key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>PgBouncer refuses a parameter that the JDBC driver sends when it connects</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run das-setup test, which names the setting that is needed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Run das-setup test, which names the tables and the statement that corrects them</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set binlog_format to ROW or MIXED in my.cnf. Restart MySQL, then the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set eventStore/innoDb to true in the plan, then deploy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The database server refuses tables without a primary key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The database server refuses the MyISAM tables of a record store</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::AllIssues</name>
@@ -9203,9 +10180,12 @@
         <source>The nodes keep their passwords.</source>
         <translation type="unfinished"></translation>
     </message>
-    <message>
-        <source>Enter the %1 password before you deploy.</source>
-        <translation type="unfinished"></translation>
+    <message numerus="yes">
+        <source>Deploy asks for %n passwords.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -9322,6 +10302,29 @@ antes: %2</translation>
     <message>
         <source>Change %1 of %2</source>
         <translation type="unfinished">Alteração %1 de %2</translation>
+    </message>
+</context>
+<context>
+    <name>das::ClusterKeys</name>
+    <message>
+        <source>Preparing the key pair...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The key pair is not created: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Save the plan, so that its key pair can be created beside it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Complete the nodes, so that the key pair can be created</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>change of the keystore</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -9483,6 +10486,18 @@ antes: %2</translation>
     </message>
     <message>
         <source>Test event at %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sign in as the administrator, usually admin. The password is under Nodes, Security.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copies the administrator&apos;s password to the clipboard.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -9791,6 +10806,18 @@ antes: %2</translation>
         <source>%1. Empty databases get the tables from the product pack, if it has them. Nothing else changes on the server.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Choose the product pack first. It contains the scripts that create the tables.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Create the tables?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Missing databases are created, and empty databases get the tables from the product pack. Tables without a primary key get an invisible one. Nothing else changes on the server.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::DeployModel</name>
@@ -9905,6 +10932,26 @@ antes: %2</translation>
     </message>
     <message>
         <source>Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter or generate the administrator password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the keystore password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The generated passwords are not saved, so nothing was deployed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Administrator password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keystore password</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -10196,6 +11243,10 @@ antes: %2</translation>
         <source>The folder where the Hadoop hosts keep HDFS data.</source>
         <translation>A pasta onde os hosts do Hadoop guardam os dados do HDFS.</translation>
     </message>
+    <message>
+        <source>Not set</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::FieldIssue</name>
@@ -10216,6 +11267,33 @@ antes: %2</translation>
     <message>
         <source>change of %1</source>
         <translation>alteração de %1</translation>
+    </message>
+</context>
+<context>
+    <name>das::GeneratedPasswords</name>
+    <message>
+        <source>Save the plan first. Its passwords are saved when the plan is.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This password does not open the keystore, so it is not saved.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password is saved in the keyring, not in the plan.</source>
+        <translation type="unfinished">A senha é salva no chaveiro, não no plano.</translation>
+    </message>
+    <message>
+        <source>The password is saved in %1, which only you can read.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password will be saved in the keyring, or else in a private file beside the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No password is saved for this plan. Enter the one that the cluster has, or generate one for a new cluster.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10443,10 +11521,6 @@ antes: %2</translation>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Changes installation folders on this computer and keeps a backup.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Check the folders again</source>
         <translation type="unfinished"></translation>
     </message>
@@ -10525,6 +11599,22 @@ antes: %2</translation>
     </message>
     <message>
         <source>All nodes still have their previous files. Folders that were already unpacked remain.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop the server in %1 before the node moves</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>moves from %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Changes installation folders on this computer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -10746,6 +11836,85 @@ antes: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::KeyPairRows</name>
+    <message>
+        <source>Give the cluster its own ke&amp;y pair</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Otherwise each node keeps the key that it has. Every product pack contains the same one.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Optional: your own JKS or PKCS12 file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose...</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Uses a keystore that you already have.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose a keystore</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keystores (*.jks *.p12 *.pfx *.keystore);;All files (*)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Renew certificate</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Creates a new certificate for the same key, with the names of all nodes. The next deployment installs it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Certificate</source>
+        <translation type="unfinished">Certificado</translation>
+    </message>
+    <message>
+        <source>Writes the certificate file for publishers beside the keystore. A PKCS12 keystore is first copied into the JKS format.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>change of the keystore</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Convert to JKS</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Export certificate</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All nodes get this keystore. Keep it private, and back it up.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Each node keeps the key that it has.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The key pair is created beside the plan when you reach the Review page.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It is valid until %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy %1 to each publisher, and import it there:</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>das::LiveCluster</name>
     <message>
         <source>%1 was not started</source>
@@ -10962,6 +12131,20 @@ antes: %2</translation>
         <source>Nodes not checked yet</source>
         <translation type="unfinished"></translation>
     </message>
+    <message numerus="yes">
+        <source>This affects %n nodes.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Cannot sign in to %n nodes</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::NodeTable</name>
@@ -11051,6 +12234,26 @@ antes: %2</translation>
     </message>
     <message>
         <source>Add a node, or paste rows from a spreadsheet.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Security</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No load balancer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host name of a load balancer in front of the dashboards.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>seconds</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If a host stops responding, the other nodes take over after this time.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -11200,6 +12403,22 @@ antes: %2</translation>
     <message>
         <source>Sets SvnPassword in carbon.xml or in Secure Vault. It is not saved in the plan. Press Ctrl+E to show it.</source>
         <translation>Define SvnPassword em carbon.xml ou no Secure Vault. Ela não é salva no plano. Ctrl+E a mostra.</translation>
+    </message>
+    <message>
+        <source>Sets the password of AdminUser in user-mgt.xml. Press Ctrl+E to show it, or Ctrl+G in the empty field to generate one.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password of the keystore and of its key. It is not saved in the plan. Press Ctrl+E to show it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Generate a password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter it, or click + to generate one</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -11373,6 +12592,14 @@ antes: %2</translation>
         <source>%1 cannot be written</source>
         <translation type="unfinished">%1 não pode ser gravado</translation>
     </message>
+    <message>
+        <source>Load balancer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Publishes the dashboards on port 443. DAS Setup does not test it.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::PlanFiles</name>
@@ -11469,6 +12696,18 @@ antes: %2</translation>
     </message>
     <message>
         <source>change of the cluster name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>With the keystore in the plan, click Renew certificate on the Security tab of the Nodes page</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>With the keystore in the plan, click Convert to JKS on the Security tab of the Nodes page</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give the cluster its own key pair</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -11683,10 +12922,6 @@ antes: %2</translation>
         <source>Comparing</source>
         <translation type="unfinished">Comparando</translation>
     </message>
-    <message>
-        <source>No pending changes</source>
-        <translation type="unfinished"></translation>
-    </message>
     <message numerus="yes">
         <source>%n files will change</source>
         <translation type="unfinished">
@@ -11784,10 +13019,6 @@ antes: %2</translation>
         <translation>Por SSH</translation>
     </message>
     <message>
-        <source>Copies the files, starts the servers in order, and waits until they join the cluster.</source>
-        <translation>Copia os arquivos, inicia os servidores em ordem e acompanha a entrada deles no cluster.</translation>
-    </message>
-    <message>
         <source>Nodes</source>
         <translation>Nós</translation>
     </message>
@@ -11859,10 +13090,6 @@ antes: %2</translation>
     <message>
         <source>Stopping the servers and restoring the files</source>
         <translation>Parando os servidores e restaurando os arquivos</translation>
-    </message>
-    <message>
-        <source>Configuring the nodes</source>
-        <translation>Configurando os nós</translation>
     </message>
     <message>
         <source>Starting group %1 of %2</source>
@@ -12122,6 +13349,30 @@ antes: %2</translation>
         <source>Show f&amp;iles</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>C&amp;lose the event ports with a firewall rule while a receiver restarts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A restarting receiver accepts events and loses them. This temporary rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Configures the nodes and starts their servers.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Events can be lost while a receiver restarts.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Starting the deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Starting the servers</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::SandboxBanner</name>
@@ -12162,13 +13413,25 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::SelectionPanel</name>
+    <name>das::SecurityForm</name>
     <message>
-        <source>Details</source>
+        <source>The servers take the password at the cluster&apos;s first start. After that, change it in the management console first, and then here.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Select a node or a service to see its issues and ports.</source>
+        <source>&amp;Password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keystore password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copies the password to the clipboard.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -12231,10 +13494,6 @@ antes: %2</translation>
         <translation>driver no pacote</translation>
     </message>
     <message>
-        <source>No JDBC driver. Recommended: %1</source>
-        <translation>Sem driver JDBC. Recomendado: %1</translation>
-    </message>
-    <message>
         <source>Choose the JDBC driver</source>
         <translation>Escolher o jar do driver</translation>
     </message>
@@ -12248,6 +13507,10 @@ antes: %2</translation>
     </message>
     <message>
         <source>Driver: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No JDBC driver yet</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -12590,6 +13853,13 @@ antes: %2</translation>
     <message>
         <source>Review pla&amp;n</source>
         <translation>Re&amp;visar plano</translation>
+    </message>
+</context>
+<context>
+    <name>das::WizardPages</name>
+    <message>
+        <source>Incomplete</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -13135,10 +14405,6 @@ antes: %2</translation>
         <translation>a persistência do modo HA</translation>
     </message>
     <message>
-        <source>the port of the load balancer</source>
-        <translation>a porta do balanceador de carga</translation>
-    </message>
-    <message>
         <source>the symbolic link</source>
         <translation>o link simbólico</translation>
     </message>
@@ -13177,6 +14443,66 @@ antes: %2</translation>
     <message>
         <source>the use of the deployment synchronizer</source>
         <translation>o uso do sincronizador de implantação</translation>
+    </message>
+    <message>
+        <source>Clients stay with the other receiver while this one starts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deletes old events at midnight</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deletes old events</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In the mode REMOTE, the data API signs in as the administrator</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Links use the port of the load balancer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Purges all tables</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Purges only raw events, and keeps the summaries</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The administrator&apos;s password for the first start. After that, only the management console can change it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The alias of the cluster&apos;s key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s keystore</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The number of days for which events are kept</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password of the cluster&apos;s keystore</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The portal calls itself through the load balancer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The store creates InnoDB tables</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the failover time</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 </TS>
