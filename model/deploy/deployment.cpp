@@ -463,6 +463,8 @@ Result<> renewSnapshots(DeploymentRun &run)
     nodes.removeIf([&run](const QString &node) {
         return run.schedule.waves.isEmpty() || !isSnapshotFile(run.inspector.node(node).snapshot);
     });
+    if (run.isUndo()) // This tells the inspector which nodes have returned to another folder.
+        std::ignore = run.inspector.inspect(nodes);
     const QList<NodeOutput> outputs = run.inspector.takeSnapshots(nodes, {});
     for (qsizetype i = 0; i < nodes.size(); ++i) {
         const std::optional<NodeFailure> &failure = outputs[i].failure;
