@@ -82,9 +82,18 @@ void printWhatWasDone(const ClusterPlan &planBefore, const KeyPair &pair,
     else if (renewal == CertificateRenewal::Keep)
         context.printMessage(Text::tr("The plan already has a keystore, which is not changed. To "
                                       "renew its certificate, use --renew."));
-    if (renewal == CertificateRenewal::Renew)
-        context.printMessage(Text::tr("Renewed the certificate. The key is the same, so Secure "
-                                      "Vault and WSO2's publishers keep working."));
+}
+
+void printRenewalResult(const std::optional<ServerCertificate> &previous, const KeyPair &pair,
+                        const CommandContext &context)
+{
+    context.printMessage(
+        Text::tr("Renewed the certificate. The key is the same, so Secure Vault keeps working."));
+    context.printMessage(
+        isTrustedBy(pair.certificate, {KeystoreEntry{{}, false, previous}})
+            ? Text::tr(
+                  "WSO2's publishers that trust the previous certificate also accept this one.")
+            : Text::tr("Publishers must import the new certificate before you deploy it."));
 }
 
 void printKeyPair(const ClusterPlan &plan, const KeyPair &pair, const CommandContext &context)
@@ -119,6 +128,10 @@ void runKeys(CommandContext &context)
     });
     if (!password)
         return context.reportError(ExitUsage, password.error());
+    const std::optional<ServerCertificate> previous =
+        renewal == CertificateRenewal::Renew
+            ? surveyKeystoreFile(work->plan.security.keystore, *password).certificate
+            : std::nullopt;
     const Result<KeyPair> pair = provideKeyPair(work->plan, work->planFile, *password, renewal);
     if (!pair)
         return context.reportError(ExitFailure, pair.error());
@@ -131,6 +144,8 @@ void runKeys(CommandContext &context)
         }
     }
     printWhatWasDone(work->plan, *pair, renewal, context);
+    if (renewal == CertificateRenewal::Renew)
+        printRenewalResult(previous, *pair, context);
     printKeyPair(work->plan, *pair, context);
 }
 

@@ -443,7 +443,8 @@ QString renewCertificate()
            "%2 days before. Run this command, then create the bundles again, install them, and "
            "restart the servers one after another.\n\n"
            "```sh\ndas-setup keys PLAN --renew\n```\n\n"
-           "The key stays the same, so Secure Vault and WSO2's publishers keep working. If an "
+           "The key stays the same, so Secure Vault keeps working. The command says whether "
+           "publishers must import the new certificate. If an "
            "authority has issued the certificate, request a new one for the same key with "
            "`keytool -certreq` instead.\n"_s.arg(QString::number(kCertificateValidityDays),
                                                  QString::number(kExpiryWarningDays));

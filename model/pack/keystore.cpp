@@ -109,33 +109,56 @@ QStringList parseAlternativeNames(QByteArrayView list)
     return names;
 }
 
-void parseCertificateExtension(QByteArrayView extension, ServerCertificate &certificate)
+constexpr quint8 kDerBooleanTag = 0x01;
+constexpr quint8 kCertificateVersionTag = 0xA0;
+// These are the encoded object identifiers 2.5.29.15, 2.5.29.17 and 2.5.29.19.
+constexpr QByteArrayView kKeyUsageId = "\x55\x1D\x0F";
+constexpr QByteArrayView kAlternativeNamesId = "\x55\x1D\x11";
+constexpr QByteArrayView kBasicConstraintsId = "\x55\x1D\x13";
+
+/// Returns a reader for the fields of a certificate that its signature covers.
+BinaryReader certificateFields(QByteArrayView der)
 {
-    constexpr quint8 kBooleanTag = 0x01;
-    constexpr quint8 kDataEnciphermentBit = 0x10;
-    BinaryReader fields(extension);
-    const QByteArray id = readDerValue(fields).content.toByteArray().toHex();
-    DerValue field = readDerValue(fields);
-    const bool isCritical = field.tag == kBooleanTag && field.content.startsWith('\xFF');
-    if (field.tag == kBooleanTag)
-        field = readDerValue(fields);
-    BinaryReader value(field.content);
-    const QByteArrayView content = readDerValue(value).content;
-    if (id == "551d11") // 2.5.29.17, subjectAltName
-        certificate.names = parseAlternativeNames(content);
-    else if (id == "551d0f" && isCritical && content.size() > 1) // 2.5.29.15, keyUsage
-        certificate.allowsEncryption = (quint8(content[1]) & kDataEnciphermentBit) != 0;
+    BinaryReader file(der);
+    BinaryReader signedCertificate(readDerValue(file).content);
+    return BinaryReader(readDerValue(signedCertificate).content);
+}
+
+bool isDerTrue(const DerValue &value)
+{
+    return value.tag == kDerBooleanTag && value.content.startsWith('\xFF');
+}
+
+struct CertificateExtension {
+    bool isCritical = false;
+    QByteArrayView content;
+};
+
+/// Returns the extension `id` of a certificate. Its content is empty if there is no such extension.
+CertificateExtension findCertificateExtension(QByteArrayView der, QByteArrayView id)
+{
+    constexpr quint8 kExtensionsTag = 0xA3;
+    DerValue field;
+    for (BinaryReader fields = certificateFields(der); !fields.isAtEnd();)
+        field = readDerValue(fields); // The extensions are the last field.
+    BinaryReader list(field.tag == kExtensionsTag ? field.content : QByteArrayView());
+    for (BinaryReader extensions(readDerValue(list).content); !extensions.isAtEnd();) {
+        BinaryReader extension(readDerValue(extensions).content);
+        if (readDerValue(extension).content != id)
+            continue;
+        const DerValue next = readDerValue(extension);
+        BinaryReader value((next.tag == kDerBooleanTag ? readDerValue(extension) : next).content);
+        return {isDerTrue(next), readDerValue(value).content};
+    }
+    return {};
 }
 
 std::optional<ServerCertificate> parseDerCertificate(QByteArrayView der)
 {
-    constexpr quint8 kVersionTag = 0xA0;
-    constexpr quint8 kExtensionsTag = 0xA3;
+    constexpr quint8 kDataEnciphermentBit = 0x10;
     static const QByteArray rsaAlgorithmId = QByteArray::fromHex("06092a864886f70d010101");
-    BinaryReader file(der);
-    BinaryReader signedCertificate(readDerValue(file).content);
-    BinaryReader fields(readDerValue(signedCertificate).content);
-    if (readDerValue(fields).tag == kVersionTag)
+    BinaryReader fields = certificateFields(der);
+    if (readDerValue(fields).tag == kCertificateVersionTag)
         readDerValue(fields); // Skip the serial number.
     readDerValue(fields);     // Skip the signature algorithm.
     ServerCertificate certificate;
@@ -150,15 +173,23 @@ std::optional<ServerCertificate> parseDerCertificate(QByteArrayView der)
     certificate.publicKey = readDerValue(fields).content.toByteArray();
     BinaryReader publicKey(certificate.publicKey);
     certificate.hasRsaKey = readDerValue(publicKey).content.startsWith(rsaAlgorithmId);
-    while (!fields.isAtEnd()) {
-        const DerValue field = readDerValue(fields);
-        if (field.tag != kExtensionsTag)
-            continue;
-        BinaryReader list(field.content);
-        for (BinaryReader extensions(readDerValue(list).content); !extensions.isAtEnd();)
-            parseCertificateExtension(readDerValue(extensions).content, certificate);
-    }
+    certificate.names =
+        parseAlternativeNames(findCertificateExtension(der, kAlternativeNamesId).content);
+    if (const CertificateExtension usage = findCertificateExtension(der, kKeyUsageId);
+        usage.isCritical && usage.content.size() > 1)
+        certificate.allowsEncryption = (quint8(usage.content[1]) & kDataEnciphermentBit) != 0;
     return certificate.expiryTime.isValid() ? std::optional(certificate) : std::nullopt;
+}
+
+/// Returns true if Java accepts the certificate as an issuer: it has the basic constraint "CA", or
+/// is of version 1, which has no extensions (facts: vault, renewed certificate).
+bool mayIssueCertificates(const ServerCertificate &certificate)
+{
+    BinaryReader fields = certificateFields(certificate.der);
+    BinaryReader constraints(
+        findCertificateExtension(certificate.der, kBasicConstraintsId).content);
+    return readDerValue(fields).tag != kCertificateVersionTag ||
+           isDerTrue(readDerValue(constraints));
 }
 
 /// The parts of a JKS file.
@@ -292,11 +323,11 @@ bool hasJksPassword(const QByteArray &keystore, const QString &password)
 bool isTrustedBy(const ServerCertificate &certificate, const QList<KeystoreEntry> &truststore)
 {
     return std::ranges::any_of(truststore, [&certificate](const KeystoreEntry &entry) {
-        if (!entry.certificate)
-            return false;
-        return entry.certificate->subject == certificate.subject
-                   ? entry.certificate->publicKey == certificate.publicKey
-                   : entry.certificate->subject == certificate.issuer;
+        const ServerCertificate trusted = entry.certificate.value_or(ServerCertificate());
+        const bool isIssuer =
+            trusted.subject == certificate.issuer && mayIssueCertificates(trusted) &&
+            (!certificate.isSelfSigned() || trusted.publicKey == certificate.publicKey);
+        return isIssuer || trusted.der == certificate.der;
     });
 }
 

@@ -117,8 +117,12 @@ Result<QByteArray> generateKeystore(const QStringList &names, const QString &pas
     constexpr qsizetype kMaxCommonNameLength = 64; // RFC 5280, appendix A.1
     const QString subject =
         u"CN=%1, O=Analytics cluster"_s.arg(names.value(0).left(kMaxCommonNameLength));
-    const QStringList arguments{u"-genkeypair"_s, u"-keyalg"_s, u"RSA"_s, u"-keysize"_s,
-                                u"2048"_s,        u"-dname"_s,  subject};
+    // Java accepts a renewed certificate only if the one that it trusts may issue certificates
+    // (facts: vault, renewed certificate).
+    const QStringList arguments{
+        u"-genkeypair"_s, u"-keyalg"_s, u"RSA"_s,
+        u"-keysize"_s,    u"2048"_s,    u"-dname"_s,
+        subject,          u"-ext"_s,    u"BasicConstraints=ca:true,pathlen:0"_s};
     return runKeytool(arguments + keyOptions(kDefaultKeyAlias) + certificateOptions(names),
                       password)
         .and_then(keystoreWrittenBy);

@@ -300,7 +300,8 @@ private slots:
         save();
         QCOMPARE(keyIssues(),
                  u"warning keystore.names The certificate lacks these names: new.example.com\n"_s);
-        QVERIFY_EXIT(run(u"keys --renew"_s), ExitDone);
+        QVERIFY(run(u"keys --renew"_s).err.contains("also accept this one"));
+        QVERIFY(listing(u"cluster.jks"_s, kPassword).contains("CA:true"));
         QCOMPARE(certificate().publicKey, before.publicKey);
         QCOMPARE(certificate().subject, before.subject);
         QCOMPARE(certificate().names, before.names + QStringList{u"new.example.com"_s});
@@ -538,7 +539,7 @@ private slots:
             home() + kCarbonXml, "<Password>" + kPassword,
             "<Password xmlns:svns=\"a\" svns:secretAlias=\"Carbon.Security.KeyStore.Password\">"
             "password");
-        QVERIFY_EXIT(run(u"keys --renew"_s), ExitDone);
+        QVERIFY(run(u"keys --renew"_s).err.contains("must import the new certificate"));
         QVERIFY_EXIT(run(u"deploy --local"_s), ExitDone);
         QCOMPARE(contentOf(home() + kKeystore), contentOf(path(u"own.jks"_s)));
         QVERIFY(contentOf(home() + kCarbonXml).contains("\">password<"));
