@@ -249,6 +249,8 @@ void WholeWayTest::enterCluster()
 void WholeWayTest::review()
 {
     QVERIFY(m_person->driver().find(u"topologyView"_s)->isVisible());
+    QTRY_VERIFY_WITH_TIMEOUT(hasKeystoreFile(m_person->plan()), kBackgroundWorkTimeoutMs);
+    m_sample.security.keystore = m_person->plan().security.keystore;
     const PlannedChanges &changes = PlannedChanges::of(m_person->driver().session());
     QTRY_COMPARE_WITH_TIMEOUT(changes.state(), PlannedChanges::State::Ready,
                               kBackgroundWorkTimeoutMs);
