@@ -249,7 +249,7 @@ private slots:
     void new_keystore_has_all_names_and_a_saved_password()
     {
         qunsetenv(kKeystorePasswordVariable);
-        m_plan.nodes[1].managementHostName = u"no_name.example.com"_s;
+        m_plan.hosts.append({.name = u"no_name.example.com"_s, .address = m_plan.nodes[1].ip});
         save();
         const CliRun created = run(u"keys"_s);
         QVERIFY_EXIT(created, ExitDone);

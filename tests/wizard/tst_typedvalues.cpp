@@ -54,7 +54,10 @@ private slots:
         QCOMPARE(user.plan().cluster.domain, u"web-shop.das.domain"_s);
 
         const QString folder = otherCluster + u" 2"_s;
-        QCOMPARE(readFile(folder + u"/Web shop 2.dasplan"_s).value_or(""), planToJson(user.plan()));
+        ClusterPlan saved = user.plan();
+        QCOMPARE(saved.security.keystore, folder + u"/Web shop 2.jks"_s);
+        saved.security.keystore = u"Web shop 2.jks"_s;
+        QCOMPARE(readFile(folder + u"/Web shop 2.dasplan"_s).value_or(""), planToJson(saved));
         QCOMPARE(user.driver().find<QLineEdit>(u"writeFolderEdit"_s)->text(),
                  folder + u"/bundles"_s);
         QVERIFY(QDir(otherCluster).isEmpty());
