@@ -300,7 +300,7 @@ constexpr Setting kClusterSettings[]{
     {.key = "publicName"_L1,
      .accessor = kPlainFieldAccessor<&ClusterSettings::publicName>,
      .presence = OmittedIfDefault,
-     .label = QT_TRANSLATE_NOOP("das", "Pu&blic name"),
+     .label = QT_TRANSLATE_NOOP("das", "P&ublic name"),
      .help = QT_TRANSLATE_NOOP(
          "das", "The host name of a load balancer in front of the dashboards. Leave it empty if "
                 "dashboard users connect to the nodes directly.")},

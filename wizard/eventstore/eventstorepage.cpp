@@ -45,9 +45,10 @@ EventStorePage::EventStorePage(PlanSession &session)
     addDatabaseRow();
     m_innoDbRow = m_form->addRow();
     m_innoDbRow->addCheckBox(u"eventStore/innoDb"_s, u"innoDbCheck"_s);
-    m_form->addRow()
-        ->addSpinBox(u"eventStore/keepDays"_s, u"keepDaysEdit"_s)
+    FormRow *keepDaysRow = m_form->addRow();
+    keepDaysRow->addSpinBox(u"eventStore/keepDays"_s, u"keepDaysEdit"_s)
         ->setSpecialValueText(tr("Not set"));
+    keepDaysRow->setExplanation(tr("The servers permanently delete older events every night."));
     addAdvancedRows();
     m_form->addGap();
     m_form->addWidget(m_hostsPanel);
