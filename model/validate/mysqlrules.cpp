@@ -390,10 +390,10 @@ const DatabaseType *serverTypeOfDriverClass(const ConnectionRuleContext &context
 
 void checkDriverClassMatchesServer(const ConnectionRuleContext &context)
 {
-    const DatabaseType *driverType = driverTypeOf(context.input.plan, context.connection);
-    if (driverType == nullptr)
+    const DatabaseType &connectionType = *context.connection.type;
+    // A URL for another known server gets that server's class, whatever the plan says.
+    if (driverTypeOf(context.input.plan, context.connection) != &connectionType)
         return;
-    const DatabaseType &connectionType = *driverType;
     if (const DatabaseType *type = serverTypeOfDriverClass(context);
         type != nullptr && type != &connectionType)
         context.addIssue(
