@@ -85,7 +85,9 @@ private slots:
     {
         const CliRun run = runCliCommand({u"sample"_s, u"--product"_s, u"wso2ei-6.1.1"_s});
         QCOMPARE(run.exitCode, int(ExitDone));
-        QCOMPARE(run.out, planToJson(samplePlan(Pattern::MinimumHa, u"wso2ei-6.1.1"_s)));
+        ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2ei-6.1.1"_s);
+        plan.security.ownAdminPassword = true;
+        QCOMPARE(run.out, planToJson(plan));
     }
 
     void unsupported_pattern_is_refused_with_the_supported_ones()

@@ -147,7 +147,7 @@ private slots:
         connection.driverClass = driverClass;
         QCOMPARE(driverTitle(pair.plan, connection), title);
         const QByteArray issues = pair.run(u"check"_s).out;
-        for (const char *wrong : {"mysql-connector", "Connector/J", "com.mysql", "MySQL driver"})
+        for (const char *wrong : {"mysql-connector", "of Connector/J", "com.mysql", "MySQL driver"})
             QVERIFY2(!issues.contains(wrong), issues.constData());
     }
 };

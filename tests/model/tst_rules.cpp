@@ -628,7 +628,8 @@ void TestRules::every_rule_has_a_test_row()
 {
     if (m_covered.isEmpty())
         QSKIP("needs the rows of each_mistake_is_reported_and_its_fix_resolves_it");
-    m_covered.insert(u"pattern.unsupported"_s); // has the test above
+    m_covered.insert(u"pattern.unsupported"_s);     // has the test above
+    m_covered.insert(u"security.admin-password"_s); // It needs a pack, so tst_packrules has it.
     // What jars hold is a matter of tst_jars.
     m_covered +=
         {u"jar.unreadable"_s, u"mysql.driver-jar.not-a-driver"_s, u"sync.client-jars.no-bundle"_s};

@@ -99,7 +99,7 @@ private slots:
 
         QCOMPARE(QFile::permissions(m_secretsFile) & 0x77, QFile::Permissions());
         const QJsonObject secrets = QJsonDocument::fromJson(contentOf(m_secretsFile)).object();
-        QCOMPARE(secrets.size(), 2);
+        QCOMPARE(secrets.size(), 3);
         for (const QJsonValue password : secrets) {
             QVERIFY(password.toString().size() > 15);
             QVERIFY(commandLinesWith(password.toString()).isEmpty());
