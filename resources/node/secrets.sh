@@ -542,7 +542,7 @@ END {
             if (i in is_password)
                 print prefix i "__ " secret[i]
     } else {
-        printf "%s", mode == "hide" || mode == "compare" ? result : filled(mode == "again" ? result : edited)
+        printf "%s", (mode == "hide" || mode == "compare" ? result : filled(mode == "again" ? result : edited))
     }
 }'
 
