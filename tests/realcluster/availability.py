@@ -84,6 +84,10 @@ class Availability(EventPair):
 
     # Helpers
 
+    def admin_password(self):
+        """The sample of an earlier version keeps the product's password."""
+        return super().admin_password() if 'security' in self.plan else 'admin'
+
     def add_node(self, number, *roles):
         host = self.hosts[f'node{number}'] = Host(self.folder, number, self.store.java)
         host.run(f'install -d -o {SERVER_USER} /tmp/requests')
