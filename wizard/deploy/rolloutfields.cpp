@@ -130,7 +130,7 @@ void RolloutFields::addServerFields()
     auto *grid = qobject_cast<QGridLayout *>(layout());
     grid->addWidget(m_makesDatabases, 2, 2, 1, 4, Qt::AlignLeft);
     m_closesEventPorts = new QCheckBox(
-        RolloutTarget::tr("C&lose the event ports with a firewall rule while a receiver restarts"));
+        RolloutTarget::tr("Close the event &ports with a firewall rule while a receiver restarts"));
     m_closesEventPorts->setObjectName(u"rolloutEventPortsCheck"_s);
     setHelp(*m_closesEventPorts,
             RolloutTarget::tr("A restarting receiver accepts events and loses them. This temporary "
