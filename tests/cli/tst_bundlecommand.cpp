@@ -390,7 +390,9 @@ private slots:
             QCOMPARE(object.keys(),
                      QStringList({u"added"_s, u"diff"_s, u"node"_s, u"path"_s, u"removed"_s}));
             QCOMPARE(object[u"node"_s].toString(), u"indexer1"_s);
-            QVERIFY(object[u"diff"_s].toString().startsWith(u"--- a/indexer1/"_s));
+            const bool isNew = object[u"path"_s].toString().endsWith("/hazelcast.properties"_L1);
+            QVERIFY(object[u"diff"_s].toString().startsWith(isNew ? u"--- /dev/null"_s
+                                                                  : u"--- a/indexer1/"_s));
         }
         QCOMPARE(runCliCommand({u"diff"_s, m_plan, u"--node"_s, u"nobody"_s}).exitCode,
                  int(ExitUsage));

@@ -150,7 +150,8 @@ private slots:
     /// A value that is left out is missed, but for those that have a meaning when they are absent.
     void only_optional_keys_may_be_omitted()
     {
-        QStringList optional{u"cluster/wellKnownMembers"_s,
+        QStringList optional{u"cluster/failoverSeconds"_s,
+                             u"cluster/wellKnownMembers"_s,
                              u"connections/main/driverClass"_s,
                              u"connections/main/driverJar"_s,
                              u"connections/main/urlOptions"_s,
