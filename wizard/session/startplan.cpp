@@ -29,14 +29,15 @@ QList<Pattern> supportedPatterns(const QString &productId)
     return profile != nullptr ? profile->patterns : QList<Pattern>{Pattern::FullyDistributed};
 }
 
-/// Creates a fresh plan, and copies into it the name, the jar paths and the product pack that the
-/// user chose in `previousPlan`.
+/// Creates a fresh plan, and copies into it the name, the jar paths, the keystore and the product
+/// pack that the user chose in `previousPlan`.
 ClusterPlan createPlanKeepingFiles(const ClusterPlan &previousPlan, const QString &productId,
                                    Pattern pattern)
 {
     ClusterPlan plan = createInitialPlan(pattern, productId);
     copyJarSettings(previousPlan, plan);
     plan.source = previousPlan.source;
+    plan.security.keystore = previousPlan.security.keystore;
     plan.name = previousPlan.name;
     if (!plan.name.isEmpty())
         plan.cluster.domain = previousPlan.cluster.domain;
