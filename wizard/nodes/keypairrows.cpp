@@ -65,7 +65,8 @@ void KeyPairRows::addCertificateRow()
     QPushButton *renewButton = newButton(tr("Renew certificate"), u"renewCertificateButton"_s);
     setHelp(*renewButton, tr("Creates a new certificate for the same key, with the names of all "
                              "nodes. The next deployment installs it."));
-    m_certificateRow->addField(tr("Certificate"), renewButton, u"security/certificate"_s);
+    m_certificateRow->addField(tr("Certificate"), renewButton, u"security/certificate"_s,
+                               kUserNameFieldChars);
     renewButton->setAccessibleName(renewButton->text());
     m_exportButton = m_certificateRow->addButton({}, u"exportCertificateButton"_s);
     setHelp(*m_exportButton, tr("Writes the certificate file for publishers beside the keystore. "
