@@ -77,7 +77,7 @@ bool isSameKeystore(const QByteArray &first, const QByteArray &second);
 bool hasJksPassword(const QByteArray &keystore, const QString &password);
 
 /// Returns true if Java accepts `certificate` with a truststore of these entries. That is the case
-/// if they contain its issuer, or a certificate with the same subject and key
+/// if they contain the certificate itself, or its issuer with the basic constraint "CA"
 /// (facts: vault, renewed certificate).
 bool isTrustedBy(const ServerCertificate &certificate, const QList<KeystoreEntry> &truststore);
 
