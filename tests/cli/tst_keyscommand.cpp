@@ -570,8 +570,9 @@ private slots:
         static const QRegularExpression defaultPassword(
             uR"(wso2carbon\.jks(?s:(?!</KeyStore>).){0,300}(Password>|Pass=.)wso2carbon)"_s);
         int namingFiles = 0;
-        for (QDirIterator original(m_plan.source, {u"*.xml"_s}, QDir::Files,
-                                   QDirIterator::Subdirectories);
+        // The other servers of Enterprise Integrator have their own keystores.
+        const QString server = m_plan.source + u'/' + profileById(product)->analyticsFolder();
+        for (QDirIterator original(server, {u"*.xml"_s}, QDir::Files, QDirIterator::Subdirectories);
              original.hasNext();) {
             const QString name = original.next().mid(m_plan.source.size());
             const auto hasDefault = [](const QString &file) {

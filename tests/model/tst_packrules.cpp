@@ -55,6 +55,8 @@ PackSurvey goodSurvey()
     survey.productId = kNewest;
     survey.driverJarByDatabaseType = {{u"mysql"_s, u"mysql-connector-java-5.1.49-bin.jar"_s}};
     survey.installedJarNames = QStringList{kSvnKit.name, kTrilead.name};
+    survey.keystore.survey.certificate =
+        ServerCertificate{QDateTime::currentDateTimeUtc().addYears(1)};
     return survey;
 }
 
@@ -406,7 +408,8 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
             home(p, packs, 2).hasDefaultKeystorePassword = true;
         });
     row("keystores with defects",
-        {u"error pack.vault-key nodes/1/home"_s, u"warning pack.keystore nodes/0/home"_s},
+        {u"error pack.vault-key nodes/1/home"_s, u"warning pack.keystore nodes/0/home"_s,
+         u"hint cluster.vault.executors cluster/secureVault"_s},
         u"RSA key"_s, [home](ClusterPlan &p, PackSurveys &packs) {
             p.cluster.secureVault = true;
             home(p, packs, 0).keystore.isMissingFromTruststore = true;
