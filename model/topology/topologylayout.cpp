@@ -128,7 +128,8 @@ void addDashboardUsers(TopologyDiagram &diagram, const CardGroup &group, const Q
     int port = group.httpsPort;
     if (loadBalancer) {
         QRectF cardRect({}, cardSize({*loadBalancer}, CardStyle::Full));
-        cardRect.setWidth(std::min(cardRect.width(), rect.width()));
+        // The card may reach into the gaps beside a narrow group, but not into the next column.
+        cardRect.setWidth(std::min(cardRect.width(), rect.width() + 1.5 * kColumnGap));
         cardRect.moveTopLeft({x - cardRect.width() / 2, line.y2()});
         addCard(diagram, *loadBalancer, CardStyle::Full, cardRect);
         addArrow(diagram, u"flow:balance"_s, line);

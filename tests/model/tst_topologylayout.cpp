@@ -138,7 +138,8 @@ QString brokenRule(const TopologyDiagram &diagram, const ClusterPlan &plan)
                     return boxes[i].id + u" overlaps "_s + boxes[k].id;
     }
     for (const DiagramBox &card : cards)
-        if (std::ranges::none_of(
+        if (card.id != kBalancerBox &&
+            std::ranges::none_of(
                 groups, [&card](const DiagramBox &group) { return holds(group.rect, card.rect); }))
             return card.id + u" is in no group"_s;
     for (const DiagramText &text : diagram.texts) {
