@@ -365,7 +365,7 @@ QList<RunbookStep> balancerSteps(const ProductProfile &profile, const ClusterPla
          Text::tr("This publishes the dashboards, but not the management console. The "
                   "dashboard nodes also connect to %1, so they must resolve that name to the "
                   "load balancer and trust its certificate. Their consoles redirect to port 443, "
-                  "so allow the addresses of your administrators where the comment says so.")
+                  "so allow the addresses of your administrators at the comment below.")
              .arg(plan.cluster.publicName),
          {},
          nginxLines(profile, plan)},

@@ -51,8 +51,8 @@ private slots:
             QTest::newRow(name) << profileWith(content) << message;
         };
         row("unknown element", "<files/>", u"x.xml:3: unknown element <files>"_s);
-        row("unknown kind", "<file path='a' kind='json'/>",
-            u"x.xml:3: there is no kind \"json\""_s);
+        row("unknown kind", "<file path='a' kind='yaml'/>",
+            u"x.xml:3: there is no kind \"yaml\""_s);
         row("unknown edit", "<file path='a' kind='xml'><delete/></file>",
             u"x.xml:3: there is no edit <delete>"_s);
         row("unknown attribute", "<file path='a' kind='xml' mode='1'/>",
