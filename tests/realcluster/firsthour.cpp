@@ -83,7 +83,7 @@ private slots:
     void cluster_page_shows_the_active_and_the_standby_node()
     {
         m_typist.advanceToPage(u"cluster"_s);
-        const auto *view = driver().find<DiagramView>(u"clusterView"_s);
+        auto *view = driver().find<DiagramView>(u"clusterView"_s);
         const auto hasNode = [view](QLatin1StringView duty) {
             return std::ranges::any_of(view->cards(), [duty](const DiagramBox &card) {
                 return card.label.contains("Running"_L1) && card.label.contains(duty);
@@ -92,6 +92,8 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(hasNode("Active"_L1) && hasNode("Standby"_L1),
                                  test::kBackgroundWorkTimeoutMs);
         QVERIFY(driver().find(u"openConsoleButton"_s)->isEnabled());
+        view->selectCard(u"node:node1"_s); // The screenshot then shows the issues of this node.
+        QVERIFY(driver().find(u"showLogButton"_s)->isEnabled());
     }
 
     void test_event_is_stored_and_indexed()

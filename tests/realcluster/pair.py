@@ -336,3 +336,11 @@ class FirstHour(SmallCluster):
         logs = [read_log(host.root / 'opt/wso2das-3.1.0/repository/logs/wso2carbon.log') for host in self.pair]
         expect('both servers have started', all(STARTED_MESSAGE in log for log in logs))
         expect('one server has seen the other one join', any('Member joined' in log for log in logs))
+        homes = [host.root / 'opt/wso2das-3.1.0' for host in self.pair]
+        expect('no node has the default administrator password',
+               not any(b'<Password>admin<' in (home / 'repository/conf/user-mgt.xml').read_bytes() for home in homes))
+        keystore = 'repository/resources/security/wso2carbon.jks'
+        with zipfile.ZipFile(self.pack) as pack:
+            original = pack.read(f'wso2das-3.1.0/{keystore}')
+        keystores = {(home / keystore).read_bytes() for home in homes}
+        expect("both nodes have the cluster's own key pair", len(keystores) == 1 and original not in keystores)
