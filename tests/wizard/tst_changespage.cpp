@@ -199,10 +199,11 @@ private slots:
         SampleWizard sample;
         sample.openChanges();
         const auto *notes = sample.driver.find<QLabel>(u"reviewNotes"_s);
-        QVERIFY(notes->text().contains(u"Enter the MySQL password"_s));
+        QVERIFY(notes->text().contains(u"Deploy asks for 2 passwords"_s));
         QVERIFY(sample.driver.isNextEnabled());
-        sample.driver.session().setSecrets(
-            {{kDatabasePasswordName, u"a"_s}, {kSvnPasswordName, u"b"_s}});
+        auto secrets = sample.driver.session().secrets(); // It has the generated password.
+        secrets.insert({{kDatabasePasswordName, u"a"_s}, {kSvnPasswordName, u"b"_s}});
+        sample.driver.session().setSecrets(secrets);
         QTRY_COMPARE(notes->text(), u"Compared with the original files of the product pack."_s);
     }
 

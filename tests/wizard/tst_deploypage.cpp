@@ -147,6 +147,7 @@ private slots:
         const QString out = sample.path(u"out"_s);
         ClusterPlan plan = sample.driver.session().plan();
         plan.source = sample.driver.session().resolvePath(plan.source);
+        plan.security = {}; // The test replaces all secrets, including the generated ones.
         sample.driver.fill(u"writeFolderEdit"_s, out);
         const auto create = [&](const QString &password) {
             sample.driver.session().setSecrets(
