@@ -20,7 +20,7 @@ struct PendingChanges {
     QList<PendingFileChange> files = {};
     bool changesStartCommand = false;
     std::optional<FolderMove> move = {}; ///< Set if the node moves to another installation folder.
-    bool replacesAdminPassword = false; ///< True if a configured node gets another one.
+    bool replacesAdminPassword = false;  ///< True if a configured node gets another one.
 
     bool hasEffect(EditEffect effect) const;
 };
