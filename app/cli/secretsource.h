@@ -18,7 +18,7 @@ Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requi
                             const QStringList &optionalPasswordNames = {});
 
 /// Generates the password `name`, saves it in the secrets file beside the plan, and tells the user
-/// where it is. Fails if that file cannot be written.
+/// the path of that file. Fails if the file cannot be written.
 Result<QString> generateAndSavePassword(const QString &name, const CommandContext &context);
 
 /// Returns the SSH user's password from the file of --secrets or from the keyring, or an empty

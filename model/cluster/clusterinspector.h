@@ -86,7 +86,8 @@ private:
     QHash<QString, NodePlan> m_nodes;
     QHash<QString, QString> m_inventoryNames;
     QHash<QString, QString> m_earlierHomes;
-    QHash<QString, QString> m_currentHomes; ///< Where the last inspection has found each node.
+    /// The installation folder that the last inspection found, by node ID.
+    QHash<QString, QString> m_currentHomes;
     QHash<QString, NodeChanges> m_emptyChanges;
     QHash<QString, QByteArray> m_scriptCache;
     QHash<QString, RemoteLog> m_logs;

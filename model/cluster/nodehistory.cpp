@@ -58,7 +58,8 @@ void addEntry(const Record &entry, NodeHistory &history)
     for (const auto &[key, value] : entry) {
         const KnownNode node = knownNodeOf(value);
         if (key == "node"_L1 && !history.nodes.contains(node)) {
-            history.nodes.removeIf([&node](const KnownNode &known) { // It has moved.
+            // A node that has moved to a new folder replaces its earlier entry.
+            history.nodes.removeIf([&node](const KnownNode &known) {
                 return known.id == node.id && known.address == node.address;
             });
             history.nodes.append(node);

@@ -25,7 +25,8 @@ QString keystoreHashOf(const ClusterPlan &plan);
 QList<DeploymentRecord> deploymentRecords(const ClusterPlan &plan);
 
 /// Returns true if a node of `plan` is known to have an administrator's password of its own, from
-/// its files on this computer or from a recorded deployment. A generated one would not be that one.
+/// its files on this computer or from a recorded deployment. The node would reject a newly
+/// generated password.
 bool hasAdminPasswordAlready(const ClusterPlan &plan, const ProductProfile &profile);
 
 /// Records which nodes a run has changed or restored. A failure to save is only logged.

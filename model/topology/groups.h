@@ -34,8 +34,9 @@ struct ClusterGroups {
     CardGroup dashboards;
     CardGroup nodesWithoutRole;
     CardGroup eventStore;
-    CardGroup sharedServices;              ///< The other database servers, and Subversion.
-    std::optional<Card> loadBalancer = {}; ///< It is drawn in front of the dashboard users.
+    CardGroup sharedServices; ///< The other database servers, and Subversion.
+    /// The card of the load balancer, if the plan has a public name.
+    std::optional<Card> loadBalancer = {};
 };
 
 /// Returns the groups of `plan`. `profile` is nullptr if the product is not supported.

@@ -5,7 +5,7 @@
 #   the file, and cannot be computed without the encrypted keys.
 # - Of a JKS truststore, it prints everything but the checksum, from which the password could be guessed.
 # - Of a PKCS #12 file, it prints only the first two bytes, which show the format, and the last twenty, which contain a random salt.
-# It prints nothing for any other kind of file.
+# The function prints nothing for any other kind of file.
 print_certificates() { # FILE
     as_owner od -A n -v -t u1 "$1" 2>/dev/null | awk '
         function number(size,    value) { for (value = 0; size-- > 0;) value = value * 256 + byte[++at]; return value }
