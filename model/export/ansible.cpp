@@ -29,8 +29,10 @@ const QString kSettings = u"settings.yml"_s;
 const QString kStepPlaybook = u"step.yml"_s;
 const QString kProgressPlugin = u"callback_plugins/das_progress.py"_s;
 const QByteArray kRunbookNote =
-    "\n**With Ansible**, the playbooks do sections 3, 5 and 7: see `../README.md`. The bundles are "
-    "`../bundles/HOST.zip`. They contain no passwords: Ansible adds them when it sends a bundle.\n";
+    "\n"
+    "**With Ansible**, the playbooks carry out sections 3, 5 and 7 for you. See `../README.md`. "
+    "The bundles are `../bundles/HOST.zip`. They contain no passwords: Ansible adds them when it "
+    "sends a bundle.\n";
 
 QByteArray resource(const QString &name)
 {

@@ -245,15 +245,16 @@ struct ClientRow {
 };
 constexpr const char *kSendEvents = QT_TRANSLATE_NOOP("das", "Send events");
 constexpr const char *kSendEventsNote =
-    QT_TRANSLATE_NOOP("das", "Enter one of these URLs as the receiver URL in your event publisher. "
-                             "Add a user and password that exist on the nodes.");
+    QT_TRANSLATE_NOOP("das", "Enter one of these URLs as the receiver URL in your event "
+                             "publisher. Also enter the name and password of a user who exists on "
+                             "the nodes.");
 // Enterprise Integrator calls its integrator the ESB profile.
 constexpr const char *kFromEsb = QT_TRANSLATE_NOOP("das", "Send events from the ESB");
 constexpr const char *kFromEsbNote = QT_TRANSLATE_NOOP(
-    "das", "On every ESB node, replace this property in "
-           "MessageFlowConfigurationPublisher.xml and MessageFlowStatisticsPublisher.xml. "
-           "Both are in repository/deployment/server/eventpublishers. Enter a user of the "
-           "analytics nodes there.");
+    "das", "On every ESB node, replace this property in MessageFlowConfigurationPublisher.xml and "
+           "MessageFlowStatisticsPublisher.xml. Both are in "
+           "repository/deployment/server/eventpublishers. In both files, also enter a user who "
+           "exists on the analytics nodes.");
 constexpr const char *kEsbStatistics = QT_TRANSLATE_NOOP("das", "Collect statistics in the ESB");
 constexpr std::array kClients{
     ClientRow{"wso2das-"_L1, kSendEvents, kSendEventsNote, publisherUrls},
@@ -275,11 +276,12 @@ constexpr std::array kClients{
                                        "the database password, then restart API Manager."),
               statisticsSource},
     ClientRow{"wso2is-analytics-"_L1, QT_TRANSLATE_NOOP("das", "Send events from Identity Server"),
-              QT_TRANSLATE_NOOP("das", "On every Identity Server node, replace this property in "
-                                       "IsAnalytics-Publisher-wso2event-AuthenticationData.xml and "
-                                       "IsAnalytics-Publisher-wso2event-SessionData.xml. Both are "
-                                       "in repository/deployment/server/eventpublishers. Enter a "
-                                       "user of the analytics nodes there."),
+              QT_TRANSLATE_NOOP("das",
+                                "On every Identity Server node, replace this property in "
+                                "IsAnalytics-Publisher-wso2event-AuthenticationData.xml and "
+                                "IsAnalytics-Publisher-wso2event-SessionData.xml. Both are in "
+                                "repository/deployment/server/eventpublishers. In both files, also "
+                                "enter a user who exists on the analytics nodes."),
               receiverProperty},
     ClientRow{"wso2is-analytics-"_L1,
               QT_TRANSLATE_NOOP("das", "Publish sign-ins and sessions from Identity Server"),
@@ -330,9 +332,10 @@ QList<RunbookStep> clientSteps(const ProductProfile &profile, const ClusterPlan 
         const QString text = row.text(profile, plan);
         QString note = Text::tr(row.note);
         if (text.contains("{tcp:"_L1))
-            note += u' ' + Text::tr("Keep all addresses in one pair of braces. With two pairs, "
-                                    "every event counts twice. Send events only to receivers: "
-                                    "other nodes acknowledge them too, but discard them.");
+            note +=
+                u' ' + Text::tr("Keep all addresses in one pair of braces, because with two pairs "
+                                "every event is counted twice. Send events only to receivers. "
+                                "Other nodes acknowledge events too, but then discard them.");
         steps.append({RunbookTopic::Clients, Text::tr(row.title), note, {}, text});
     }
     steps.removeIf([](const RunbookStep &step) { return step.text.isEmpty(); });
@@ -362,15 +365,16 @@ QList<RunbookStep> balancerSteps(const ProductProfile &profile, const ClusterPla
     return {
         {RunbookTopic::Clients,
          Text::tr("Load balance the dashboards with nginx"),
-         Text::tr("This publishes the dashboards, but not the management console. The "
-                  "dashboard nodes also connect to %1, so they must resolve that name to the "
-                  "load balancer and trust its certificate. Their consoles redirect to port 443, "
-                  "so allow the addresses of your administrators at the comment below.")
+         Text::tr("This publishes the dashboards, but not the management console. The dashboard "
+                  "nodes also connect to %1, so they must resolve that name to the load balancer "
+                  "and trust its certificate. Their management consoles redirect to port 443, so "
+                  "allow the IP addresses of your administrators where the comment in the "
+                  "configuration shows it.")
              .arg(plan.cluster.publicName),
          {},
          nginxLines(profile, plan)},
         {RunbookTopic::Clients,
-         Text::tr("Or with HAProxy"),
+         Text::tr("Alternative: load balance the dashboards with HAProxy"),
          Text::tr("The certificate file must also contain the private key."),
          {},
          haproxyLines(profile, plan)}};

@@ -34,7 +34,9 @@ QString tablesOf(const ProductProfile &profile, const ClusterPlan &plan)
 QString toFillIn(const QString &title, const QString &commands)
 {
     static const QRegularExpression begin(u"^(?=.)"_s, QRegularExpression::MultilineOption);
-    return u"\n# %1: replace HOST with the server, and remove the # signs.\n"
+    return u"\n"
+           "# %1: replace HOST with the address of the database server, and uncomment the "
+           "commands.\n"
            "echo 'Enter the host of %1 in this script' >&2\n"_s.arg(title) +
            QString(commands).replace(begin, u"# "_s);
 }
@@ -68,12 +70,13 @@ QString databasesScript(const ProductProfile &profile, const ClusterPlan &plan)
     QString script = u"#!/bin/sh\n"
                      "# Creates the databases and tables of the cluster. Run it once, before the "
                      "first start.\n"
-                     "# Usage: sh databases.sh HOME    an installation folder or unpacked pack\n"
+                     "# Usage: sh databases.sh HOME\n"
+                     "# HOME is an installation folder or an unpacked product pack. Its SQL "
+                     "scripts create the tables.\n"
                      "set -e\n"
                      "here=$(CDPATH='' cd -- \"$(dirname -- \"$0\")\" && pwd -P)\n"
                      "cd -- \"${1:?enter an installation folder or unpacked pack}%1\"\n"
-                     "trap 'stty echo 2>/dev/null || :' EXIT\n"
-                     "\n"
+                     "trap 'stty echo 2>/dev/null || :' EXIT\n\n"
                      "ask() { # SERVER, USER\n"
                      "    printf 'Password for %s: ' \"$1\" >&2\n"
                      "    stty -echo 2>/dev/null || :\n"

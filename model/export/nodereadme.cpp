@@ -71,11 +71,11 @@ QString introduction(const ProductProfile &profile, const ClusterPlan &plan, con
 {
     const QStringList roles = roleNames(node.roles);
     return u"# %1\n\n"_s.arg(markdownText(node.id)) +
-           wrapMarkdown(u"This bundle sets up %1 on %2 (%3) for the cluster %4. "
-                        "It contains **passwords**: keep it private, and delete it when you are "
-                        "done."_s.arg(profile.title, markdownText(node.ip),
-                                      roles.isEmpty() ? u"no role"_s : roles.join(u", "_s),
-                                      markdownCode(plan.cluster.domain)));
+           wrapMarkdown(u"This bundle sets up %1 on %2 (%3) for the cluster %4. It contains "
+                        "**passwords**: keep it private, and delete it once the "
+                        "node runs."_s.arg(profile.title, markdownText(node.ip),
+                                           roles.isEmpty() ? u"no role"_s : roles.join(u", "_s),
+                                           markdownCode(plan.cluster.domain)));
 }
 
 QString requiredDatabases(const ClusterPlan &plan, const NodePlan &node)
@@ -179,7 +179,8 @@ QString startRequirements(const ProductProfile &profile, const ClusterPlan &plan
     if (!changes.unchangedFiles && node.templateNodeId.isEmpty())
         text += missingJars(profile, plan);
     if (!linkCommands(profile, plan, node).isEmpty())
-        text += u"- Spark needs symbolic links. `check` shows how to create the missing ones.\n"_s;
+        text += u"- Spark needs symbolic links. `node.sh check` shows how to create the missing "
+                "ones.\n"_s;
     text += machineLearnerHint(profile, node);
     for (const QString &note : changes.notes)
         text += wrapMarkdown(u"- Note: "_s + markdownText(note));
@@ -215,13 +216,14 @@ QString updateSteps(const NodePlan &node, const FolderMove &move)
     return u"\n## Update\n\n"_s +
            wrapMarkdown(u"Unpack the updated product pack as %2 for the server's user, but do not "
                         "start it. It gets the settings, node ID, index and applications of %1, "
-                        "which remains for `undo`. Update one node at a time. Run as the server's "
-                        "user, or as root if the service or a symbolic link must follow:"_s.arg(
-                            markdownCode(move.from), markdownCode(move.to))) +
+                        "which remains for `undo`. Update one node at a time. Run as the "
+                        "server's user, or as root if a service or a symbolic link must change "
+                        "too:"_s.arg(markdownCode(move.from), markdownCode(move.to))) +
            u"\n```sh\numask 077; unzip -q %1 -d %2 && cd %2\n"_s.arg(
                shellQuoted(node.id + u".zip"_s), shellQuoted(node.id)) +
-           commentedCommand(node, u"check"_s, u"lists what this host lacks"_s) +
-           commentedCommand(node, u"restart --install"_s, u"stops, moves and starts the server"_s) +
+           commentedCommand(node, u"check"_s, u"checks whether this host is ready"_s) +
+           commentedCommand(node, u"restart --install"_s,
+                            u"stops the server, moves the node, and starts it again"_s) +
            u"```\n"_s;
 }
 
@@ -243,10 +245,13 @@ QString installSteps(const NodePlan &node, const NodeChanges &changes,
     text += topFolder ? unpackLines(node, *topFolder) + u"cd %1\n"_s.arg(shellHome(node))
                       : u"umask 077; unzip -q %1 -d %2 && cd %2\n"_s.arg(
                             shellQuoted(node.id + u".zip"_s), shellQuoted(node.id));
-    text += commentedCommand(node, u"check"_s, u"lists what this host lacks"_s);
+    text += commentedCommand(node, u"check"_s, u"checks whether this host is ready"_s);
     if (!topFolder)
-        text += commentedCommand(node, u"install"_s, u"shows the changes, asks, keeps a backup"_s);
-    return text + commentedCommand(node, u"start"_s, u"waits until the server has started"_s) +
+        text += commentedCommand(node, u"install"_s,
+                                 u"lists the changes, then installs them with a backup"_s);
+    return text +
+           commentedCommand(node, u"start"_s,
+                            u"starts the server, and waits until it has started"_s) +
            u"```\n"_s;
 }
 
@@ -257,9 +262,9 @@ QString vaultStep(const ProductProfile &profile, const ClusterPlan &plan, const 
     return u'\n' +
            wrapMarkdown(
                u"**Secure Vault:** after `install` and before `start`, encrypt the passwords as "
-               "below. Each start needs the keystore password in the file `password-tmp` "
-               "in that folder, which the server deletes. A service needs it in "
-               "`password-persist`. Afterwards, `undo` needs `--force`."_s) +
+               "below. Each start needs the keystore password in the file `password-tmp` in that "
+               "folder. The server deletes the file. For a service, name it `password-persist`. "
+               "Afterwards, `undo` needs `--force`."_s) +
            u"\n```sh\n(%1)\n```\n"_s.arg(cipherToolCommand(profile, shellHome(node)));
 }
 
@@ -268,11 +273,12 @@ QString laterSteps(const ProductProfile &profile, const NodePlan &node, bool isW
     const QString undo = isWholePack
                              ? u"To undo the installation, stop the server and delete the folder."_s
                              : u"After `stop`, `undo` restores the previous files."_s;
-    return u"\n## Later\n\n"_s +
+    return u"\n"
+           "## Manage the server\n\n"_s +
            wrapMarkdown(u"In the installation folder, run `sh das-setup/node.sh` with `status`, "
                         "`stop` or `restart`. %1 The log is `%2`."_s.arg(undo, logFile(profile))) +
-           wrapMarkdown(u"To start the server at boot, run this beside the zip. Root must run only "
-                        "a copy that root unzipped:"_s) +
+           wrapMarkdown(u"To start the server at boot, run this next to the zip. As root, use "
+                        "only a copy that root unzipped:"_s) +
            u"\n```sh\n%1\n```\n"_s.arg(serviceCommands(node));
 }
 

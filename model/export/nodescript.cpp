@@ -65,8 +65,10 @@ QString flagAssignment(QLatin1StringView variable, bool isSet)
 /// Returns a shell function that calls a command once for each of `lines`, its arguments.
 QString callTable(QLatin1StringView name, QLatin1StringView arguments, const QStringList &lines)
 {
-    QString table =
-        u"\n# Runs COMMAND %2 for each row.\n%1() { # COMMAND\n    :\n"_s.arg(name, arguments);
+    QString table = u"\n"
+                    "# Calls COMMAND once for each line below, with the arguments %2.\n"
+                    "%1() { # COMMAND\n"
+                    "    :\n"_s.arg(name, arguments);
     for (const QString &line : lines)
         table += u"    \"$1\" "_s + line + u'\n';
     return table + u"}\n"_s;

@@ -85,7 +85,7 @@ QString servicesTable(const ProductProfile *profile, const ClusterPlan &plan,
     for (const TopologyService &service : topologyServices(plan, profile, state))
         rows.append({u"<b>%1</b>"_s.arg(escaped(service.title)), escaped(service.host),
                      escaped(service.link), escaped(service.detail)});
-    return table(u"Services"_s, {u"Service"_s, u"Host"_s, u"Protocol and port"_s, u"There"_s},
+    return table(u"Services"_s, {u"Service"_s, u"Host"_s, u"Protocol and port"_s, u"Details"_s},
                  rows);
 }
 

@@ -24,11 +24,16 @@ QString nodesTable(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QString table =
         u"# %1, cluster %2\n\n"
-        "How to start this cluster. Each node has a bundle, `NODE.zip`, with its changed files and "
-        "a `das-setup/README.md`. The bundles contain passwords. This folder does not. In the "
-        "commands below, replace `NODE` with the name of the node.\n\n"
-        "| node | address | roles | installation folder |\n| --- | --- | --- | --- |\n"_s.arg(
-            profile.title, markdownCode(plan.cluster.domain));
+        "This runbook explains how to set up and start the cluster by hand. Follow sections 1 to "
+        "6 in order. You need sections 7 and 8 only later.\n\n"
+        "Each node has a bundle, `NODE.zip`, which contains its changed files, the script "
+        "`das-setup/node.sh` and the instructions `das-setup/README.md`. The bundles contain "
+        "passwords, so keep them private. This folder contains no passwords.\n\n"
+        "In the commands below, replace `NODE` with the name of the node, and `PLAN` with the "
+        "path of the plan file. The server's user is the Linux user who owns the installation "
+        "folder (DAS_HOME) and runs the server.\n\n"
+        "| node | address | roles | installation folder |\n"
+        "| --- | --- | --- | --- |\n"_s.arg(profile.title, markdownCode(plan.cluster.domain));
     for (const NodePlan &node : plan.nodes) {
         table += u"| %1 | %2 | %3 | %4 |\n"_s.arg(markdownText(node.id), markdownText(node.ip),
                                                   roleNames(node.roles).join(u", "_s),
@@ -58,7 +63,7 @@ QString databaseLines(const ProductProfile &profile, const ClusterPlan &plan)
                      pools > databases ? u", plus as many for the index data"_s : QString(),
                      QString::number(plan.nodes.size()), limit) +
                  QString::number(pools * kConnectionsPerPool * plan.nodes.size()) +
-                 u". Add some for Spark on the analyzers.\n"_s;
+                 u". Spark on the analyzers needs some more connections.\n"_s;
     }
     return lines;
 }
@@ -95,9 +100,9 @@ QString syncLines(const ClusterPlan &plan)
     const QUrl parsed(plan.deploymentSync.url);
     const QString url = parsed.userInfo().isEmpty() ? plan.deploymentSync.url
                                                     : parsed.toDisplayString(QUrl::RemoveUserInfo);
-    return u"- Subversion 1.7 or later at %1. For a new cluster the folder must be **empty**. "
-           "The plan's user needs permission to commit. Only %2 commits. Every node needs "
-           "the two SVN client libraries; an `svn` command does not replace them.\n"_s.arg(
+    return u"- Subversion 1.7 or later at %1. For a new cluster the folder must be **empty**. The "
+           "Subversion user of the plan needs permission to commit. Only %2 commits. Every node "
+           "needs the two SVN client libraries; an `svn` command does not replace them.\n"_s.arg(
                markdownText(url), markdownText(plan.deploymentSync.autoCommitNode));
 }
 
@@ -131,33 +136,37 @@ QString prerequisites(const ProductProfile &profile, const ClusterPlan &plan)
 {
     return u"\n"
            "## 1. Requirements\n\n"
-           "On every node:\n\n- JDK "_s +
+           "Every node needs:\n\n"
+           "- JDK "_s +
            (profile.traits.needsJava8 ? u"8"_s : u"7 or 8"_s) +
-           u", and `JAVA_HOME` for the server's user. 4 GB of memory for the "
-           "server, 2 GB more for Spark on analyzers.\n"
-           "- The product pack of exactly this version, unpacked into the installation "
-           "folder and **never started**%1.\n"
-           "- Apply WSO2's security updates to the pack first, because the pack as it was "
+           u", with `JAVA_HOME` set for the server's user.\n"
+           "- 4 GB of memory for the server. Analyzers need 2 GB more for Spark.\n"
+           "- The product pack (the zip from WSO2) of exactly this version, unpacked into the "
+           "installation folder and **never started**%1.\n"
+           "- WSO2's security updates. Apply them to the pack first, because the pack as it was "
            "downloaded has known critical vulnerabilities.\n"
            "- Synchronized clocks (NTP), also on the database and Hadoop hosts.\n"
-           "- The host names in the bundle's `das-setup/hosts`, in DNS or `/etc/hosts`.\n"
-           "%3- %4 in `%2`. The bundle contains it if the plan contains the jar.\n"
-           "- Open ports, as in `ports.csv`.\n"
-           "- The same new key pair and administrator password on all nodes: section 4.\n\n"
-           "To find out what is missing, run `sh das-setup/node.sh check` from each bundle "
-           "on its node.\n\n"
-           "Other servers:\n\n"_s.arg(
+           "- Entries in DNS or `/etc/hosts` for the host names that the bundle lists in "
+           "`das-setup/hosts`.\n"
+           "%3- %4 in `%2`. If you have added the driver's jar to the plan, the bundle installs "
+           "it.\n"
+           "- Firewall rules that open the ports listed in `ports.csv`.\n"
+           "- A new key pair and administrator password, which all nodes share. See section "
+           "4.\n\n"
+           "To find out what a host is missing, unzip its bundle there and run `sh "
+           "das-setup/node.sh check`.\n\n"
+           "The cluster also needs these servers:\n\n"_s.arg(
                profile.traits.indexNodeIdPaths.isEmpty()
                    ? QString()
-                   : u". The first start writes the node's id to `%1`. Never copy this "
-                     "file to another node. If you install a node **again**, restore its "
-                     "old file: otherwise its part of the index is lost"_s.arg(
+                   : u". The first start writes the node's ID to `%1`. Never copy this file to "
+                     "another node. If you install a node **again**, restore its old file: "
+                     "otherwise its part of the index is lost"_s.arg(
                          profile.traits.indexNodeIdPaths.join(u"` or `"_s)),
                profile.driverFolder,
                readsSparkLocalIp(profile)
                    ? QString()
-                   : u"- On analyzers, no network interface added later, such as docker0. "
-                     "Spark would use its address.\n"_s,
+                   : u"- On analyzers: no network interface that was added later, such as "
+                     "docker0, because Spark would use its address.\n"_s,
                driversOf(plan)) +
            databaseLines(profile, plan) + hadoopLines(profile, plan) + syncLines(plan) +
            balancerLines(plan);
@@ -247,16 +256,17 @@ QString setupOption(const ProductProfile &profile, const ClusterPlan &plan)
         return {};
     QString text =
         u"\n"
-        "Create them before the first start. Otherwise the server creates the "
-        "registry's tables with the script for MySQL 5.6.\n\n"
+        "Create the tables before the first start. Otherwise the server creates the registry's "
+        "tables with the script for MySQL 5.6.\n\n"
         "### Alternative: create the tables with `-Dsetup`\n\n"
-        "On MySQL 5.6 and MariaDB, %1 add `-Dsetup` to the **first** start command of "
-        "**every** node. It creates the tables in all empty databases.\n\n"
-        "Start the first node alone until the shared tables exist (%2). Then start the "
-        "others. If a script fails, drop the database and create it again.\n"_s.arg(
+        "This works %1. Add `-Dsetup` to the **first** start command of **every** node. The "
+        "server then creates the tables in all empty databases.\n\n"
+        "Start the first node alone until the shared tables exist (%2). Then start the others. "
+        "If a script fails, drop the database and create it again.\n"_s.arg(
             profile.traits.hasMySqlStrictModeScript
-                ? u"and only there:"_s
-                : u"or on later servers without NO_ZERO_DATE in `sql_mode`:"_s,
+                ? u"only on MySQL 5.6 and MariaDB"_s
+                : u"on MySQL 5.6 and MariaDB, and on later versions of MySQL without NO_ZERO_DATE "
+                  "in `sql_mode`"_s,
             profile.traits.startupWaitsForPeers ? u"`SHOW TABLES` lists them"_s
                                                 : u"its log contains `WSO2 Carbon started in`"_s);
     if (profile.id == u"wso2das-3.0.1"_s)
@@ -273,7 +283,9 @@ QString databases(const ProductProfile &profile, const ClusterPlan &plan,
 {
     return u"\n## 2. Databases\n"_s + databasesTable(plan) +
            sections(plan, steps, {RunbookTopic::Databases}) +
-           u"\nTo create them by hand, run the commands in this script.\n"_s +
+           u"\n"
+           "To create the databases by hand instead, open `databases.sh` and run its commands "
+           "one by one.\n"_s +
            setupOption(profile, plan) + sections(plan, steps, {RunbookTopic::EventStore}) +
            purgingSection(profile, plan);
 }
@@ -282,10 +294,11 @@ QString configuration(const ClusterPlan &plan, const QList<RunbookStep> &steps)
 {
     return u"\n"
            "## 3. Configure every node\n\n"
-           "Stop the server. Run the commands as the server's user, in the folder of the "
-           "zip. `install` rejects files that somebody edited. You can run it again at any "
-           "time.\n\n"
-           "For a whole pack (`bundle --full`), follow its `das-setup/README.md` instead.\n"_s +
+           "If the node's server is running, stop it first. Run the commands as the server's "
+           "user, in the folder that contains the bundle. `install` refuses to overwrite files "
+           "that were edited by hand. You can safely run it again at any time.\n\n"
+           "If a bundle contains the whole pack (`das-setup bundle --full`), follow its "
+           "`das-setup/README.md` instead.\n"_s +
            sections(plan, steps, {RunbookTopic::Files, RunbookTopic::Names, RunbookTopic::Link});
 }
 
@@ -311,12 +324,15 @@ QString start(const ProductProfile &profile, const ClusterPlan &plan,
     QString text =
         u"\n"
         "## 5. Start\n\n"
-        "Run the commands as the server's user, in the folder of the zip. Root must run `node.sh` "
-        "only from a copy that root unzipped.\n\n"
-        "Follow the steps in this order. `node.sh start` returns when its server has started. "
-        "Within a step, start the next node before that, in another terminal%1.\n"_s.arg(
+        "Run the commands as the server's user, in the folder that contains the bundle. As root, "
+        "run only a copy of `node.sh` that root unzipped, because the server's user can change "
+        "any other copy.\n\n"
+        "Follow the steps in this order. `node.sh start` waits until its server has started. If "
+        "a step has several nodes, use one terminal for each node, and do not wait for the "
+        "command to finish before you start the next one%1.\n"_s.arg(
             profile.traits.startupWaitsForPeers
-                ? u": a server waits for the second one of its role"_s
+                ? u". A server finishes its start only after a second node with its role has "
+                  "joined"_s
                 : QString());
     if (const std::optional<Role> role = plan.cluster.wellKnownMembers)
         text += u"\n"
@@ -345,16 +361,21 @@ QString logOptions(const ClusterPlan &plan)
 QString goodLog(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QString text =
-        u"\n## 6. Check the logs\n\n"
-        "`das-setup status` asks the nodes, and does this for you. For logs that you copied from "
-        "other hosts:\n\n"
-        "```sh\ndas-setup status PLAN%1\n```\n\n"
-        "To check them yourself, open `%2` on each node. Start at its last "
-        "`Starting WSO2 Carbon...`. Expect these lines:\n\n"
-        "| line | where | means |\n| --- | --- | --- |\n"
+        u"\n"
+        "## 6. Check the logs\n\n"
+        "`das-setup status PLAN` connects to the nodes and checks their logs for you. If you "
+        "have copied the logs to this computer instead, run:\n\n"
+        "```sh\n"
+        "das-setup status PLAN%1\n"
+        "```\n\n"
+        "To check the logs yourself, open `%2` on each node, and read from the last line that "
+        "contains `Starting WSO2 Carbon...`. Expect these lines:\n\n"
+        "| line | logged by | meaning |\n"
+        "| --- | --- | --- |\n"
         "| `Clustering has been enabled` | every node | clustering is on |\n"
-        "| `Cluster domain:` %3 | every node | the same on all nodes |\n"
-        "| `Using %4 based membership management scheme` | every node | |\n"
+        "| `Cluster domain:` %3 | every node | the domain must be the same on all nodes |\n"
+        "| `Using %4 based membership management scheme` | every node | how the node finds the "
+        "other members |\n"
         "| `Member joined [...]: /ADDRESS:PORT` | nodes that started earlier | another node has "
         "joined |\n"
         "| `WSO2 Carbon started in N sec` | every node | the server has started |\n"
@@ -364,30 +385,36 @@ QString goodLog(const ProductProfile &profile, const ClusterPlan &plan)
     if (plan.nodesWith(Role::Receiver).size() > 1)
         text +=
             u"| `Became CEP HA Active Member`, `Became CEP HA Passive Member` | receivers | one "
-            "each |\n"_s;
+            "receiver is active, and another one is the standby |\n"_s;
     return text +
-           u"\nThese lines show an issue:\n\n"
-           "| line | means |\n| --- | --- |\n"
+           u"\n"
+           "These lines show an issue:\n\n"
+           "| line | meaning |\n"
+           "| --- | --- |\n"
            "| `Error in activating analytics data service` | an event store cannot be reached |\n"
-           "| `Access denied for user`, `Communications link failure` | database: wrong user, "
-           "address or firewall |\n"
+           "| `Access denied for user`, `Communications link failure` | the database user, "
+           "password or address is wrong, or a firewall blocks the connection |\n"
            "| `No Repository found for type svn` | the SVN client libraries are missing |\n"
-           "| `Invalid default value for 'REG_CREATED_TIME'` | the script for MySQL 5.6 ran on a "
-           "later server |\n"
-           "| `Elected this member ... as the Coordinator node` on two nodes | split brain: check "
-           "domain, addresses and cluster port |\n"
-           "| `Waiting for N [...] task executor nodes...` without `All task servers activated` | "
-           "start the second node of this role; if it runs, restart this one |\n"_s;
+           "| `Invalid default value for 'REG_CREATED_TIME'` | the script for MySQL 5.6 was run "
+           "on a later version of MySQL |\n"
+           "| `Elected this member ... as the Coordinator node` on two nodes | split brain: the "
+           "nodes have formed separate clusters; check the cluster domain, the addresses and the "
+           "cluster port |\n"
+           "| `Waiting for N [...] task executor nodes...` without `All task servers activated` "
+           "| the node is waiting for a second node with its role; start that node, or restart "
+           "this one if both are running |\n"_s;
 }
 
 QString undoSection(const ClusterPlan &plan)
 {
     const QString text =
-        u"\n## 7. Undo\n\n"
-        "`node.sh undo` restores the files as they were before the last deployment. If "
-        "files were edited since, it needs `--force` and keeps a copy of them. "
-        "Databases are never deleted.\n\n"
-        "A whole pack has no backup: remove its installation folder instead.\n"_s +
+        u"\n"
+        "## 7. Undo\n\n"
+        "`node.sh undo` restores the files as they were before the last deployment. If files "
+        "were edited after that deployment, add `--force`, which keeps a copy of the edited "
+        "files. Databases are never deleted.\n\n"
+        "A bundle with the whole pack creates no backup. To undo it, stop the server and delete "
+        "the installation folder.\n"_s +
         vaultRestoreHint(plan);
     return text + commandBlocks(plan, restoreCommands(plan));
 }
@@ -397,12 +424,15 @@ QString keyPairText(const ClusterPlan &plan)
 {
     if (hasKeystoreFile(plan))
         return u"The bundles install the cluster's keystore, and add its certificate to the "
-               "truststore. Publishers must import that certificate, as `clients.md` describes.\n"_s;
-    return u"This plan has no keystore, so each node keeps its key. Every product pack has the "
-           u"same "
-           "one. To give the cluster its own key pair, run this command. Then create the bundles "
-           "again, and install them.\n\n"
-           "```sh\ndas-setup keys PLAN\n```\n"_s +
+               "truststore. Publishers must import that certificate, as `clients.md` "
+               "describes.\n"_s;
+    return u"This plan has no keystore, so each node keeps its current key pair. The key pair of "
+           "the product pack is not secret, because every download contains the same one. To "
+           "give the cluster its own key pair, run this command. Then create the bundles again, "
+           "and install them.\n\n"
+           "```sh\n"
+           "das-setup keys PLAN\n"
+           "```\n"_s +
            (plan.cluster.secureVault
                 ? u"\nDo this before you encrypt the passwords, because a new key cannot decrypt "
                   "them.\n"_s
@@ -414,8 +444,8 @@ QString adminPasswordText(const ClusterPlan &plan)
 {
     const QString source =
         plan.security.ownAdminPassword
-            ? u"The bundles set the administrator's password. Whoever created them has it as the "
-              "secret `admin.password`."_s
+            ? u"The bundles set the administrator's password. The person who created the bundles "
+              "has it, as the secret `admin.password`."_s
             : u"Unless the bundles were created with the secret `admin.password`, new nodes have "
               "the administrator password `admin`. To replace it, set `security/ownAdminLogin` in "
               "the plan and create the bundles again."_s;
@@ -437,26 +467,29 @@ QString replaceDefaults(const ProductProfile &profile, const ClusterPlan &plan,
 /// key).
 QString renewCertificate()
 {
-    return u"\n## 8. Renew the certificate\n\n"
+    return u"\n"
+           "## 8. Renew the certificate\n\n"
            "A certificate from `das-setup keys` expires after %1 days, and `das-setup status` "
-           "warns "
-           "%2 days before. Run this command, then create the bundles again, install them, and "
-           "restart the servers one after another.\n\n"
-           "```sh\ndas-setup keys PLAN --renew\n```\n\n"
+           "warns %2 days before. Run this command, then create the bundles again, install them, "
+           "and restart the servers one after another.\n\n"
+           "```sh\n"
+           "das-setup keys PLAN --renew\n"
+           "```\n\n"
            "The key stays the same, so Secure Vault keeps working. The command says whether "
-           "publishers must import the new certificate. If an "
-           "authority has issued the certificate, request a new one for the same key with "
-           "`keytool -certreq` instead.\n"_s.arg(QString::number(kCertificateValidityDays),
-                                                 QString::number(kExpiryWarningDays));
+           "publishers must import the new certificate. If a certificate authority has issued "
+           "the certificate, request a new one for the same key with `keytool -certreq` "
+           "instead.\n"_s.arg(QString::number(kCertificateValidityDays),
+                              QString::number(kExpiryWarningDays));
 }
 
 QString clientSignInText(const ClusterPlan &plan)
 {
     if (!plan.security.ownAdminPassword)
         return {};
-    return u"\nThe cluster refuses the default password `admin`, which WSO2's clients and samples "
-           "use. Give each client the secret `admin.password` instead, or create a user for it in "
-           "the management console.\n"_s;
+    return u"\n"
+           "The cluster refuses the default password `admin`, which WSO2's clients and samples "
+           "use. Give each client the administrator's password (the secret `admin.password`) "
+           "instead, or create a user for the client in the management console.\n"_s;
 }
 
 } // namespace
@@ -479,9 +512,9 @@ QString clientNotes(const ProductProfile &profile, const ClusterPlan &plan)
     return steps.isEmpty()
                ? QString()
                : u"# Clients of %1\n\n"
-                 "How to connect clients to the cluster %2. If you use your own "
-                 "keystores, both sides must trust each other's certificate.\n"_s.arg(
-                     profile.title, markdownCode(plan.cluster.domain)) +
+                 "This document explains how to connect clients to the cluster %2. If you use "
+                 "your own keystores, the clients and the nodes must trust each other's "
+                 "certificates.\n"_s.arg(profile.title, markdownCode(plan.cluster.domain)) +
                      clientSignInText(plan) + sections(plan, steps, {RunbookTopic::Clients});
 }
 

@@ -62,8 +62,8 @@ RunbookStep makeIndexFolder(const ProductProfile &profile, const ClusterPlan &pl
     if (plan.eventStore.kind == EventStoreKind::HBase && profile.traits.hasAnalyticsFileSystem)
         commands.append({{}, u"hdfs dfs -mkdir -p /_data && hdfs dfs -chown ACCOUNT /_data"_s});
     return {RunbookTopic::EventStore, Text::tr("Create the index folder in HDFS"),
-            Text::tr("Run once, as HDFS superuser. Replace ACCOUNT with the servers' user, which "
-                     "must be the same on every node."),
+            Text::tr("Run this command once, as the HDFS superuser. Replace ACCOUNT with the user "
+                     "who runs the servers. It must be the same user on every node."),
             commands};
 }
 
@@ -72,8 +72,9 @@ RunbookStep makeDatabases(const ClusterPlan &plan)
     const QString home = plan.nodes.isEmpty() ? u"HOME"_s : shellHome(plan.nodes.first());
     return {RunbookTopic::Databases,
             Text::tr("Create the databases"),
-            Text::tr("Run once, in the cluster folder. The host needs the %1 client and an "
-                     "installation folder.")
+            Text::tr("Run this command once, in the folder that contains this runbook. The host "
+                     "needs the %1 client, and an installation folder from which the script reads "
+                     "the table definitions.")
                 .arg(serverTitle(plan, plan.connection())),
             {{{}, u"sh %1 %2"_s.arg(kDatabasesScript, home)}}};
 }
@@ -81,7 +82,8 @@ RunbookStep makeDatabases(const ClusterPlan &plan)
 RunbookStep putBundles(const ClusterPlan &plan)
 {
     return {RunbookTopic::Files, Text::tr("Install the bundles"),
-            Text::tr("Copy each zip to its node, then run this there. It keeps a backup."),
+            Text::tr("Copy each bundle to its node, and run this command there. It keeps a backup "
+                     "of the files that it replaces."),
             onEach(plan.nodes, [](const NodePlan &node) {
                 return u"umask 077; unzip -q %1 -d %2 && %3"_s.arg(
                     shellQuoted(node.id + u".zip"_s), shellQuoted(node.id),
@@ -113,7 +115,8 @@ RunbookStep createLinks(const ProductProfile &profile, const ClusterPlan &plan)
             commands.append({node.id, lines.join(u'\n')});
     }
     return {RunbookTopic::Link, Text::tr("Create the symbolic links"),
-            Text::tr("Only needed if node.sh has no permission to create them. Run as root."),
+            Text::tr("Spark needs these links. If node.sh does not have permission to create "
+                     "them, run this as root."),
             commands};
 }
 
@@ -130,7 +133,8 @@ RunbookStep encryptPasswords(const ProductProfile &profile, const ClusterPlan &p
 RunbookStep makeServices(const ClusterPlan &plan)
 {
     QString note =
-        Text::tr("Each server becomes a systemd service. Use systemctl to start and stop it.");
+        Text::tr("These commands make each server a systemd service. Afterwards, use systemctl to "
+                 "start and stop it.");
     if (plan.cluster.secureVault)
         note += u' ' + Text::tr("Save the keystore password in the file password-persist.");
     return {RunbookTopic::Service, Text::tr("Start the servers at boot"), note,
@@ -165,11 +169,12 @@ QString groupNote(const ClusterPlan &plan, const QList<NodePlan> &group, bool is
     const QString committer = plan.deploymentSync.autoCommitNode;
     if (plan.deploymentSync.kind == SyncKind::Svn && group.size() > 1 &&
         group.first().id == committer)
-        notes.append(
-            Text::tr("Start %1 first: it creates the folder in Subversion.").arg(committer));
+        notes.append(Text::tr("Start %1 first, because it creates the folder in Subversion.")
+                         .arg(committer));
     if (group.size() > 1 && isFirst)
-        notes.append(Text::tr("At the very first start, start %1 alone. Start the others when it "
-                              "logs \"Cluster initialization completed\".")
+        notes.append(Text::tr("When the cluster starts for the first time, start the other nodes "
+                              "only after %1 has logged \"Cluster initialization "
+                              "completed\".")
                          .arg(group.first().id));
     else if (group.size() > 1)
         notes.append(Text::tr("Start these nodes together."));
@@ -191,8 +196,9 @@ QList<RunbookStep> runbookSteps(const ProductProfile &profile, const ClusterPlan
         nameMailServer(profile),
         {RunbookTopic::Names,
          Text::tr("Add the host names"),
-         Text::tr("Add them to /etc/hosts on every node, or to DNS. If a host cannot resolve its "
-                  "own name, \"node.sh check\" prints one more line."),
+         Text::tr("Add these lines to /etc/hosts on every node, or add the names to DNS. If a "
+                  "host cannot resolve its own name, \"node.sh check\" prints another line for "
+                  "you to add."),
          {},
          QString::fromUtf8(hostsLines(plan))},
         createLinks(profile, plan),

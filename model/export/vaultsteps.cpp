@@ -36,12 +36,14 @@ QString vaultStartHint(const ProductProfile &profile, const ClusterPlan &plan)
         return {};
     const QString folder = profile.analyticsFolder();
     return u"With Secure Vault, each start needs the keystore password in the file `password-tmp` "
-           u"in "
-           "%1. The server deletes it. To create it, run this, enter the password, then press "
-           "Enter and Ctrl+D:\n\n"
-           "```sh\n(umask 077; cat >password-tmp)\n```\n\n"
-           "To keep the password, name the file `password-persist`. On Windows, add `.txt`.\n"_s
-               .arg(folder.isEmpty() ? u"the installation folder"_s : u"`%1`"_s.arg(folder));
+           "in %1. The server deletes the file when it starts. To create the file, run this "
+           "command in that folder, enter the password, then press Enter and Ctrl+D:\n\n"
+           "```sh\n"
+           "(umask 077; cat >password-tmp)\n"
+           "```\n\n"
+           "If you name the file `password-persist` instead, the server does not delete it. On "
+           "Windows, add `.txt` to the name.\n"_s.arg(
+               folder.isEmpty() ? u"the installation folder"_s : u"`%1`"_s.arg(folder));
 }
 
 QString vaultRestoreHint(const ClusterPlan &plan)

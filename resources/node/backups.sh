@@ -106,7 +106,7 @@ find_backups() {
     for backup in "$backups" "$backups"/*Z-*; do
         [ -d "$backup" ] || continue
         if [ ! -r "$backup" ] || [ ! -x "$backup" ]; then
-            refuse "$backup cannot be read: give it to its user first: chown -R $owner '$backups'"
+            refuse "$backup cannot be read. To correct its owner, run: chown -R $owner '$backups'"
         fi
         [ "$backup" != "$backups" ] || continue
         newest=${backup##*/}
@@ -221,7 +221,7 @@ find_if_pending() { # CURRENT NEXT PATH
     "$2") is_pending=0 ;;
     "$1") is_pending=1 ;;
     *)
-        complain "$home/$3 was edited meanwhile"
+        complain "$home/$3 was edited while this command was running"
         is_pending=0
         [ "$side" = files ]
         ;;

@@ -35,7 +35,7 @@ check_space() { # FOLDER
     free=$(print_free_megabytes "$1")
     report free_megabytes "$free"
     if [ "$free" -lt "${needed_megabytes:-0}" ]; then
-        failed "$1 has $free MB free, but $needed_megabytes MB are needed: make room there"
+        failed "$1 has $free MB free, but $needed_megabytes MB are needed: free some disk space"
     elif [ "$free" -lt 2048 ]; then
         warned "$1 has $free MB free: free at least 2 GB for logs, indexes and Spark"
     else
@@ -53,7 +53,7 @@ check_missing_home() {
     elif [ "$user" = 0 ]; then
         failed "$parent_folder is on a read-only file system: make it writable"
     else
-        failed "$user_name may not create $home: choose another installation folder, or set the user that runs the servers to use sudo"
+        failed "$user_name may not create $home: choose another installation folder, or enter the user who runs the servers, so that sudo is used"
     fi
 }
 
@@ -64,7 +64,7 @@ check_present_home() {
 check_link() { # LINK KIND
     inspect_link "$@"
     case $link_state-$is_for_deployment in
-    ready-*) passed "$1 exists, as Spark needs it" ;;
+    ready-*) passed "$1, which Spark needs, exists" ;;
     missing-1) passed "the symbolic link $1 will be created" ;;
     *) failed "$link_advice" ;;
     esac
@@ -99,7 +99,7 @@ check_limits() {
         warned "ps is missing: install procps. Otherwise the launcher may start a second server"
     fi
     if [ "$(timedatectl show -p NTPSynchronized --value 2>/dev/null)" = no ]; then
-        warned "the clock is not synchronized: run an NTP client, here as on all other nodes"
+        warned "the clock is not synchronized: run an NTP client on this host and on all other nodes"
     fi
 }
 
@@ -133,7 +133,7 @@ check_own_name() {
     host_name=$(uname -n)
     advice="this host cannot resolve its own name: add the line \"${own_address:-$address} $host_name\" to /etc/hosts"
     if [ -n "$(lookup "$host_name")" ]; then
-        passed "the name of this host, $host_name, has an address"
+        passed "the name of this host, $host_name, resolves to an address"
     elif [ -n "$manages_hosts" ]; then
         passed "the name of this host, $host_name, will be added to the hosts file"
     elif [ "$runs_spark" = 1 ]; then
@@ -151,7 +151,7 @@ check_reverse_lookup() { # ADDRESS NAMES
         '' | *" $name "*) return ;;
         esac
     done
-    warned "$1 is called$reverse_names here, but $2 in the plan: let DNS or /etc/hosts say the same both ways"
+    warned "$1 has the name${reverse_names% } on this host, but $2 in the plan: correct its reverse lookup in DNS or /etc/hosts"
 }
 
 check_names() {
@@ -165,7 +165,7 @@ check_names() {
                 unknown_count=$((unknown_count + 1)) first_unknown=${first_unknown:-$name}
                 first_address=${first_address:-$expected}
             else
-                failed "$name is $found here, but $expected in the plan: correct /etc/hosts"
+                failed "$name resolves to $found on this host, but is $expected in the plan: correct /etc/hosts"
             fi
         done
         [ -z "$names" ] || check_reverse_lookup "$expected" "$names"
@@ -179,7 +179,7 @@ LINES
     1) failed "$first_unknown does not resolve: $names_advice" ;;
     *) failed "$unknown_count names, such as $first_unknown, do not resolve: $names_advice" ;;
     esac
-    [ "$correct_count" = 0 ] || passed "$correct_count names lead to their addresses"
+    [ "$correct_count" = 0 ] || passed "$correct_count names resolve to their addresses"
 }
 
 # A server starts even if one of its ports is taken, so the ports must be checked beforehand.
@@ -187,7 +187,7 @@ check_ports() {
     own_sockets=
     server=$(server_process)
     if [ -n "$server" ]; then
-        passed "the server runs, as process $server"
+        passed "the server is running, as process $server"
         [ -r "/proc/$server/fd" ] || return # Another user runs it.
         # shellcheck disable=SC2012 # Not every find has -lname.
         own_sockets=$(ls -l "/proc/$server/fd" 2>/dev/null | sed -n 's/.*socket:\[\([0-9]*\)]$/\1/p')
@@ -199,7 +199,7 @@ check_ports() {
 
 check_port() { # PORT PURPOSE
     case $taken in
-    *" $(printf %04X "$1") "*) failed "port $1 is taken by another program: $2 needs it" ;;
+    *" $(printf %04X "$1") "*) failed "port $1 is in use by another program: $2 needs it" ;;
     esac
 }
 
@@ -213,8 +213,8 @@ check_connection() { # service|peer HOST PORT PURPOSE
     case $1-$answer in
     service-open) passed "$2:$3 responds ($4)" ;;
     peer-open | peer-refused) passed "$2:$3 can be reached ($4)" ;;
-    service-refused) failed "$2:$3 refuses connections ($4): start it there, or correct the plan" ;;
-    *-silent) failed "$2:$3 does not respond ($4): check the firewall, and that the host is on" ;;
+    service-refused) failed "$2:$3 refuses connections ($4): start that service, or correct the plan" ;;
+    *-silent) failed "$2:$3 does not respond ($4): check the firewall, and that the host is running" ;;
     *-untested) warned "connections to other hosts were not tested: install bash or nc" ;;
     *) failed "$2:$3 cannot be reached ($4): $answer" ;;
     esac

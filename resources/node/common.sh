@@ -84,7 +84,7 @@ existing_parent() {
 explain_unwritable() { # FOLDER
     case $(ls -d -- "$1" >/dev/null && mkdir -- "$1/.das-setup-test" 2>&1 && rmdir -- "$1/.das-setup-test") in
     *[Rr]ead-only*) say "$1 is on a read-only file system: make it writable" ;;
-    *) say "$(id -un) may not write in $1: give that folder to this user" ;;
+    *) say "$(id -un) may not write in $1: make this user the owner of that folder" ;;
     esac
 }
 

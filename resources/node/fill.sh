@@ -2,7 +2,7 @@
 # functions fill the placeholders in, and give the files their final hashes in `file_table`.
 
 refuse_outdated_snapshot() { # PATH
-    complain "$home/$1 has changed since the snapshot. Send a new one to whoever made this bundle: sh $0 snapshot $home >$node.snapshot"
+    complain "$home/$1 has changed since the snapshot. Send a new snapshot to the person who created this bundle: sh $0 snapshot $home >$node.snapshot"
     refuse "nothing was changed in $home"
 }
 

@@ -94,10 +94,10 @@ verify_target() { # MODE BEFORE AFTER PATH
         reported_link=$outside_link
         return
     elif [ -e "$home/$4" ] && [ ! -f "$home/$4" ]; then
-        object "$home/$4 is not a regular file: put the file itself there"
+        object "$home/$4 is not a regular file: replace it with a regular file"
         return
     elif [ -e "$home/$4" ] && [ ! -r "$home/$4" ]; then
-        object "$account may not read $home/$4: give it to that user"
+        object "$account may not read $home/$4: make that user the owner of the file"
         return
     fi
     find_original "$4"
@@ -148,7 +148,7 @@ hold_file() { # FILE
 hold_bundle_file() { # MODE BEFORE AFTER PATH
     find_hash "$bundle/$4"
     case $3 in
-    @*) object "$bundle/$4 waits for its passwords, which only the Ansible playbook fills in" ;;
+    @*) object "$bundle/$4 still lacks its passwords, which only the Ansible playbook fills in" ;;
     "$hash") hold_file "$bundle/$4" ;;
     *) object "$bundle/$4 is missing or damaged: unzip the bundle again" ;;
     esac
@@ -242,7 +242,7 @@ find_pending() {
     each_target verify_target
     each_link verify_link
     if [ "$is_edited" = 1 ]; then
-        complain "for a bundle that keeps these edits, send a snapshot to whoever made this one: sh das-setup/node.sh snapshot $home >$node.snapshot"
+        complain "to get a bundle that keeps these edits, send a snapshot to the person who created this bundle: sh das-setup/node.sh snapshot $home >$node.snapshot"
     fi
     [ "$is_refused" = 0 ] || refuse "nothing was changed in $home"
 }
@@ -324,7 +324,7 @@ review_with_administrator() {
     if [ -z "$skips_host_check" ]; then
         results=$(is_for_deployment=1 && print_checks)
         say "$results" | grep -v '^ok '
-        ! say "$results" | grep -q '^failed ' || say "Correct what has failed before you start the server."
+        ! say "$results" | grep -q '^failed ' || say "Fix the failed checks before you start the server."
     fi
     [ -z "$is_confirmed" ] && [ -t 0 ] || return 0
     call_as_owner list_pending

@@ -114,7 +114,7 @@ watch_start() {
         elif [ "$was_seen" = 1 ] || [ -n "$signs" ]; then
             complain "the server has ended; the last lines of its log show why" && return 1
         elif [ $((now - begin)) -gt 60 ]; then
-            complain "no server runs after 60 s. To see why, run this in $home without \"start\": $current_command" && return 1
+            complain "the server is still not running after 60 s. To see why, run this in $home without \"start\": $current_command" && return 1
         fi
         case $signs in
         *"$goal"* | *"started in"*)

@@ -15,7 +15,7 @@ inspect_link() { # LINK KIND
     elif [ "$2" = home ] && [ -r "$1/bin/version.txt" ]; then
         link_state=ready
     elif [ -e "$1" ] || [ -h "$1" ]; then
-        link_advice="$1 exists, but Spark needs a symbolic link to $link_target there: move it away"
+        link_advice="$1 exists, but Spark needs a symbolic link to $link_target there: move it to another place"
         [ "$2" != home ] || link_advice="$link_advice, or give all analyzers the same installation folder"
     elif [ ! -d "$link_parent" ] || [ ! -x "$link_parent" ]; then
         link_advice="Spark needs the symbolic link $1, but $(id -un) cannot open $link_parent as a folder: correct that first"

@@ -12,7 +12,7 @@ Commands:
   start      Starts the server, and waits until it has started.
   stop       Stops the server.
   restart    Stops the server, and starts it again.
-  status     Shows whether the server runs, and which files were edited.
+  status     Shows whether the server is running, and which files were edited.
   undo       Restores the files as they were before the last deployment.
   service    Makes the server a systemd service. Only root can do this.
   snapshot   Prints the configuration without passwords, for DAS Setup.
@@ -23,7 +23,7 @@ Options:
   --no-host-check  With check or install: checks only Java and the installation folder.
   --close-event-ports
                    With restart: a firewall rule keeps clients away until the receiver stores events. Only root can do this.
-  --from FOLDER    The node's current installation folder, if DAS_HOME is a new one with an updated pack and is not beside it.
+  --from FOLDER    For an update: the node's current installation folder, unless it is in the same parent folder as DAS_HOME.
   --install        With restart: installs the bundle while the server is stopped.
   --force          With undo: also restores files that were edited, and keeps a copy of them.
   --print          With service: prints the unit instead of installing it.
@@ -31,7 +31,7 @@ Options:
   --with-secrets   With snapshot: includes passwords, keystores and jars.
   --porcelain      Prints key=value lines for programs.
 
-Exit codes: 0 done, 1 something is left to do, 2 refused without a change, 3 failed.
+Exit codes: 0 done, 1 something is left to do, 2 refused and nothing was changed, 3 failed.
 HELP
 }
 

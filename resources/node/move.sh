@@ -122,7 +122,7 @@ print_data_megabytes() {
 
 # Refuses if the node cannot move.
 verify_move() {
-    case $next_home/ in "$home"/*) refuse "$next_home is inside $home: choose a folder beside it" ;; esac
+    case $next_home/ in "$home"/*) refuse "$next_home is inside $home: choose a folder next to it" ;; esac
     [ -d "$next_home" ] && next_parent=$next_home || next_parent=$(existing_parent "$next_home")
     [ -w "$next_parent" ] || refuse "$(explain_unwritable "$next_parent")"
     each_link verify_link_can_follow
@@ -130,7 +130,7 @@ verify_move() {
     other_service=$(plan_home='' && find_other_service)
     [ -z "$other_service" ] || refuse "$other_service would start the server in $home at boot: disable it, or change it to $next_home"
     needed=$(call_as_owner print_data_megabytes) free=$(print_free_megabytes "$next_parent")
-    [ "$free" -gt "$needed" ] || refuse "$next_parent has $free MB free, but the copy of the index needs $needed MB: make room there"
+    [ "$free" -gt "$needed" ] || refuse "$next_parent has $free MB free, but the copy of the index needs $needed MB: free some disk space"
 }
 
 check_move() {
@@ -216,7 +216,7 @@ carry_setting() { # PATH
     elif [ ! -e "$next_home/$1" ] && is_listed "$1" "$backups/pack-files"; then
         return 0
     fi
-    ! grep -q -s -F -e "$home/" -- "$home/$1" || add_update_note "$1" "It names $home. Correct that before you delete that folder."
+    ! grep -q -s -F -e "$home/" -- "$home/$1" || add_update_note "$1" "This file refers to $home. Correct the path before you delete that folder."
     carry_file "$1"
 }
 

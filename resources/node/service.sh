@@ -103,7 +103,7 @@ use_existing_service() {
 
 require_java_for_unit() {
     find_java
-    [ -x "$java_home/bin/java" ] || refuse "Java is missing in JAVA_HOME ($java_home): put JAVA_HOME=FOLDER with the server's JDK before sh"
+    [ -x "$java_home/bin/java" ] || refuse "Java is missing in JAVA_HOME ($java_home): run the command again with JAVA_HOME=FOLDER before \"sh\", where FOLDER is the server's JDK"
 }
 
 require_root_for_unit() {

@@ -146,7 +146,7 @@ print_summary() {
     server=$(server_process)
     if [ -n "$server" ]; then say "$node is running, as process $server."; else say "$node is stopped."; fi
     find_backups
-    if [ -z "$applied" ]; then say "No backup is in $home."; else say "The last backup is $backup."; fi
+    if [ -z "$applied" ]; then say "There is no backup in $home."; else say "The last backup is $backup."; fi
     for listed in $applied; do
         backup=$backups/$listed
         each_listed print_if_edited

@@ -35,7 +35,7 @@ verify_unedited() { # BEFORE AFTER PATH
     case $hash in
     "$1" | "$2") ;;
     *)
-        complain "$home/$3 was edited since"
+        complain "$home/$3 was edited since the deployment"
         is_edited=1
         ;;
     esac
@@ -96,7 +96,7 @@ restore_last_backup() {
     if [ -z "$porcelain" ]; then
         say "$node: restored in $home:"
         cut -d ' ' -f 3- "$backup.restored/list" | sed 's/^/  /'
-        say "Restored. The restored backup is kept in $backup.restored"
+        say "The files were restored. Their backup is kept in $backup.restored"
     fi
     remove_script_copy || :
 }
