@@ -58,7 +58,7 @@ ClusterPage::ClusterPage(PlanSession &session)
     body()->addWidget(m_view, 1);
     m_panel = new ClusterPanel(session, *m_cluster);
     body()->addWidget(m_panel);
-    connect(m_cluster, &LiveCluster::changed, this, &ClusterPage::followCluster);
+    connect(m_cluster, &LiveCluster::changed, this, &ClusterPage::handleClusterChange);
     connect(m_cluster, &LiveCluster::logRead, this, &ClusterPage::showLog);
     connect(m_view, &DiagramView::selectionChanged, this, &ClusterPage::showSelection);
     connect(m_view, &DiagramView::selectionActivated, this, [this] { focusNextChild(); });
@@ -68,16 +68,16 @@ ClusterPage::ClusterPage(PlanSession &session)
 
 StepStatus ClusterPage::status() const
 {
-    const ClusterDiagnosis &last = m_cluster->lastDiagnosis();
-    if (last.nodes.isEmpty())
+    const ClusterDiagnosis &lastResult = m_cluster->lastDiagnosis();
+    if (lastResult.nodes.isEmpty())
         return {.summary = tr("Not checked"), .state = StepState::NotVisited};
-    const auto running =
-        std::ranges::count(last.nodes, ServerState::Running, &NodeDiagnosis::state);
-    const QString summary = tr("%1 of %2 running").arg(running).arg(last.nodes.size());
-    const Mark mark = markOfCluster(last);
+    const auto runningCount =
+        std::ranges::count(lastResult.nodes, ServerState::Running, &NodeDiagnosis::state);
+    const QString summary = tr("%1 of %2 running").arg(runningCount).arg(lastResult.nodes.size());
+    const Mark mark = markOfCluster(lastResult);
     if (!m_cluster->diagnosis().nodes.isEmpty())
         return {.summary = summary, .state = stepStateOfMark(mark)};
-    // An old observation is shown with its time, and never as good.
+    // An outdated observation is shown with its time, and never with the success icon.
     return {.summary = tr("%1 at %2").arg(summary, m_cluster->observedAt().toString(u"HH:mm"_s)),
             .state = mark == Mark::Error ? StepState::Error : StepState::NotVisited};
 }
@@ -98,7 +98,7 @@ bool ClusterPage::goToNextItem(bool forward)
     const QList<DiagramBox> &cards = m_view->cards();
     const TopologyState state = observedTopologyState(plan(), m_cluster->diagnosis(), {});
     qsizetype index = m_view->indexOfCard(m_view->selectedCard().id);
-    for (qsizetype tried = 0; tried < cards.size(); ++tried) {
+    for (qsizetype attempt = 0; attempt < cards.size(); ++attempt) {
         index =
             (forward ? index + 1 : std::max<qsizetype>(index, 0) + cards.size() - 1) % cards.size();
         if (state.element(cards[index].id).mark >= Mark::Warning) {
@@ -133,20 +133,21 @@ void ClusterPage::hideEvent(QHideEvent *event)
 
 void ClusterPage::addHeaderButtons()
 {
-    m_sendEvent = newButton(tr("Send &test event"), u"sendTestEventButton"_s);
-    m_openDashboard = newButton(tr("Open &dashboard"), u"openDashboardButton"_s);
-    m_openConsole = newButton(tr("&Open console"), u"openConsoleButton"_s);
-    for (QPushButton *button : {m_sendEvent, m_openDashboard, m_openConsole})
+    m_sendEventButton = newButton(tr("Send &test event"), u"sendTestEventButton"_s);
+    m_openDashboardButton = newButton(tr("Open &dashboard"), u"openDashboardButton"_s);
+    m_openConsoleButton = newButton(tr("&Open console"), u"openConsoleButton"_s);
+    for (QPushButton *button : {m_sendEventButton, m_openDashboardButton, m_openConsoleButton})
         headerButtonLayout()->addWidget(button, 0, Qt::AlignBottom);
-    connect(m_sendEvent, &QPushButton::clicked, this, [this] {
+    connect(m_sendEventButton, &QPushButton::clicked, this, [this] {
         m_view->selectCard({});
-        m_view->setFocus(); // The button is disabled until the test has ended.
+        // Move the focus away from the button, which is disabled until the test has ended.
+        m_view->setFocus();
         m_cluster->sendTestEvent();
     });
-    connect(m_openDashboard, &QPushButton::clicked, this, [this] {
+    connect(m_openDashboardButton, &QPushButton::clicked, this, [this] {
         QDesktopServices::openUrl(QUrl(dashboardUrl(*session().profile(), plan())));
     });
-    connect(m_openConsole, &QPushButton::clicked, this,
+    connect(m_openConsoleButton, &QPushButton::clicked, this,
             [this] { QDesktopServices::openUrl(QUrl(consoleUrl(*session().profile(), plan()))); });
 }
 
@@ -161,17 +162,17 @@ void ClusterPage::addSummaryRow()
     m_detail = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
     m_detail->setObjectName(u"clusterObservation"_s);
     m_detail->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    m_check = newButton({}, u"checkClusterButton"_s);
+    m_checkButton = newButton({}, u"checkClusterButton"_s);
     auto *row = newLayout<QHBoxLayout>();
     row->addWidget(m_icon);
     row->addWidget(m_headline);
     row->addWidget(m_detail, 1);
-    row->addWidget(m_check);
+    row->addWidget(m_checkButton);
     body()->addLayout(row);
-    connect(m_check, &QPushButton::clicked, m_cluster, &LiveCluster::checkNow);
+    connect(m_checkButton, &QPushButton::clicked, m_cluster, &LiveCluster::checkNow);
 }
 
-void ClusterPage::followCluster()
+void ClusterPage::handleClusterChange()
 {
     if (isVisible()) {
         load(plan());
@@ -203,13 +204,13 @@ void ClusterPage::showSummary()
         m_headline->setText(headline);
         announce(*m_headline, headline);
     }
-    m_check->setText(m_cluster->isWatching() ? tr("Chec&k again") : tr("Chec&k nodes"));
-    m_check->setEnabled(canConnect);
-    m_openConsole->setEnabled(canConnect);
-    m_openDashboard->setEnabled(canConnect &&
-                                !dashboardUrl(*session().profile(), plan()).isEmpty());
+    m_checkButton->setText(m_cluster->isWatching() ? tr("Chec&k again") : tr("Chec&k nodes"));
+    m_checkButton->setEnabled(canConnect);
+    m_openConsoleButton->setEnabled(canConnect);
+    m_openDashboardButton->setEnabled(canConnect &&
+                                      !dashboardUrl(*session().profile(), plan()).isEmpty());
     const std::optional<SentTestEvent> &event = m_cluster->testEvent();
-    m_sendEvent->setEnabled(
+    m_sendEventButton->setEnabled(
         !(event && event->isRunning) &&
         std::ranges::count(diagnosis.nodes, ServerState::Running, &NodeDiagnosis::state) > 0);
 }
@@ -253,18 +254,19 @@ void ClusterPage::showSelection()
 
 void ClusterPage::confirmAndControl(const QString &node, NodeControl command)
 {
-    const auto run = [this, node, command](bool isConfirmed) {
+    const auto runIfConfirmed = [this, node, command](bool isConfirmed) {
         if (!isConfirmed)
             return;
-        m_view->setFocus(); // The button is disabled while the command runs.
-        m_cluster->control(node, command);
+        // Move the focus away from the button, which is disabled while the command runs.
+        m_view->setFocus();
+        m_cluster->controlNode(node, command);
     };
     if (command == NodeControl::Start)
-        return run(true);
+        return runIfConfirmed(true);
     dialogs().confirm(tr("Restart %1?").arg(node),
                       tr("The server stops, and does no work until it has started again. This can "
                          "take several minutes."),
-                      tr("&Restart"), tr("Cancel"), run);
+                      tr("&Restart"), tr("Cancel"), runIfConfirmed);
 }
 
 void ClusterPage::showLog(const QString &node, const QString &text)

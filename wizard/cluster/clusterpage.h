@@ -34,7 +34,7 @@ protected:
 private:
     void addHeaderButtons();
     void addSummaryRow();
-    void followCluster();
+    void handleClusterChange();
     void showSummary();
     void showDrawing();
     void selectNewFailure();
@@ -43,13 +43,13 @@ private:
     void showLog(const QString &node, const QString &text);
 
     LiveCluster *m_cluster;
-    QPushButton *m_openDashboard = nullptr;
-    QPushButton *m_openConsole = nullptr;
-    QPushButton *m_sendEvent = nullptr;
+    QPushButton *m_openDashboardButton = nullptr;
+    QPushButton *m_openConsoleButton = nullptr;
+    QPushButton *m_sendEventButton = nullptr;
     StateIcon *m_icon = nullptr;
     QLabel *m_headline = nullptr;
     ElidedLabel *m_detail = nullptr;
-    QPushButton *m_check = nullptr;
+    QPushButton *m_checkButton = nullptr;
     DiagramView *m_view;
     ClusterPanel *m_panel = nullptr;
     StepStatus m_reportedStatus;

@@ -32,7 +32,7 @@ IssueRow plainRow(const QString &icon, const QString &title, const QString &deta
             .clipboardText = (title + u' ' + detail).trimmed()};
 }
 
-QList<IssueRow> rowsOfNode(const NodeDiagnosis &node)
+QList<IssueRow> nodeDiagnosisRows(const NodeDiagnosis &node)
 {
     QList<IssueRow> rows;
     for (const Issue &issue : node.issues)
@@ -48,9 +48,10 @@ QList<IssueRow> rowsOfNode(const NodeDiagnosis &node)
     return rows;
 }
 
-/// Returns the steps of a test event. Those that have not passed come first, then the newest.
-/// The removal of the test stream comes last, because it is not part of the event's path.
-QList<IssueRow> rowsOfHops(QList<EventHop> hops)
+/// Returns a row for each step of a test event: first the steps that have not passed, then the
+/// others, newest first. The removal of the test stream comes last, because it is not part of the
+/// event's path.
+QList<IssueRow> testEventRows(QList<EventHop> hops)
 {
     std::ranges::reverse(hops);
     std::ranges::stable_sort(hops, {}, [](const EventHop &hop) {
@@ -65,7 +66,7 @@ QList<IssueRow> rowsOfHops(QList<EventHop> hops)
     return rows;
 }
 
-QList<IssueRow> rowsOfAddresses(const ProductProfile &profile, const ClusterPlan &plan)
+QList<IssueRow> clusterAddressRows(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QStringList lines;
     if (const QString url = dashboardUrl(profile, plan); !url.isEmpty())
@@ -84,45 +85,47 @@ ClusterPanel::ClusterPanel(PlanSession &session, LiveCluster &cluster)
     : m_session(session),
       m_cluster(cluster),
       m_title(new ElidedLabel(1, ElidedLabel::TextColour::Text, QFont::DemiBold)),
-      m_showLog(newButton({}, u"showLogButton"_s)),
-      m_control(newButton({}, u"controlServerButton"_s)),
-      m_copySettings(
+      m_showLogButton(newButton({}, u"showLogButton"_s)),
+      m_controlButton(newButton({}, u"controlServerButton"_s)),
+      m_copySettingsButton(
           newButton(tr("Copy settings for &publishers"), u"copyPublishersButton"_s, u"copy"_s)),
-      m_copyPassword(newButton(tr("Copy password"), u"copyAdminPasswordButton"_s, u"copy"_s)),
-      m_rows(new IssuesView(u"clusterDetails"_s, tr("Details")))
+      m_copyPasswordButton(newButton(tr("Copy password"), u"copyAdminPasswordButton"_s, u"copy"_s)),
+      m_issuesView(new IssuesView(u"clusterDetails"_s, tr("Details")))
 {
     m_title->setObjectName(u"clusterDetailsTitle"_s);
     m_title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    m_rows->setFixedHeight(Grid(this).lines(kPanelRowsLines));
+    m_issuesView->setFixedHeight(Grid(this).lines(kPanelRowsLines));
     auto *column = newLayout<QVBoxLayout>(this, 1.0 / 4);
-    auto *head = newLayout<QHBoxLayout>();
-    head->addWidget(m_title, 1);
-    for (QPushButton *button : {m_showLog, m_control, m_copyPassword, m_copySettings})
-        head->addWidget(button);
-    column->addLayout(head);
-    auto *card = new Panel; // It has the same edge as the drawing above it.
+    auto *titleRow = newLayout<QHBoxLayout>();
+    titleRow->addWidget(m_title, 1);
+    for (QPushButton *button :
+         {m_showLogButton, m_controlButton, m_copyPasswordButton, m_copySettingsButton})
+        titleRow->addWidget(button);
+    column->addLayout(titleRow);
+    auto *card = new Panel; // The card gives the list the same border as the drawing above it.
     const int margin = Grid(this).lines(1.0 / 6);
     card->setContentsMargins(margin, margin, margin, margin);
-    m_rows->setFrameShape(QFrame::NoFrame);
-    newLayout<QVBoxLayout>(card)->addWidget(m_rows);
+    m_issuesView->setFrameShape(QFrame::NoFrame);
+    newLayout<QVBoxLayout>(card)->addWidget(m_issuesView);
     column->addWidget(card);
-    connect(m_showLog, &QPushButton::clicked, this, [this] { m_cluster.readLog(m_node); });
-    connect(m_control, &QPushButton::clicked, this,
+    connect(m_showLogButton, &QPushButton::clicked, this, [this] { m_cluster.readLog(m_node); });
+    connect(m_controlButton, &QPushButton::clicked, this,
             [this] { emit controlRequested(m_node, m_offeredCommand); });
-    connect(m_copySettings, &QPushButton::clicked, this, &ClusterPanel::copyPublisherSettings);
-    setHelp(*m_copyPassword, tr("Copies the administrator's password to the clipboard."));
-    connect(m_copyPassword, &QPushButton::clicked, this,
+    connect(m_copySettingsButton, &QPushButton::clicked, this,
+            &ClusterPanel::copyPublisherSettings);
+    setHelp(*m_copyPasswordButton, tr("Copies the administrator's password to the clipboard."));
+    connect(m_copyPasswordButton, &QPushButton::clicked, this,
             [this] { copyPasswordToClipboard(m_session.secrets().value(kAdminPasswordName)); });
     connect(&session, &PlanSession::secretsChanged, this, &ClusterPanel::updatePasswordButton);
-    connect(m_rows, &IssuesView::chosen, this, &ClusterPanel::goToFieldRequested);
+    connect(m_issuesView, &IssuesView::chosen, this, &ClusterPanel::goToFieldRequested);
 }
 
 void ClusterPanel::showNode(const QString &node)
 {
     m_node = node;
-    m_showLog->setVisible(!node.isEmpty());
-    m_control->setVisible(!node.isEmpty());
-    m_copySettings->setVisible(node.isEmpty());
+    m_showLogButton->setVisible(!node.isEmpty());
+    m_controlButton->setVisible(!node.isEmpty());
+    m_copySettingsButton->setVisible(node.isEmpty());
     updatePasswordButton();
     if (node.isEmpty())
         return showCluster();
@@ -134,15 +137,16 @@ void ClusterPanel::showNode(const QString &node)
     m_title->setText(
         tr("%1 (%2): %3")
             .arg(node, m_session.plan().node(node)->ip, cardStateOf(diagnosis).status));
-    m_rows->setRows(rowsOfNode(diagnosis));
+    m_issuesView->setRows(nodeDiagnosisRows(diagnosis));
     m_offeredCommand = m_cluster.runningCommands().value(
         node, hasAnswered && diagnosis.state != ServerState::Stopped ? NodeControl::Restart
                                                                      : NodeControl::Start);
-    m_control->setText(m_offeredCommand == NodeControl::Start ? tr("&Start") : tr("Re&start..."));
-    m_control->setEnabled(hasAnswered && !m_cluster.runningCommands().contains(node));
+    m_controlButton->setText(m_offeredCommand == NodeControl::Start ? tr("&Start")
+                                                                    : tr("Re&start..."));
+    m_controlButton->setEnabled(hasAnswered && !m_cluster.runningCommands().contains(node));
     // The button stays enabled while the log is read, so that it keeps the focus.
-    m_showLog->setText(m_cluster.isReadingLog() ? tr("Reading log...") : tr("Show &log"));
-    m_showLog->setEnabled(hasAnswered);
+    m_showLogButton->setText(m_cluster.isReadingLog() ? tr("Reading log...") : tr("Show &log"));
+    m_showLogButton->setEnabled(hasAnswered);
 }
 
 void ClusterPanel::showCluster()
@@ -151,7 +155,7 @@ void ClusterPanel::showCluster()
     QList<IssueRow> rows;
     QString title = tr("Addresses");
     if (const std::optional<SentTestEvent> &event = m_cluster.testEvent()) {
-        rows = rowsOfHops(event->result.hops);
+        rows = testEventRows(event->result.hops);
         title = event->isRunning
                     ? tr("Sending a test event...")
                     : tr("Test event at %1: %2")
@@ -160,16 +164,16 @@ void ClusterPanel::showCluster()
             announce(*this, title);
     }
     if (hasAddresses)
-        rows += rowsOfAddresses(*m_session.profile(), m_session.plan());
+        rows += clusterAddressRows(*m_session.profile(), m_session.plan());
     m_title->setText(title);
-    m_rows->setRows(rows);
-    m_copySettings->setEnabled(hasAddresses);
+    m_issuesView->setRows(rows);
+    m_copySettingsButton->setEnabled(hasAddresses);
 }
 
 void ClusterPanel::updatePasswordButton()
 {
-    m_copyPassword->setVisible(m_node.isEmpty() &&
-                               m_session.secrets().contains(kAdminPasswordName));
+    m_copyPasswordButton->setVisible(m_node.isEmpty() &&
+                                     m_session.secrets().contains(kAdminPasswordName));
 }
 
 void ClusterPanel::copyPublisherSettings()
@@ -177,7 +181,7 @@ void ClusterPanel::copyPublisherSettings()
     QStringList parts;
     for (const RunbookStep &step : clientSteps(*m_session.profile(), m_session.plan()))
         parts += {step.title, step.note, step.text};
-    copyWithFeedback(parts.join(u"\n\n"_s), *m_copySettings);
+    copyWithFeedback(parts.join(u"\n\n"_s), *m_copySettingsButton);
 }
 
 } // namespace das

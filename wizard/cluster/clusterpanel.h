@@ -34,11 +34,11 @@ private:
     QString m_node;
     NodeControl m_offeredCommand = NodeControl::Start;
     ElidedLabel *m_title;
-    QPushButton *m_showLog;
-    QPushButton *m_control;
-    QPushButton *m_copySettings;
-    QPushButton *m_copyPassword;
-    IssuesView *m_rows;
+    QPushButton *m_showLogButton;
+    QPushButton *m_controlButton;
+    QPushButton *m_copySettingsButton;
+    QPushButton *m_copyPasswordButton;
+    IssuesView *m_issuesView;
 };
 
 } // namespace das

@@ -35,7 +35,8 @@ ClusterTasks::ClusterTasks(PlanSession &session, const PlanPage &page)
     : m_session(session),
       m_page(page)
 {
-    // No task may wait for a thread, because a starting server can wait for the start of another.
+    // The thread count is unlimited, because a starting server can wait for the start of another
+    // server.
     m_threads.setMaxThreadCount(std::numeric_limits<int>::max());
 }
 
@@ -51,7 +52,7 @@ std::shared_ptr<ClusterTask> ClusterTasks::start(const Function &function)
     m_tasks.removeIf([](const std::weak_ptr<ClusterTask> &other) { return other.expired(); });
     m_tasks.append(task);
     ClusterWork work = workOf(m_session);
-    work.secrets.clear(); // No task installs files.
+    work.secrets.clear(); // Passwords are not needed, because no task writes files to the nodes.
     m_threads.start(
         [function, task, work, options = optionsFor(*task)] { function(*task, work, options); });
     return task;

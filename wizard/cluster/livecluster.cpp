@@ -32,8 +32,8 @@ LiveCluster::LiveCluster(PlanSession &session, const PlanPage &page)
 {
     m_expiryTimer.setSingleShot(true);
     connect(&m_expiryTimer, &QTimer::timeout, this, &LiveCluster::discardObservations);
-    connect(&session, &PlanSession::planReplaced, this, &LiveCluster::forgetPlan);
-    connect(&session, &PlanSession::planChanged, this, &LiveCluster::followPlan);
+    connect(&session, &PlanSession::planReplaced, this, &LiveCluster::resetForNewPlan);
+    connect(&session, &PlanSession::planChanged, this, &LiveCluster::handlePlanChange);
 }
 
 bool LiveCluster::canConnect() const
@@ -53,16 +53,18 @@ bool LiveCluster::canConnect() const
 void LiveCluster::setWatched(bool isWatched)
 {
     if (std::exchange(m_isWatched, isWatched) != isWatched)
-        restartWatch();
+        restartPolling();
 }
 
 void LiveCluster::checkNow()
 {
     if (std::ranges::count(m_lastDiagnosis.nodes, ServerState::Unreachable, &NodeDiagnosis::state) >
         0)
-        m_tasks.forgetPasswords(); // One of them may have been mistyped.
-    m_hasUserAsked = true;
-    restartWatch();
+        // A node may be unreachable because a password was mistyped, so ask for the passwords
+        // again.
+        m_tasks.forgetPasswords();
+    m_hasUserRequestedCheck = true;
+    restartPolling();
 }
 
 QDateTime LiveCluster::observedAt() const
@@ -75,12 +77,12 @@ QDateTime LiveCluster::observedAt() const
     return oldest.toLocalTime();
 }
 
-void LiveCluster::control(const QString &node, NodeControl command)
+void LiveCluster::controlNode(const QString &node, NodeControl command)
 {
     m_commands.insert(node, command);
     const auto finish = [this, node](const Result<> &result) {
         m_commands.remove(node);
-        restartWatch(); // The last diagnosis may be from before the end of the command.
+        restartPolling(); // The last diagnosis may be from before the end of the command.
         if (!result)
             m_tasks.dialogs().showError(tr("%1 was not started").arg(node), result.error());
     };
@@ -129,39 +131,40 @@ void LiveCluster::sendTestEvent()
     emit changed();
 }
 
-void LiveCluster::followPlan()
+void LiveCluster::handlePlanChange()
 {
     if (m_plan == m_session.plan())
         return;
     m_plan = m_session.plan();
     m_lastDiagnosis = {};
-    restartWatch();
+    restartPolling();
 }
 
-void LiveCluster::forgetPlan()
+void LiveCluster::resetForNewPlan()
 {
     m_tasks.cancelAll();
     m_tasks.forgetPasswords();
     m_plan = m_session.plan();
-    m_hasUserAsked = false;
+    m_hasUserRequestedCheck = false;
     m_isReadingLog = false;
     m_commands.clear();
     m_testEvent.reset();
     m_lastDiagnosis = {};
-    restartWatch();
+    restartPolling();
 }
 
-void LiveCluster::restartWatch()
+void LiveCluster::restartPolling()
 {
-    if (m_watch != nullptr)
-        std::exchange(m_watch, nullptr)->cancel();
+    if (m_pollingTask != nullptr)
+        std::exchange(m_pollingTask, nullptr)->cancel();
     if (m_isWatched && canConnect() &&
-        (m_hasUserAsked || DeploymentState::of(m_session).isRunning() || m_tasks.areNodesLocal())) {
-        m_watch = m_tasks.start(
+        (m_hasUserRequestedCheck || DeploymentState::of(m_session).isRunning() ||
+         m_tasks.areNodesLocal())) {
+        m_pollingTask = m_tasks.start(
             [this](ClusterTask &task, const ClusterWork &work, const MonitorOptions &options) {
                 ClusterMonitor monitor(work, options);
                 while (!task.isCancelled()) {
-                    task.post([this, diagnosis = monitor.refresh()] { takeDiagnosis(diagnosis); });
+                    task.post([this, diagnosis = monitor.refresh()] { storeDiagnosis(diagnosis); });
                     task.pause(kPauseBetweenChecks);
                 }
             });
@@ -169,7 +172,7 @@ void LiveCluster::restartWatch()
     discardObservations();
 }
 
-void LiveCluster::takeDiagnosis(const ClusterDiagnosis &diagnosis)
+void LiveCluster::storeDiagnosis(const ClusterDiagnosis &diagnosis)
 {
     if (m_testEvent && !m_testEvent->isRunning && !haveSameServerStates(diagnosis, m_lastDiagnosis))
         m_testEvent.reset();
@@ -192,10 +195,10 @@ TestEventOptions LiveCluster::eventOptions(ClusterTask &task, const QString &pas
 {
     TestEventOptions options{.password = password};
     options.askPassword = [this, &task](const QString &user) {
-        const auto entered = task.ask<QString>([this, user](const auto &answer) {
+        const auto enteredPassword = task.ask<QString>([this, user](const auto &answer) {
             m_tasks.dialogs().askForPassword(tr("Password of the DAS user %1").arg(user), answer);
         });
-        return entered.isEmpty() ? std::nullopt : std::optional(entered);
+        return enteredPassword.isEmpty() ? std::nullopt : std::optional(enteredPassword);
     };
     options.confirmDeployment = [this, &task](const QString &question) {
         return task.ask<bool>([this, question](const auto &answer) {
@@ -204,14 +207,14 @@ TestEventOptions LiveCluster::eventOptions(ClusterTask &task, const QString &pas
         });
     };
     options.reportHop = [this, &task](const EventHop &hop) {
-        task.post([this, hop] { takeHop(hop); });
+        task.post([this, hop] { addTestEventHop(hop); });
     };
     options.isCancelled = [&task] { return task.isCancelled(); };
     return options;
 }
 
-/// Adds `hop` to the test event, in place of the report of its beginning.
-void LiveCluster::takeHop(const EventHop &hop)
+/// Adds the step `hop` to the test event, replacing the report that this step is running.
+void LiveCluster::addTestEventHop(const EventHop &hop)
 {
     m_testEvent->result.hops.removeIf([&hop](const EventHop &other) {
         return other.outcome == HopOutcome::Running && other.kind == hop.kind &&

@@ -8,10 +8,10 @@
 
 namespace das {
 
-/// A test event that is on its way or has ended.
+/// A test event that is in progress or has ended.
 struct SentTestEvent {
     QDateTime startedAt;
-    TestEventResult result = {}; ///< While the event is on its way, only `hops` is set.
+    TestEventResult result = {}; ///< While the test is in progress, only `hops` is set.
     bool isRunning = true;
 };
 
@@ -23,14 +23,15 @@ class LiveCluster : public QObject {
 public:
     LiveCluster(PlanSession &session, const PlanPage &page);
 
-    /// Returns true if the plan has a supported product and nodes that can be asked.
+    /// Returns true if the plan has a supported product, and every node has a valid ID, address and
+    /// folder.
     bool canConnect() const;
-    /// Sets whether the nodes are asked every few seconds. No connection is made unless the plan
+    /// Sets whether the nodes are polled every few seconds. No connection is made unless the plan
     /// was deployed over SSH, or checkNow() was called for it.
     void setWatched(bool isWatched);
     /// Signs in to the nodes again, and asks for their state.
     void checkNow();
-    bool isWatching() const { return m_watch != nullptr; }
+    bool isWatching() const { return m_pollingTask != nullptr; }
 
     /// Returns the current diagnosis. It has no nodes while nothing recent has been observed.
     const ClusterDiagnosis &diagnosis() const { return m_diagnosis; }
@@ -40,7 +41,7 @@ public:
     QDateTime observedAt() const;
 
     /// Starts or restarts a server. A failure is shown in a dialog.
-    void control(const QString &node, NodeControl command);
+    void controlNode(const QString &node, NodeControl command);
     /// Returns the commands that are in progress, by node.
     const QHash<QString, NodeControl> &runningCommands() const { return m_commands; }
     /// Reads the end of a node's log, and emits logRead(). A failure is shown in a dialog.
@@ -57,26 +58,28 @@ signals:
     void logRead(const QString &node, const QString &text);
 
 private:
-    void followPlan();
-    void forgetPlan();
-    void restartWatch();
-    void takeDiagnosis(const ClusterDiagnosis &diagnosis);
+    void handlePlanChange();
+    void resetForNewPlan();
+    void restartPolling();
+    void storeDiagnosis(const ClusterDiagnosis &diagnosis);
     void discardObservations();
     TestEventOptions eventOptions(ClusterTask &task, const QString &password);
-    void takeHop(const EventHop &hop);
+    void addTestEventHop(const EventHop &hop);
 
     PlanSession &m_session;
     ClusterPlan m_plan; ///< The plan to which the diagnoses belong.
     bool m_isWatched = false;
-    bool m_hasUserAsked = false;
-    std::shared_ptr<ClusterTask> m_watch;
+    bool m_hasUserRequestedCheck = false;
+    std::shared_ptr<ClusterTask> m_pollingTask;
     ClusterDiagnosis m_diagnosis;
     ClusterDiagnosis m_lastDiagnosis;
     QTimer m_expiryTimer;
     QHash<QString, NodeControl> m_commands;
     bool m_isReadingLog = false;
     std::optional<SentTestEvent> m_testEvent;
-    ClusterTasks m_tasks; ///< Declared last, so that its threads end first.
+    /// The tasks are declared last, so that their threads end before the other members are
+    /// destroyed.
+    ClusterTasks m_tasks;
 };
 
 } // namespace das
