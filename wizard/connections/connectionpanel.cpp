@@ -164,7 +164,8 @@ void ConnectionPanel::applyFix(const ConnectionRow &row)
     } else if (row.fixId == kCreateTablesFixId) {
         emit createTablesRequested();
     } else if (const Fix fix = planFixForDatabaseTest(row.fixId, row.target); fix.apply) {
-        m_testButton->setFocus(); // The button of the fix is about to disappear.
+        // Move the focus away from the fix button, which is about to disappear.
+        m_testButton->setFocus();
         m_session.update(fix.label, fix.apply);
         startTests();
     }

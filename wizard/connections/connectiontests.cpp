@@ -75,7 +75,7 @@ ConnectionTests::ConnectionTests(PlanSession &session)
       m_session(session),
       m_taskFactory([](const ProbeInput &input) { return probeTasks(input); })
 {
-    // This connection comes first, so that all other receivers see the new issues.
+    // This signal connection is made first, so that all other slots already see the new issues.
     connect(this, &ConnectionTests::changed, this, &ConnectionTests::publishIssues);
     m_changedSignalTimer.setSingleShot(true);
     m_changedSignalTimer.setInterval(kChangedSignalInterval);

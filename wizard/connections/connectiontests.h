@@ -51,8 +51,8 @@ struct ConnectionTestCounts {
     int stoppedCount = 0;
     /// Whether the settings of any server have changed since that server was tested.
     bool isStale = false;
-    QDateTime
-        lastTestEndedAt; ///< The time when the latest test ended; invalid if no test has ended.
+    /// The time when the latest test ended; invalid if no test has ended.
+    QDateTime lastTestEndedAt;
 };
 
 /// Runs the connection tests for the plan of a session and keeps their results.
