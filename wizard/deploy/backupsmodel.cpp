@@ -8,31 +8,32 @@ namespace das {
 
 namespace {
 
-QString countOf(const BackupHome &home)
+QString fileCountText(const BackupRow &home)
 {
     return home.files.isEmpty() ? QString() : QString::number(home.files.size());
 }
 
-QString whatOf(const BackupHome &home)
+QString restoredFilesText(const BackupRow &home)
 {
-    return home.files.isEmpty() ? BackupsModel::tr("all deployed files") : namesOf(home.files);
+    return home.files.isEmpty() ? BackupsModel::tr("all deployed files")
+                                : shortFileList(home.files);
 }
 
-QString editedText(const BackupHome &home)
+QString editedText(const BackupRow &home)
 {
     if (home.files.isEmpty())
         return BackupsModel::tr("checked before restoring");
-    const QString names = namesOf(editedFiles(home));
+    const QString names = shortFileList(editedFiles(home));
     return names.isEmpty() ? BackupsModel::tr("No")
                            : BackupsModel::tr("%1, %2").arg(names, home.editedAt);
 }
 
-QString editedIcon(const BackupHome &home)
+QString editedIcon(const BackupRow &home)
 {
     return home.files.isEmpty() ? u"todo"_s : home.editedAt.isEmpty() ? u"ok"_s : u"warning"_s;
 }
 
-QString pathsOf(const QList<RestoredFile> &files)
+QString restoredPathsText(const QList<RestoredFile> &files)
 {
     QStringList paths;
     for (const RestoredFile &file : files)
@@ -42,7 +43,7 @@ QString pathsOf(const QList<RestoredFile> &files)
 
 } // namespace
 
-QString namesOf(const QList<RestoredFile> &files)
+QString shortFileList(const QList<RestoredFile> &files)
 {
     QStringList names;
     for (const RestoredFile &file : files)
@@ -50,7 +51,7 @@ QString namesOf(const QList<RestoredFile> &files)
     return joinNamesUpTo(names, 3);
 }
 
-QList<RestoredFile> editedFiles(const BackupHome &home)
+QList<RestoredFile> editedFiles(const BackupRow &home)
 {
     QList<RestoredFile> files = home.files;
     files.removeIf([](const RestoredFile &file) { return !file.isEdited; });
@@ -58,16 +59,17 @@ QList<RestoredFile> editedFiles(const BackupHome &home)
 }
 
 BackupsModel::BackupsModel(QObject *parent)
-    : RowsModel({{.title = tr("Node"), .text = &BackupHome::node},
-                 {.title = tr("Files to restore"),
-                  .text = whatOf,
-                  .toolTip = [](const BackupHome &home) { return pathsOf(home.files); }},
-                 {.title = tr("Files"), .text = countOf},
-                 {.title = tr("Modified since"),
-                  .text = editedText,
-                  .icon = editedIcon,
-                  .toolTip = [](const BackupHome &home) { return pathsOf(editedFiles(home)); }}},
-                parent)
+    : RowsModel(
+          {{.title = tr("Node"), .text = &BackupRow::node},
+           {.title = tr("Files to restore"),
+            .text = restoredFilesText,
+            .toolTip = [](const BackupRow &home) { return restoredPathsText(home.files); }},
+           {.title = tr("Files"), .text = fileCountText},
+           {.title = tr("Modified since"),
+            .text = editedText,
+            .icon = editedIcon,
+            .toolTip = [](const BackupRow &home) { return restoredPathsText(editedFiles(home)); }}},
+          parent)
 {
 }
 
@@ -81,7 +83,7 @@ QVariant BackupsModel::data(const QModelIndex &index, int role) const
 {
     if (!index.isValid())
         return {};
-    const BackupHome &home = rows()[index.row()];
+    const BackupRow &home = rows()[index.row()];
     if (role == Qt::CheckStateRole && index.column() == NodeColumn)
         return home.isChosen ? Qt::Checked : Qt::Unchecked;
     return RowsModel::data(index, role);
@@ -91,7 +93,7 @@ bool BackupsModel::setData(const QModelIndex &index, const QVariant &value, int 
 {
     if (role != Qt::CheckStateRole || !index.isValid())
         return false;
-    QList<BackupHome> changed = rows();
+    QList<BackupRow> changed = rows();
     changed[index.row()].isChosen = value.toInt() == Qt::Checked;
     setRows(changed);
     return true;

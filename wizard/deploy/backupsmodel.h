@@ -5,24 +5,28 @@
 
 namespace das {
 
-/// A node that the last deployment changed.
-struct BackupHome {
+/// A node that the last deployment changed, as a row on the Backups tab.
+struct BackupRow {
     QString node = {};
     QString home = {};
-    QList<RestoredFile> files = {}; ///< that change back; none: on a node that is reached over SSH
-    QString editedAt = {};          ///< when the first of those was that somebody edited since
-    bool isChosen = true;           ///< it goes back too
+    /// The files that an undo would restore. Empty if the node was deployed over SSH.
+    QList<RestoredFile> files = {};
+    /// The time of the earliest edit to `files` after the deployment, as text. Empty if no file was
+    /// edited.
+    QString editedAt = {};
+    bool isChosen = true; ///< True if the user has selected the node to be restored.
 
-    bool operator==(const BackupHome &) const = default;
+    bool operator==(const BackupRow &) const = default;
 };
 
-/// "axis2.xml, carbon.xml and 7 more"; empty: none.
-QString namesOf(const QList<RestoredFile> &files);
-/// Those that somebody edited since.
-QList<RestoredFile> editedFiles(const BackupHome &home);
+/// Returns a short list of file names, such as "axis2.xml, carbon.xml and 7 more".
+QString shortFileList(const QList<RestoredFile> &files);
+/// Returns the node's files that were edited after the deployment.
+QList<RestoredFile> editedFiles(const BackupRow &home);
 
-/// The nodes of the last deployment, each with a check box.
-class BackupsModel : public RowsModel<BackupHome> {
+/// The table model of the Backups tab. It lists the nodes of the last deployment, each with a check
+/// box.
+class BackupsModel : public RowsModel<BackupRow> {
     Q_OBJECT
 
 public:

@@ -37,8 +37,8 @@ void showRestoredFile(DiffView &diff, const QString &home, const RestoredFile &f
         diff.show(unifiedDiff(home, *change, PasswordVisibility::Masked));
 }
 
-/// What going back would change in each file of the homes; passwords are masked.
-QDialog *newRestorePreview(const QList<BackupHome> &homes, QWidget *parent)
+/// Creates a dialog that shows how a restore would change each file. Passwords are masked.
+QDialog *newRestorePreview(const QList<BackupRow> &homes, QWidget *parent)
 {
     auto *dialog = new QDialog(parent);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
@@ -48,18 +48,19 @@ QDialog *newRestorePreview(const QList<BackupHome> &homes, QWidget *parent)
     auto *files = new QListWidget;
     files->setObjectName(u"wayBackFiles"_s);
     files->setAccessibleName(Text::tr("Files"));
-    QList<std::pair<QString, RestoredFile>> shown; // with their homes
-    for (const BackupHome &home : homes) {
+    // Each file is paired with the path of its installation folder.
+    QList<std::pair<QString, RestoredFile>> listedFiles;
+    for (const BackupRow &home : homes) {
         for (const RestoredFile &file : home.files) {
-            shown.append({home.home, file});
+            listedFiles.append({home.home, file});
             auto *item = new QListWidgetItem(
                 Text::tr("%1: %2").arg(home.node, QFileInfo(file.file.path).fileName()), files);
             item->setToolTip(file.file.path);
         }
     }
     usePaleSelectionColour(*files);
-    QObject::connect(files, &QListWidget::currentRowChanged, diff, [diff, shown](int row) {
-        const auto &[home, file] = shown[row];
+    QObject::connect(files, &QListWidget::currentRowChanged, diff, [diff, listedFiles](int row) {
+        const auto &[home, file] = listedFiles[row];
         showRestoredFile(*diff, home, file);
     });
     auto *splitter = new QSplitter;
@@ -92,12 +93,13 @@ BackupsTarget::BackupsTarget(PlanPage &page, PlanSession &session)
     addFields();
     connect(m_table, &PlanTable::spaceKeyPressed, this, &BackupsTarget::toggleSelected);
     connect(m_model, &QAbstractItemModel::dataChanged, this, &DeployTarget::outdated);
-    connect(&m_watcher, &QFutureWatcherBase::finished, this, [this] { adopt(m_watcher.result()); });
+    connect(&m_watcher, &QFutureWatcherBase::finished, this,
+            [this] { showFoundBackups(m_watcher.result()); });
 }
 
-void BackupsTarget::readAnew()
+void BackupsTarget::reloadBackups()
 {
-    if (isWorking())
+    if (isWriteRunning())
         return;
     m_isReading = true;
     m_watcher.setFuture(QtConcurrent::run(findBackups, plan()));
@@ -108,9 +110,9 @@ void BackupsTarget::readAnew()
 void BackupsTarget::refresh()
 {
     m_summary->setText(m_found.homes.isEmpty() ? QString()
-                                               : tr("Last deployment: %1").arg(m_found.moment));
+                                               : tr("Last deployment: %1").arg(m_found.timeText));
     m_showChanges->setEnabled(!m_found.sets.isEmpty());
-    m_restore->setText(action());
+    m_restore->setText(actionText());
     m_restore->setEnabled(reasonNotReady().isEmpty());
 }
 
@@ -125,43 +127,43 @@ QString BackupsTarget::reasonNotReady() const
     return count() == 0 ? tr("Select the nodes to restore") : QString();
 }
 
-DeployMessage BackupsTarget::ready() const
+DeployMessage BackupsTarget::readyMessage() const
 {
     if (m_found.problem)
         return {u"error"_s, tr("Cannot read the backups"), m_found.problem->text(), tr("Re&fresh")};
     if (m_found.homes.isEmpty())
         return {{}, reasonNotReady(), tr("DAS Setup creates a backup before each deployment.")};
     const QString headline = tr("Undo the last deployment");
-    if (m_found.rolledOut)
+    if (m_found.sshDeployedPlan)
         return {{},
                 headline,
                 tr("Over SSH, the servers are stopped first. To undo this, deploy again.")};
-    QList<BackupHome> edited = chosenHomes();
-    edited.removeIf([](const BackupHome &home) { return home.editedAt.isEmpty(); });
+    QList<BackupRow> edited = selectedNodes();
+    edited.removeIf([](const BackupRow &home) { return home.editedAt.isEmpty(); });
     if (edited.isEmpty())
         return {{},
                 headline,
                 tr("The selected nodes get their previous files. Repeat this to undo earlier "
                    "deployments.")};
-    const BackupHome &first = edited.first();
+    const BackupRow &first = edited.first();
     return {u"warning"_s, headline,
             tr("%1 has edited files: %2. They are restored too; the edited versions are kept in "
                "das-setup-backup.")
-                .arg(first.node, namesOf(editedFiles(first))),
+                .arg(first.node, shortFileList(editedFiles(first))),
             edited.size() == 1 ? tr("&Skip %1").arg(first.node) : tr("&Skip edited nodes")};
 }
 
 void BackupsTarget::remedy()
 {
     if (m_found.problem)
-        return readAnew();
-    QList<BackupHome> homes = m_model->rows();
-    for (BackupHome &home : homes)
+        return reloadBackups();
+    QList<BackupRow> homes = m_model->rows();
+    for (BackupRow &home : homes)
         home.isChosen = home.isChosen && home.editedAt.isEmpty();
     m_model->setRows(homes);
 }
 
-QString BackupsTarget::action() const
+QString BackupsTarget::actionText() const
 {
     return count() == 0 ? tr("&Restore nodes...") : tr("&Restore %n nodes...", nullptr, count());
 }
@@ -169,16 +171,17 @@ QString BackupsTarget::action() const
 void BackupsTarget::confirm(const std::function<void(bool)> &answer)
 {
     QList<NodeFolder> homes;
-    for (const BackupHome &home : chosenHomes())
+    for (const BackupRow &home : selectedNodes())
         homes.append({home.node, home.home});
-    askAboutServers(homes, session().profile(), page().dialogs(), answer);
+    confirmIfServersRunning(homes, session().profile(), page().dialogs(), answer);
 }
 
 void BackupsTarget::start()
 {
     QStringList homes;
-    EditedFilePolicy edited = EditedFilePolicy::Refuse; // unless the table has warned about them
-    for (const BackupHome &home : chosenHomes()) {
+    // Edited files are replaced only if the table has warned the user about them.
+    EditedFilePolicy edited = EditedFilePolicy::Refuse;
+    for (const BackupRow &home : selectedNodes()) {
         homes.append(home.home);
         if (!home.editedAt.isEmpty())
             edited = EditedFilePolicy::Replace;
@@ -187,7 +190,7 @@ void BackupsTarget::start()
     sets.removeIf([&homes](const BackupSet &set) { return !homes.contains(set.home); });
     markHomesUnderWay(homes);
     m_fields->setEnabled(false);
-    startWork([sets, edited](const Progress & /*progress*/) {
+    startWriting([sets, edited](const Progress & /*progress*/) {
         return undoDeployment(sets, edited, undoLocally);
     });
 }
@@ -214,44 +217,46 @@ void BackupsTarget::addFields()
 
 void BackupsTarget::restore()
 {
-    if (m_found.rolledOut) {
-        ClusterPlan deployed = *m_found.rolledOut;
-        const QList<BackupHome> chosen = chosenHomes();
+    if (m_found.sshDeployedPlan) {
+        ClusterPlan deployed = *m_found.sshDeployedPlan;
+        const QList<BackupRow> chosen = selectedNodes();
         deployed.nodes.removeIf([&chosen](const NodePlan &node) {
-            return std::ranges::find(chosen, node.id, &BackupHome::node) == chosen.end();
+            return std::ranges::find(chosen, node.id, &BackupRow::node) == chosen.end();
         });
         return emit rolloutRestoreRequested(deployed);
     }
     const auto startIfConfirmed = [this](bool isConfirmed) {
-        if (isConfirmed && !isWorking() && reasonNotReady().isEmpty())
+        if (isConfirmed && !isWriteRunning() && reasonNotReady().isEmpty())
             emit startRequested();
     };
     page().dialogs().confirm(
         tr("Restore %n nodes?", nullptr, count()),
         tr("The nodes get the files that they had before the last deployment (%1).")
-            .arg(m_found.moment),
+            .arg(m_found.timeText),
         tr("&Restore"), tr("Cancel"), [this, startIfConfirmed](bool isConfirmed) {
             if (isConfirmed)
                 confirm(startIfConfirmed);
         });
 }
 
-void BackupsTarget::adopt(const FoundBackups &found)
+void BackupsTarget::showFoundBackups(const FoundBackups &found)
 {
     m_found = found;
     m_isReading = false;
-    QSignalBlocker blocker(this); // outdated() would hide the result of the last restore.
+    // Signals are blocked because outdated() would hide the result of the last restore.
+    QSignalBlocker blocker(this);
     m_model->setRows(found.homes);
     blocker.unblock();
     refresh();
     emit changed();
 }
 
-/// As one: the others follow the first.
+/// Toggles the check box of the first selected row, and gives the other selected rows the same
+/// state.
 void BackupsTarget::toggleSelected()
 {
     const QModelIndexList selected = m_table->selectionModel()->selectedRows();
-    QList<BackupHome> homes = m_model->rows();
+    QList<BackupRow> homes = m_model->rows();
     if (selected.isEmpty())
         return;
     const bool isChosen = !homes[selected.first().row()].isChosen;
@@ -263,30 +268,30 @@ void BackupsTarget::toggleSelected()
 void BackupsTarget::showChanges()
 {
     QDialog *dialog = newRestorePreview(m_model->rows(), m_fields->window());
-    dialog->setWindowTitle(tr("Files to restore: %1").arg(m_found.moment));
+    dialog->setWindowTitle(tr("Files to restore: %1").arg(m_found.timeText));
     dialog->open();
 }
 
-void BackupsTarget::finishWork(const Result<QStringList> &homes)
+void BackupsTarget::finishWriting(const Result<QStringList> &homes)
 {
-    unmarkHomesUnderWay();
+    clearFoldersInProgress();
     m_fields->setEnabled(true);
-    readAnew();
+    reloadBackups();
     if (homes)
         return emit finished(DeployPhase::Stopped,
                              {u"ok"_s,
                               tr("%n nodes restored to the files before %1", nullptr,
                                  static_cast<int>(homes->size()))
-                                  .arg(m_found.moment),
+                                  .arg(m_found.timeText),
                               tr("To apply the plan again, use the Deploy tab.")});
     emit finished(DeployPhase::Failed,
                   {u"error"_s, tr("The nodes were not restored"), homes.error().text()});
 }
 
-QList<BackupHome> BackupsTarget::chosenHomes() const
+QList<BackupRow> BackupsTarget::selectedNodes() const
 {
-    QList<BackupHome> homes = m_model->rows();
-    homes.removeIf([](const BackupHome &home) { return !home.isChosen; });
+    QList<BackupRow> homes = m_model->rows();
+    homes.removeIf([](const BackupRow &home) { return !home.isChosen; });
     return homes;
 }
 

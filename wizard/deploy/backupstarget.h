@@ -18,36 +18,37 @@ class BackupsTarget : public DeployTarget {
 public:
     BackupsTarget(PlanPage &page, PlanSession &session);
 
-    /// Reads the backups anew.
-    void readAnew();
+    /// Starts reading the backups in a worker thread. Does nothing during a restore.
+    void reloadBackups();
 
     QWidget *fields() override { return m_fields; }
     PlanTable *table() override { return m_table; }
     void refresh() override;
     QString reasonNotReady() const override;
-    DeployMessage ready() const override;
+    DeployMessage readyMessage() const override;
     void remedy() override;
     QStringList missingPasswords() const override { return {}; }
     bool needsPlan() const override { return false; }
-    QString action() const override;
+    QString actionText() const override;
     void confirm(const std::function<void(bool)> &answer) override;
     void start() override;
-    QString showProgress(int done) override;
+    QString showProgress(int completedCount) override;
     QString stopText() const override;
-    int count() const override { return int(chosenHomes().size()); }
+    int count() const override { return int(selectedNodes().size()); }
 
 signals:
-    /// The user wants to undo a deployment over SSH. `plan` contains only the selected nodes.
+    /// Emitted when the user wants to undo a deployment over SSH. `plan` contains only the selected
+    /// nodes.
     void rolloutRestoreRequested(const das::ClusterPlan &plan);
 
 private:
     void addFields();
     void restore();
-    void adopt(const FoundBackups &found);
+    void showFoundBackups(const FoundBackups &found);
     void toggleSelected();
     void showChanges();
-    void finishWork(const Result<QStringList> &homes) override;
-    QList<BackupHome> chosenHomes() const;
+    void finishWriting(const Result<QStringList> &homes) override;
+    QList<BackupRow> selectedNodes() const;
 
     BackupsModel *m_model;
     QWidget *m_fields;
@@ -56,7 +57,8 @@ private:
     QPushButton *m_showChanges;
     QPushButton *m_restore;
     QFutureWatcher<FoundBackups> m_watcher;
-    /// True until the result of m_watcher has been adopted, which is after its thread has finished.
+    /// True while the backups are being read. The flag stays set after the worker thread has
+    /// finished, until its result is shown.
     bool m_isReading = false;
     FoundBackups m_found;
 };

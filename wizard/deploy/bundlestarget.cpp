@@ -27,17 +27,17 @@ namespace das {
 
 namespace {
 
-qint64 sizeOf(const QString &path)
+qint64 totalFileSize(const QString &path)
 {
     if (!QFileInfo(path).isDir())
         return QFileInfo(path).size();
-    qint64 sum = 0;
+    qint64 totalSize = 0;
     QDirIterator files(path, QDir::Files, QDirIterator::Subdirectories);
     while (files.hasNext()) {
         files.next();
-        sum += files.fileInfo().size();
+        totalSize += files.fileInfo().size();
     }
-    return sum;
+    return totalSize;
 }
 
 QString sizeText(qint64 size)
@@ -45,8 +45,8 @@ QString sizeText(qint64 size)
     return QLocale().formattedDataSize(size, size < 1'000'000 ? 0 : 1, QLocale::DataSizeSIFormat);
 }
 
-/// Returns the state of a bundle that has not been created yet.
-QString placeText(const QFileInfo &info)
+/// Returns the state text of a planned bundle: either it is new or it replaces an existing file.
+QString plannedBundleStateText(const QFileInfo &info)
 {
     if (!info.exists())
         return BundlesTarget::tr("new");
@@ -66,7 +66,8 @@ BundlesTarget::BundlesTarget(PlanPage &page, PlanSession &session)
                    {u"bundles"_s, tr("Node bund&les"),
                     tr("Creates one zip per node, for someone else to install.")}),
       m_model(new DeployModel(
-          tr("Bundle"), {{.title = tr("Size"), .text = &DeployRow::last, .isNumber = true}}, this)),
+          tr("Bundle"), {{.title = tr("Size"), .text = &DeployRow::sizeOrPath, .isNumber = true}},
+          this)),
       m_fields(new QWidget),
       m_table(newReadOnlyTable(m_model, u"bundlesTable"_s, tr("Bundles"), {30, 30, 14},
                                DeployModel::StateColumn))
@@ -78,11 +79,12 @@ void BundlesTarget::refresh()
 {
     proposeFolder();
     showPlannedRows();
-    // Whole packs are copied from the zip without unpacking it, which a folder does not allow.
+    // A bundle with the whole product is copied from the zip without unpacking it, so the product
+    // pack must not be a folder.
     const QFileInfo source(session().resolvePath(plan().source));
     const bool isZip = !plan().source.isEmpty() && source.isFile();
-    m_wholePack->setEnabled(isZip);
-    m_wholePack->setText(
+    m_wholePackCheck->setEnabled(isZip);
+    m_wholePackCheck->setText(
         isZip ? tr("Include the whole product (%1 each)").arg(sizeText(source.size()))
               : tr("Include the whole product (requires the pack's zip)"));
 }
@@ -98,7 +100,7 @@ QString BundlesTarget::reasonNotReady() const
     return QDir::isAbsolutePath(folder()) ? QString() : tr("Enter the full path of the folder");
 }
 
-DeployMessage BundlesTarget::ready() const
+DeployMessage BundlesTarget::readyMessage() const
 {
     if (lacksPack())
         return {u"hint"_s, tr("Choose a product pack"),
@@ -125,7 +127,7 @@ void BundlesTarget::alternative()
     openTextViewer(page().window(), tr("Runbook"))->setMarkdown(QString::fromUtf8(*text));
 }
 
-QString BundlesTarget::action() const
+QString BundlesTarget::actionText() const
 {
     return tr("&Create %n bundles", nullptr, count());
 }
@@ -138,7 +140,7 @@ QString BundlesTarget::countText(int n) const
 void BundlesTarget::confirm(const std::function<void(bool)> &answer)
 {
     const bool mustAsk = containsForeignFiles(folder(), workOf(session()), entryNames());
-    m_otherPlan = mustAsk ? OtherPlanFiles::Replace : OtherPlanFiles::Refuse;
+    m_otherPlanPolicy = mustAsk ? OtherPlanFiles::Replace : OtherPlanFiles::Refuse;
     if (!mustAsk)
         return answer(true);
     page().dialogs().confirm(
@@ -153,29 +155,30 @@ void BundlesTarget::start()
 {
     QVariantMap folders = QSettings().value(kBundleFoldersKey).toMap();
     folders.removeIf([](auto entry) { return !QFile::exists(entry.key()); });
-    // An unsaved plan cannot remember its folder, so the text must stay the user's own choice.
+    // The folder of an unsaved plan cannot be stored in the settings. It is left as the user's
+    // choice, so that proposeFolder() does not replace it.
     if (!session().filePath().isEmpty()) {
         m_proposedFolder = m_folder->text();
         folders.insert(session().filePath(), m_proposedFolder);
     }
     QSettings().setValue(kBundleFoldersKey, folders);
-    const bool isWhole = m_wholePack->isChecked() && m_wholePack->isEnabled();
-    startWork([work = changes().bundleWork(), path = folder(), otherPlan = m_otherPlan,
-               kind = isWhole ? BundleKind::WholePack : BundleKind::ChangedFiles](
-                  const Progress &progress) -> Result<QStringList> {
+    const bool includesWholePack = m_wholePackCheck->isChecked() && m_wholePackCheck->isEnabled();
+    startWriting([work = changes().bundleInput(), path = folder(), otherPlan = m_otherPlanPolicy,
+                  kind = includesWholePack ? BundleKind::WholePack : BundleKind::ChangedFiles](
+                     const Progress &progress) -> Result<QStringList> {
         return writeBundles(work, path, progress, kind, otherPlan)
             .map([](const WrittenExport &written) { return written.paths; });
     });
     m_fields->setEnabled(false);
 }
 
-QString BundlesTarget::showProgress(int done)
+QString BundlesTarget::showProgress(int completedCount)
 {
-    m_model->setWriting(done);
+    m_model->setWriting(completedCount);
     return tr("Creating bundle %1 of %2: %3")
-        .arg(done + 1)
+        .arg(completedCount + 1)
         .arg(count())
-        .arg(plan().nodes.value(done).id);
+        .arg(plan().nodes.value(completedCount).id);
 }
 
 QString BundlesTarget::folder() const
@@ -190,21 +193,21 @@ void BundlesTarget::addFields()
     m_folder->setObjectName(u"writeFolderEdit"_s);
     setHelp(*m_folder,
             tr("The files are created here, on this computer. They are not copied to the nodes."));
-    QPushButton *choose = newButton(tr("Choos&e..."), u"chooseFolderButton"_s);
-    connect(choose, &QPushButton::clicked, this, [this] {
-        page().dialogs().chooseFolder(tr("Folder for the bundles"), choice().id,
+    QPushButton *chooseButton = newButton(tr("Choos&e..."), u"chooseFolderButton"_s);
+    connect(chooseButton, &QPushButton::clicked, this, [this] {
+        page().dialogs().chooseFolder(tr("Folder for the bundles"), cardInfo().id,
                                       [this](const QString &path) { m_folder->setText(path); });
     });
     connect(m_folder, &QLineEdit::textChanged, this, &DeployTarget::outdated);
-    m_wholePack = new QCheckBox;
-    m_wholePack->setObjectName(u"wholePacksCheck"_s);
-    setHelp(*m_wholePack,
+    m_wholePackCheck = new QCheckBox;
+    m_wholePackCheck->setObjectName(u"wholePacksCheck"_s);
+    setHelp(*m_wholePackCheck,
             tr("Each bundle contains the complete server, for hosts without a product pack."));
-    connect(m_wholePack, &QCheckBox::toggled, this, &DeployTarget::outdated);
+    connect(m_wholePackCheck, &QCheckBox::toggled, this, &DeployTarget::outdated);
     QGridLayout *grid = newFieldGrid(m_fields);
     addField(grid, 0, tr("&Folder"), m_folder);
-    grid->addWidget(choose, 0, 2);
-    grid->addWidget(m_wholePack, 1, 1, 1, 2);
+    grid->addWidget(chooseButton, 0, 2);
+    grid->addWidget(m_wholePackCheck, 1, 1, 1, 2);
 }
 
 /// Proposes the folder of the plan's last bundles, or else a folder that is named after the plan.
@@ -212,9 +215,9 @@ void BundlesTarget::proposeFolder()
 {
     if (m_folder->text() != m_proposedFolder)
         return;
-    const QString usual = session().defaultFolder() + u"/bundles"_s;
+    const QString defaultBundleFolder = session().defaultFolder() + u"/bundles"_s;
     const QVariantMap folders = QSettings().value(kBundleFoldersKey).toMap();
-    m_proposedFolder = folders.value(session().filePath(), usual).toString();
+    m_proposedFolder = folders.value(session().filePath(), defaultBundleFolder).toString();
     const QSignalBlocker blocker(m_folder);
     m_folder->setText(m_proposedFolder);
 }
@@ -232,7 +235,8 @@ void BundlesTarget::showPlannedRows()
 {
     QList<DeployRow> rows;
     for (const QString &name : entryNames())
-        rows.append({.name = name, .text = placeText(QFileInfo(folder() + u'/' + name))});
+        rows.append(
+            {.name = name, .text = plannedBundleStateText(QFileInfo(folder() + u'/' + name))});
     m_model->setRows(rows);
 }
 
@@ -241,7 +245,7 @@ bool BundlesTarget::lacksPack() const
     return !QFileInfo::exists(session().resolvePath(plan().source)) && needsProductPack(plan());
 }
 
-void BundlesTarget::finishWork(const Result<QStringList> &paths)
+void BundlesTarget::finishWriting(const Result<QStringList> &paths)
 {
     m_fields->setEnabled(true);
     if (paths) {
@@ -253,7 +257,7 @@ void BundlesTarget::finishWork(const Result<QStringList> &paths)
         return emit finished(DeployPhase::Written, message);
     }
     showPlannedRows();
-    if (isStopAsked())
+    if (isStopRequested())
         return emit finished(DeployPhase::Stopped, {u"hint"_s, tr("Stopped. Nothing was created"),
                                                     tr("The folder has not changed.")});
     m_model->setAll(DeployState::Failed);
@@ -263,21 +267,21 @@ void BundlesTarget::finishWork(const Result<QStringList> &paths)
 
 DeployMessage BundlesTarget::showCreatedRows()
 {
-    QList<DeployRow> done = m_model->rows();
-    qint64 sum = 0;
-    for (DeployRow &row : done) {
-        const qint64 size = sizeOf(folder() + u'/' + row.name);
+    QList<DeployRow> createdRows = m_model->rows();
+    qint64 totalSize = 0;
+    for (DeployRow &row : createdRows) {
+        const qint64 size = totalFileSize(folder() + u'/' + row.name);
         row.state = DeployState::Done;
         row.text.clear();
-        row.last = sizeText(size);
-        sum += size;
+        row.sizeOrPath = sizeText(size);
+        totalSize += size;
     }
-    m_model->setRows(done);
+    m_model->setRows(createdRows);
     DeployMessage message{
         u"ok"_s,
         tr("%n bundles created", nullptr, count()),
         tr("The bundles (%1) contain passwords. Share them only over a secure channel.")
-            .arg(sizeText(sum)),
+            .arg(sizeText(totalSize)),
         {},
         tr("Open &runbook")};
     if (const QStringList jars = missingJarNames(session()); !jars.isEmpty()) {

@@ -20,13 +20,13 @@ public:
     PlanTable *table() override { return m_table; }
     void refresh() override;
     QString reasonNotReady() const override;
-    DeployMessage ready() const override;
+    DeployMessage readyMessage() const override;
     void remedy() override;
     void alternative() override;
-    QString action() const override;
+    QString actionText() const override;
     void confirm(const std::function<void(bool)> &answer) override;
     void start() override;
-    QString showProgress(int done) override;
+    QString showProgress(int completedCount) override;
     int count() const override { return int(plan().nodes.size()); }
     QString countText(int n) const override;
     QString folder() const override;
@@ -37,17 +37,19 @@ private:
     QStringList entryNames() const;
     void showPlannedRows();
     bool lacksPack() const;
-    void finishWork(const Result<QStringList> &paths) override;
+    void finishWriting(const Result<QStringList> &paths) override;
     DeployMessage showCreatedRows();
 
     DeployModel *m_model;
     QWidget *m_fields;
     QLineEdit *m_folder = nullptr;
-    QCheckBox *m_wholePack = nullptr;
-    QString m_proposedFolder; ///< The text of the folder field unless the user has changed it.
+    QCheckBox *m_wholePackCheck = nullptr;
+    /// The last folder that was proposed. If the field has a different text, the user has changed
+    /// it.
+    QString m_proposedFolder;
     PlanTable *m_table;
     /// The user's answer in confirm(), which applies to the next start().
-    OtherPlanFiles m_otherPlan = OtherPlanFiles::Refuse;
+    OtherPlanFiles m_otherPlanPolicy = OtherPlanFiles::Refuse;
 };
 
 } // namespace das

@@ -6,7 +6,7 @@ namespace das {
 
 namespace {
 
-QString stateIconOf(const DeployRow &row)
+QString deployStateIcon(const DeployRow &row)
 {
     switch (row.state) {
     case DeployState::Writing:
@@ -26,7 +26,7 @@ QString stateIconOf(const DeployRow &row)
     return u"todo"_s;
 }
 
-QString stateTextOf(const DeployRow &row)
+QString deployStateText(const DeployRow &row)
 {
     if (!row.text.isEmpty())
         return row.text;
@@ -52,7 +52,8 @@ QString stateTextOf(const DeployRow &row)
 DeployModel::DeployModel(const QString &nameTitle, const QList<RowColumn<DeployRow>> &moreColumns,
                          QObject *parent)
     : RowsModel(QList<RowColumn<DeployRow>>{{nameTitle, &DeployRow::name},
-                                            {tr("State"), stateTextOf, stateIconOf, stateTextOf}} +
+                                            {tr("State"), deployStateText, deployStateIcon,
+                                             deployStateText}} +
                     moreColumns,
                 parent)
 {
@@ -60,10 +61,10 @@ DeployModel::DeployModel(const QString &nameTitle, const QList<RowColumn<DeployR
 
 void DeployModel::setWriting(int row)
 {
-    setStates([row](int at) {
-        return at < row    ? DeployState::Done
-               : at == row ? DeployState::Writing
-                           : DeployState::Waiting;
+    setStates([row](int position) {
+        return position < row    ? DeployState::Done
+               : position == row ? DeployState::Writing
+                                 : DeployState::Waiting;
     });
 }
 
@@ -72,14 +73,14 @@ void DeployModel::setAll(DeployState state)
     setStates([state](int /*at*/) { return state; });
 }
 
-void DeployModel::setStates(const std::function<DeployState(int)> &stateOf)
+void DeployModel::setStates(const std::function<DeployState(int)> &stateForRow)
 {
     QList<DeployRow> changed = rows();
-    int at = 0;
+    int position = 0;
     for (DeployRow &row : changed) {
         if (row.state == DeployState::LeftOut)
             continue;
-        row.state = stateOf(at++);
+        row.state = stateForRow(position++);
         row.text.clear();
     }
     setRows(changed);

@@ -8,10 +8,10 @@ enum class DeployState : quint8 { Planned, Waiting, Writing, Done, Failed, Warne
 
 /// A bundle or an installation folder in the table of the Deploy page.
 struct DeployRow {
-    QString name = {};   ///< The name of the bundle or node, such as "receiver1.zip".
-    QString text = {};   ///< The text for the state. If it is empty, a general text is shown.
-    QString last = {};   ///< The size of the bundle, or the path of the folder.
-    qsizetype files = 0; ///< The number of files that change in the folder.
+    QString name = {};       ///< The name of the bundle or node, such as "receiver1.zip".
+    QString text = {};       ///< The text for the state. If it is empty, a general text is shown.
+    QString sizeOrPath = {}; ///< The size of the bundle, or the path of the folder.
+    qsizetype files = 0;     ///< The number of files that change in the folder.
     DeployState state = DeployState::Planned;
 
     bool operator==(const DeployRow &) const = default;
@@ -24,18 +24,19 @@ class DeployModel : public RowsModel<DeployRow> {
 public:
     enum Column : int { NameColumn, StateColumn };
 
-    /// `nameTitle` is the title of the first column. `moreColumns` follow the state column.
+    /// Creates a model with a name column titled `nameTitle`, a state column, and then
+    /// `moreColumns`.
     DeployModel(const QString &nameTitle, const QList<RowColumn<DeployRow>> &moreColumns,
                 QObject *parent = nullptr);
 
-    /// Marks `row` as in progress, the rows before it as done and those after it as waiting. Rows
-    /// that are left out keep their state and are not counted.
+    /// Marks `row` as in progress, earlier rows as done and later rows as waiting. Skipped rows
+    /// keep their state and are not counted.
     void setWriting(int row);
-    /// Sets the state of all rows that are not left out.
+    /// Sets the state of all rows except the skipped ones.
     void setAll(DeployState state);
 
 private:
-    void setStates(const std::function<DeployState(int)> &stateOf);
+    void setStates(const std::function<DeployState(int)> &stateForRow);
 };
 
 } // namespace das

@@ -42,15 +42,16 @@ DeployPage::DeployPage(PlanSession &session)
 {
     headerButtonLayout()->addWidget(m_tabs, 0, Qt::AlignBottom);
     m_fields->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
-    m_passwords->setParent(this); // Without a parent, addTargets() would show it as a window.
+    // Without a parent, addTargets() would show the password fields as a separate window.
+    m_passwords->setParent(this);
     addTargets();
     body()->addSpacing(Grid(this).lines(1.0 / 3));
     body()->addWidget(m_fields);
     body()->addWidget(m_passwords);
-    QList<QWidget *> grids{m_passwords};
+    QList<QWidget *> fieldWidgets{m_passwords};
     for (int i = 0; i < m_fields->count(); ++i)
-        grids.append(m_fields->widget(i));
-    DeployTarget::alignLabels(grids);
+        fieldWidgets.append(m_fields->widget(i));
+    DeployTarget::alignLabels(fieldWidgets);
     body()->addSpacing(Grid(this).lines(1.0 / 3));
     body()->addWidget(m_panel);
     body()->addSpacing(Grid(this).lines(1.0 / 3));
@@ -58,36 +59,38 @@ DeployPage::DeployPage(PlanSession &session)
     connect(m_panel, &DeployPanel::stopRequested, this, [this] { m_target->stop(); });
     connect(m_panel, &DeployPanel::openFolderRequested, this,
             [this] { m_openFolder(QUrl::fromLocalFile(m_target->folder())); });
-    connect(m_panel, &DeployPanel::remedyRequested, this, &DeployPage::goToRemedy);
+    connect(m_panel, &DeployPanel::remedyRequested, this, &DeployPage::runRemedy);
     connect(m_panel, &DeployPanel::alternativeRequested, this, [this] { m_target->alternative(); });
-    const auto follow = [this] {
-        forget();
+    const auto refreshAfterEdit = [this] {
+        discardResult();
         if (isVisible())
             refresh();
     };
-    connect(&session, &PlanSession::planChanged, this, follow);
-    connect(&session, &PlanSession::secretsChanged, this, follow);
+    connect(&session, &PlanSession::planChanged, this, refreshAfterEdit);
+    connect(&session, &PlanSession::secretsChanged, this, refreshAfterEdit);
     connect(&session, &PlanSession::planReplaced, this, [this] {
-        m_hasUserChosenWay = false;
+        m_hasUserChosenMethod = false;
         m_passwords->hideAll();
     });
     connect(&PlannedChanges::of(session), &PlannedChanges::changed, this,
-            &DeployPage::followChanges);
+            &DeployPage::handlePendingChanges);
     connect(&ClusterKeys::of(session), &ClusterKeys::changed, this, &DeployPage::statusChanged);
-    // A deployment that ends within this time shows only its result.
+    // Progress is shown after a delay, so that a quick deployment shows only its result.
     m_progressDelay.setInterval(400ms);
     m_progressDelay.setSingleShot(true);
-    connect(&m_progressDelay, &QTimer::timeout, this, [this] { showProgress(m_done); });
+    connect(&m_progressDelay, &QTimer::timeout, this, [this] { showProgress(m_completedCount); });
 }
 
 StepStatus DeployPage::status() const
 {
     if (m_phase == DeployPhase::Writing)
-        return {.summary = tr("%1 of %2").arg(m_done).arg(m_target->countText(m_target->count())),
-                .state = StepState::Running};
-    if (m_delivery)
-        return {.summary = m_delivery->summary};
-    if (isDelivered())
+        return {
+            .summary =
+                tr("%1 of %2").arg(m_completedCount).arg(m_target->countText(m_target->count())),
+            .state = StepState::Running};
+    if (m_lastSuccess)
+        return {.summary = m_lastSuccess->summary};
+    if (isDeployed())
         return {.summary = tr("Up to date")};
     if (m_phase == DeployPhase::Failed)
         return {.summary = tr("Failed"), .state = StepState::Error};
@@ -102,7 +105,7 @@ QString DeployPage::reasonNotReady() const
 {
     if (m_phase == DeployPhase::Writing)
         return tr("Deployment in progress");
-    if (isDelivered() || m_target == m_backups)
+    if (isDeployed() || m_target == m_backupsTarget)
         return {};
     if (hasErrors())
         return tr("Fix %n errors in the plan", nullptr,
@@ -140,11 +143,11 @@ QString DeployPage::helpText() const
 
 bool DeployPage::focusField(const QString &planKey)
 {
-    QWidget *field = m_rollout->fields()->fieldFor(planKey);
+    QWidget *field = m_sshTarget->fields()->fieldFor(planKey);
     if (field == nullptr || m_phase == DeployPhase::Writing)
         return false;
     m_tabs->setCurrentIndex(0);
-    m_ways->choose(m_rollout);
+    m_methodChooser->choose(m_sshTarget);
     field->setFocus();
     return true;
 }
@@ -156,14 +159,14 @@ bool DeployPage::blocksNavigation() const
 
 bool DeployPage::validatePage()
 {
-    if (m_target == m_backups && m_phase != DeployPhase::Writing) {
+    if (m_target == m_backupsTarget && m_phase != DeployPhase::Writing) {
         m_tabs->setCurrentIndex(0);
         return false;
     }
-    if (isDelivered())
+    if (isDeployed())
         return true;
     if (m_phase != DeployPhase::Writing && reasonNotReady().isEmpty())
-        begin();
+        savePasswordsAndDeploy();
     return false;
 }
 
@@ -179,16 +182,17 @@ void DeployPage::hideEvent(QHideEvent *event)
 
 void DeployPage::load(const ClusterPlan & /*plan*/)
 {
-    if (m_phase == DeployPhase::Ready && m_target != m_backups && !m_hasUserChosenWay)
-        choose(presetTarget());
-    if (m_target == m_backups)
-        m_backups->readAnew();
+    if (m_phase == DeployPhase::Ready && m_target != m_backupsTarget && !m_hasUserChosenMethod)
+        showTarget(defaultTarget());
+    if (m_target == m_backupsTarget)
+        m_backupsTarget->reloadBackups();
     refresh();
 }
 
-/// Returns the way to preselect. The sandbox, a plan with local folders, and one that was imported
-/// from folders are deployed into their folders. Other plans use the way that the user chose last.
-DeployTarget *DeployPage::presetTarget() const
+/// Returns the deployment method to preselect. The sandbox, a plan with local folders, and a plan
+/// that was imported from folders are deployed into their folders. Other plans use the method that
+/// the user chose last.
+DeployTarget *DeployPage::defaultTarget() const
 {
     const auto hasFolder = [](const NodePlan &node) {
         return node.snapshot.isEmpty() && QFileInfo(node.folderOnThisComputer()).isDir();
@@ -197,35 +201,35 @@ DeployTarget *DeployPage::presetTarget() const
     const bool isSandbox = SandboxRun::of(session()).state() == SandboxRun::State::Open;
     if (isSandbox || (hasFolders && plan().source.isEmpty()) ||
         !std::ranges::all_of(plan().nodes, &QString::isEmpty, &NodePlan::localFolder))
-        return m_homes;
-    if (DeployTarget *last = m_ways->last(); last != nullptr)
-        return last;
+        return m_foldersTarget;
+    if (DeployTarget *lastUsedMethod = m_methodChooser->lastUsedMethod(); lastUsedMethod != nullptr)
+        return lastUsedMethod;
     if (hasFolders)
-        return m_homes;
-    return findAnsible() ? m_rollout : m_bundles;
+        return m_foldersTarget;
+    return findAnsible() ? m_sshTarget : m_bundlesTarget;
 }
 
 void DeployPage::addTargets()
 {
-    m_homes = new HomesTarget(*this, session());
-    m_bundles = new BundlesTarget(*this, session());
-    m_rollout = new RolloutTarget(*this, session());
-    m_backups = new BackupsTarget(*this, session());
-    m_ways = new DeployTargets({m_rollout, m_homes, m_bundles});
-    body()->addWidget(m_ways);
-    for (DeployTarget *target :
-         std::initializer_list<DeployTarget *>{m_rollout, m_homes, m_bundles, m_backups})
+    m_foldersTarget = new HomesTarget(*this, session());
+    m_bundlesTarget = new BundlesTarget(*this, session());
+    m_sshTarget = new RolloutTarget(*this, session());
+    m_backupsTarget = new BackupsTarget(*this, session());
+    m_methodChooser = new DeployTargets({m_sshTarget, m_foldersTarget, m_bundlesTarget});
+    body()->addWidget(m_methodChooser);
+    for (DeployTarget *target : std::initializer_list<DeployTarget *>{
+             m_sshTarget, m_foldersTarget, m_bundlesTarget, m_backupsTarget})
         addTarget(target);
-    m_tables->addWidget(m_rollout->drawing());
-    connect(m_ways, &DeployTargets::chosen, this, &DeployPage::chooseAnew);
-    connect(m_backups, &BackupsTarget::rolloutRestoreRequested, this,
+    m_tables->addWidget(m_sshTarget->drawing());
+    connect(m_methodChooser, &DeployTargets::chosen, this, &DeployPage::switchToChosenTarget);
+    connect(m_backupsTarget, &BackupsTarget::rolloutRestoreRequested, this,
             [this](const ClusterPlan &deployed) {
                 m_tabs->setCurrentIndex(0);
-                m_ways->choose(m_rollout);
-                m_rollout->putBack(deployed);
+                m_methodChooser->choose(m_sshTarget);
+                m_sshTarget->restoreNodes(deployed);
             });
     connect(m_tabs, &QTabBar::currentChanged, this, &DeployPage::showTab);
-    choose(m_bundles); // load() replaces this once there is a plan.
+    showTarget(m_bundlesTarget); // load() preselects the right method once there is a plan.
 }
 
 void DeployPage::addTarget(DeployTarget *target)
@@ -238,50 +242,51 @@ void DeployPage::addTarget(DeployTarget *target)
             refresh();
     });
     connect(target, &DeployTarget::outdated, this, [this, target] {
-        if (target == m_backups && m_phase != DeployPhase::Writing)
+        if (target == m_backupsTarget && m_phase != DeployPhase::Writing)
             m_phase = DeployPhase::Ready;
         else if (target == m_target)
-            forget();
+            discardResult();
         refresh();
     });
     connect(target, &DeployTarget::startRequested, this, &DeployPage::start);
     connect(target, &DeployTarget::backupsRequested, this, [this] { m_tabs->setCurrentIndex(1); });
-    connect(target, &DeployTarget::progressed, this, &DeployPage::showProgress);
+    connect(target, &DeployTarget::progressChanged, this, &DeployPage::showProgress);
     connect(target, &DeployTarget::finished, this, &DeployPage::finish);
 }
 
-void DeployPage::choose(DeployTarget *target)
+void DeployPage::showTarget(DeployTarget *target)
 {
     m_target = target;
     const int index = m_tables->indexOf(target->table());
-    const bool isBackups = target == m_backups;
+    const bool isBackups = target == m_backupsTarget;
     if (!isBackups) {
-        m_chosen = target;
-        m_ways->setChosen(target);
+        m_selectedMethod = target;
+        m_methodChooser->setChosen(target);
     }
-    m_ways->setVisible(!isBackups);
+    m_methodChooser->setVisible(!isBackups);
     m_fields->setCurrentIndex(index);
-    for (int i = 0; i < m_fields->count(); ++i) // The stack is only as tall as its current widget.
+    // Hidden pages are ignored, so that the stack is only as tall as its current widget.
+    for (int i = 0; i < m_fields->count(); ++i)
         m_fields->widget(i)->setSizePolicy(
             QSizePolicy::Preferred, i == index ? QSizePolicy::Preferred : QSizePolicy::Ignored);
     setDrawingShown(false);
 }
 
-/// Shows the drawing of a deployment over SSH in place of the fields and the table, or those again.
+/// Switches between the progress drawing of a deployment over SSH and the normal fields and table.
 void DeployPage::setDrawingShown(bool isShown)
 {
-    QWidget *drawing = m_rollout->drawing();
+    QWidget *drawing = m_sshTarget->drawing();
     m_tables->setCurrentWidget(isShown ? drawing : m_target->table());
     m_fields->setVisible(!isShown && m_target->fields() != nullptr);
     m_passwords->setVisible(!isShown);
-    m_ways->setExplanationsVisible(!isShown);
+    m_methodChooser->setExplanationsVisible(!isShown);
 }
 
-void DeployPage::chooseAnew(DeployTarget *target)
+void DeployPage::switchToChosenTarget(DeployTarget *target)
 {
-    m_hasUserChosenWay = true;
-    forget();
-    choose(target);
+    m_hasUserChosenMethod = true;
+    discardResult();
+    showTarget(target);
     m_passwords->hideAll();
     refresh();
 }
@@ -290,21 +295,22 @@ void DeployPage::chooseAnew(DeployTarget *target)
 void DeployPage::showTab(int tab)
 {
     if (tab == 1)
-        m_backups->readAnew();
-    choose(tab == 1 ? m_backups : m_chosen);
-    m_phase = tab == 0 && m_delivery ? DeployPhase::Written : DeployPhase::Ready;
+        m_backupsTarget->reloadBackups();
+    showTarget(tab == 1 ? m_backupsTarget : m_selectedMethod);
+    m_phase = tab == 0 && m_lastSuccess ? DeployPhase::Written : DeployPhase::Ready;
     m_passwords->hideAll();
     refresh();
     if (m_phase == DeployPhase::Written)
-        showDelivery();
+        showDeploymentResult();
 }
 
-/// Updates the page when the pending changes do, unless it shows a deployment or its result.
-void DeployPage::followChanges()
+/// Updates the page when the pending changes are recomputed, unless the page shows a running
+/// deployment or its result.
+void DeployPage::handlePendingChanges()
 {
-    if (!isVisible() && m_target != m_bundles &&
+    if (!isVisible() && m_target != m_bundlesTarget &&
         PlannedChanges::of(session()).preview().hasChanges())
-        forget(); // The Review page has found something new to deploy.
+        discardResult(); // The Review page has found something new to deploy.
     if (isVisible() && m_phase == DeployPhase::Ready)
         refresh();
     else
@@ -314,43 +320,43 @@ void DeployPage::followChanges()
 void DeployPage::refresh()
 {
     const bool isWriting = m_phase == DeployPhase::Writing;
-    m_ways->setEnabled(!isWriting);
+    m_methodChooser->setEnabled(!isWriting);
     m_tabs->setEnabled(!isWriting);
     m_passwords->setEnabled(!isWriting);
     if (m_phase == DeployPhase::Ready) {
         PlannedChanges::of(session()).request();
         m_target->refresh();
         m_passwords->showMissing(m_target->missingPasswords());
-        showReady();
+        showReadyMessage();
     }
-    const bool isDone = isDelivered();
-    const QString action = m_target == m_backups ? tr("&Next") : m_target->action();
-    setButtonText(QWizard::NextButton, isDone || isWriting ? tr("&Next") : action);
-    setButtonText(QWizard::FinishButton, isDone ? tr("&Close") : action);
+    const bool isDone = isDeployed();
+    const QString actionText = m_target == m_backupsTarget ? tr("&Next") : m_target->actionText();
+    setButtonText(QWizard::NextButton, isDone || isWriting ? tr("&Next") : actionText);
+    setButtonText(QWizard::FinishButton, isDone ? tr("&Close") : actionText);
     emit statusChanged();
 }
 
-void DeployPage::showReady()
+void DeployPage::showReadyMessage()
 {
     if (!hasErrors())
-        return m_panel->showMessage(m_target->ready());
+        return m_panel->showMessage(m_target->readyMessage());
     const auto errors = static_cast<int>(countIssues(session().issues()).errors);
     m_panel->showMessage({u"error"_s, tr("Fix %n errors in the plan to deploy it", nullptr, errors),
                           session().issues().first().message, tr("&Show")});
 }
 
 /// Discards the result of the last deployment, which no longer matches the plan or the fields.
-void DeployPage::forget()
+void DeployPage::discardResult()
 {
     if (m_phase == DeployPhase::Writing)
         return;
     m_phase = DeployPhase::Ready;
-    m_delivery.reset();
+    m_lastSuccess.reset();
     setDrawingShown(false);
 }
 
 /// Saves the generated passwords, so that no node gets one that could be lost, and then deploys.
-void DeployPage::begin()
+void DeployPage::savePasswordsAndDeploy()
 {
     GeneratedPasswords::of(session()).saveThenCall([page = QPointer(this)](const Result<> &saved) {
         if (page.isNull() || page->m_phase == DeployPhase::Writing)
@@ -365,8 +371,8 @@ void DeployPage::begin()
 
 void DeployPage::confirmAndStart()
 {
-    m_target->confirm([this](bool yes) {
-        if (yes && m_phase != DeployPhase::Writing && reasonNotReady().isEmpty())
+    m_target->confirm([this](bool isConfirmed) {
+        if (isConfirmed && m_phase != DeployPhase::Writing && reasonNotReady().isEmpty())
             start();
     });
 }
@@ -374,60 +380,65 @@ void DeployPage::confirmAndStart()
 void DeployPage::start()
 {
     m_phase = DeployPhase::Writing;
-    m_done = 0;
+    m_completedCount = 0;
     m_progressDelay.start();
-    setDrawingShown(m_target == m_rollout);
-    m_tables->currentWidget()->setFocus(); // The button that has the focus is about to be disabled.
+    setDrawingShown(m_target == m_sshTarget);
+    // Move the focus away from the Next button, which is about to be disabled.
+    m_tables->currentWidget()->setFocus();
     refresh();
     m_target->start();
 }
 
-void DeployPage::showProgress(int done)
+void DeployPage::showProgress(int completedCount)
 {
     if (m_phase != DeployPhase::Writing)
         return;
-    m_done = done;
+    m_completedCount = completedCount;
     if (m_progressDelay.isActive())
         return;
-    m_panel->showProgress(done, m_target->count(), m_target->showProgress(done),
+    m_panel->showProgress(completedCount, m_target->count(), m_target->showProgress(completedCount),
                           m_target->progressDetail());
     m_panel->setStopToolTip(m_target->stopText());
     emit statusChanged();
 }
 
-void DeployPage::finish(DeployPhase end, const DeployMessage &message)
+void DeployPage::finish(DeployPhase finalPhase, const DeployMessage &message)
 {
     m_progressDelay.stop();
-    m_phase = end;
-    if (end != DeployPhase::Written)
-        setDrawingShown(false); // The table has the causes and the order of the next steps.
-    m_delivery.reset();
-    if (end == DeployPhase::Written)
-        m_delivery = {tr("%1, today %2")
-                          .arg(m_target->countText(m_target->count()),
-                               QTime::currentTime().toString(u"HH:mm"_s)),
-                      message};
-    if (end == DeployPhase::Written && m_target != m_bundles)
-        session().setImportIssues({}); // They describe the files that were just replaced.
-    // Files may have changed. A deployment over SSH that has stopped resumes with the same review.
-    if (end == DeployPhase::Written || m_target != m_rollout) {
-        PlannedChanges::of(session()).outdate();
+    m_phase = finalPhase;
+    if (finalPhase != DeployPhase::Written)
+        // After a stop or a failure, show the table, which lists the causes and the remaining
+        // steps.
+        setDrawingShown(false);
+    m_lastSuccess.reset();
+    if (finalPhase == DeployPhase::Written)
+        m_lastSuccess = {tr("%1, today %2")
+                             .arg(m_target->countText(m_target->count()),
+                                  QTime::currentTime().toString(u"HH:mm"_s)),
+                         message};
+    if (finalPhase == DeployPhase::Written && m_target != m_bundlesTarget)
+        // The import issues describe files that the deployment has just replaced.
+        session().setImportIssues({});
+    // Recompute the pending changes, because files may have changed. A stopped deployment over SSH
+    // keeps its review, so that it can resume.
+    if (finalPhase == DeployPhase::Written || m_target != m_sshTarget) {
+        PlannedChanges::of(session()).invalidate();
         PlannedChanges::of(session()).request();
     }
     refresh();
-    if (end != DeployPhase::Written)
+    if (finalPhase != DeployPhase::Written)
         return m_panel->showMessage(message);
-    showDelivery();
+    showDeploymentResult();
     if (m_tables->currentWidget()->hasFocus())
         wizard()->button(QWizard::NextButton)->setFocus();
 }
 
-void DeployPage::showDelivery()
+void DeployPage::showDeploymentResult()
 {
-    m_panel->showMessage(m_delivery->message, !m_target->folder().isEmpty());
+    m_panel->showMessage(m_lastSuccess->message, !m_target->folder().isEmpty());
 }
 
-void DeployPage::goToRemedy()
+void DeployPage::runRemedy()
 {
     if (m_phase == DeployPhase::Ready && hasErrors())
         emit goToFieldRequested(session().issues().first().where);
@@ -435,7 +446,7 @@ void DeployPage::goToRemedy()
         m_target->remedy();
 }
 
-bool DeployPage::isDelivered() const
+bool DeployPage::isDeployed() const
 {
     return m_phase == DeployPhase::Written ||
            (m_phase == DeployPhase::Ready && m_target->isDone() && !hasErrors());

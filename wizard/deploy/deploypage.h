@@ -19,7 +19,7 @@ class DeployPanel;
 class DeployPasswords;
 class DeployTargets;
 
-/// The page on which the user deploys the cluster. Each way to do so is a DeployTarget.
+/// The page on which the user deploys the cluster. Each deployment method is a DeployTarget.
 class DeployPage : public PlanPage {
     Q_OBJECT
 
@@ -47,35 +47,37 @@ protected:
 private:
     void addTargets();
     void addTarget(DeployTarget *target);
-    DeployTarget *presetTarget() const;
-    void choose(DeployTarget *target);
-    void chooseAnew(DeployTarget *target);
-    void followChanges();
+    DeployTarget *defaultTarget() const;
+    void showTarget(DeployTarget *target);
+    void switchToChosenTarget(DeployTarget *target);
+    void handlePendingChanges();
     void setDrawingShown(bool isShown);
     void refresh();
-    void showReady();
-    void forget();
-    void begin();
+    void showReadyMessage();
+    void discardResult();
+    void savePasswordsAndDeploy();
     void confirmAndStart();
     void start();
-    void showProgress(int done);
-    void finish(DeployPhase end, const DeployMessage &message);
-    void showDelivery();
+    void showProgress(int completedCount);
+    void finish(DeployPhase finalPhase, const DeployMessage &message);
+    void showDeploymentResult();
     void showTab(int tab);
-    void goToRemedy();
+    void runRemedy();
     /// Returns true if nothing is left to deploy.
-    bool isDelivered() const;
+    bool isDeployed() const;
     bool hasErrors() const;
 
     /// The result of a successful deployment. It is kept until the plan changes.
-    struct Delivery {
+    struct SuccessfulDeployment {
         QString summary;
         DeployMessage message;
     };
 
-    DeployTargets *m_ways = nullptr;
-    DeployTarget *m_target = nullptr; ///< The target that the page shows.
-    DeployTarget *m_chosen = nullptr; ///< The target of the Deploy tab.
+    DeployTargets *m_methodChooser = nullptr;
+    /// The target that the page currently shows, which may be the Backups tab.
+    DeployTarget *m_target = nullptr;
+    /// The deployment method that is selected on the Deploy tab.
+    DeployTarget *m_selectedMethod = nullptr;
     QStackedWidget *m_fields;
     QStackedWidget *m_tables;
     DeployPasswords *m_passwords;
@@ -83,14 +85,15 @@ private:
     QTimer m_progressDelay;
     FolderOpener m_openFolder;
     DeployPhase m_phase = DeployPhase::Ready;
-    int m_done = 0;
-    std::optional<Delivery> m_delivery;
+    int m_completedCount = 0;
+    std::optional<SuccessfulDeployment> m_lastSuccess;
     QTabBar *m_tabs;
-    bool m_hasUserChosenWay = false; ///< True once the user has chosen a way for this plan.
-    DeployTarget *m_homes = nullptr;
-    DeployTarget *m_bundles = nullptr;
-    RolloutTarget *m_rollout = nullptr;
-    BackupsTarget *m_backups = nullptr;
+    /// True once the user has chosen a deployment method for this plan.
+    bool m_hasUserChosenMethod = false;
+    DeployTarget *m_foldersTarget = nullptr;
+    DeployTarget *m_bundlesTarget = nullptr;
+    RolloutTarget *m_sshTarget = nullptr;
+    BackupsTarget *m_backupsTarget = nullptr;
 };
 
 } // namespace das

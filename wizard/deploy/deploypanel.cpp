@@ -33,8 +33,8 @@ DeployPanel::DeployPanel(QWidget *parent)
     const Grid grid(this);
     layout->setContentsMargins(grid.lines(1.0 / 3), grid.lines(1.0 / 4), grid.lines(1.0 / 3),
                                grid.lines(1.0 / 4));
-    m_stack->addWidget(messagePart());
-    m_stack->addWidget(progressPart());
+    m_stack->addWidget(createMessagePage());
+    m_stack->addWidget(createProgressPage());
     layout->addWidget(m_stack);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     m_stack->setMinimumHeight(Grid(this).lines(4));
@@ -43,11 +43,11 @@ DeployPanel::DeployPanel(QWidget *parent)
 
 void DeployPanel::showMessage(const DeployMessage &message, bool hasFolder)
 {
-    m_open->setVisible(hasFolder);
-    m_remedy->setText(message.remedy);
-    m_remedy->setVisible(!message.remedy.isEmpty());
-    m_alternative->setText(message.alternative);
-    m_alternative->setVisible(!message.alternative.isEmpty());
+    m_openFolderButton->setVisible(hasFolder);
+    m_remedyButton->setText(message.remedy);
+    m_remedyButton->setVisible(!message.remedy.isEmpty());
+    m_alternativeButton->setText(message.alternative);
+    m_alternativeButton->setVisible(!message.alternative.isEmpty());
     m_icon->setIcon(message.icon);
     m_icon->setVisible(!message.icon.isEmpty());
     m_headline->setText(message.headline);
@@ -62,22 +62,22 @@ void DeployPanel::showProgress(int done, int total, const QString &headline, con
     m_headlineText = headline;
     m_progressHeadline->setText(m_headlineText);
     m_progressDetail->setText(detail);
-    m_bar->setRange(0, total);
-    m_bar->setValue(done);
+    m_progressBar->setRange(0, total);
+    m_progressBar->setValue(done);
     m_stack->setCurrentIndex(1);
 }
 
 void DeployPanel::setStopToolTip(const QString &text)
 {
-    m_stop->setToolTip(text);
-    m_stop->setAccessibleDescription(text);
+    m_stopButton->setToolTip(text);
+    m_stopButton->setAccessibleDescription(text);
 }
 
-QWidget *DeployPanel::messagePart()
+QWidget *DeployPanel::createMessagePage()
 {
     const Grid grid(this);
-    auto *part = new QWidget;
-    auto *row = newLayout<QHBoxLayout>(part);
+    auto *page = new QWidget;
+    auto *row = newLayout<QHBoxLayout>(page);
     m_icon = new StateIcon;
     m_icon->setAlignedToFirstLine(false);
     m_icon->setIconSize(grid.lines(1.2));
@@ -91,39 +91,39 @@ QWidget *DeployPanel::messagePart()
     texts->addWidget(m_detail);
     texts->addStretch();
     row->addLayout(texts, 1);
-    m_open = newButton(tr("&Open folder"), u"openFolderButton"_s, u"folder"_s);
-    m_remedy = newButton({}, u"writeRemedyButton"_s);
-    m_alternative = newButton({}, u"writeAlternativeButton"_s);
-    for (QPushButton *each : {m_open, m_alternative, m_remedy})
-        row->addWidget(each, 0, Qt::AlignTop);
-    connect(m_open, &QPushButton::clicked, this, &DeployPanel::openFolderRequested);
-    connect(m_remedy, &QPushButton::clicked, this, &DeployPanel::remedyRequested);
-    connect(m_alternative, &QPushButton::clicked, this, &DeployPanel::alternativeRequested);
-    return part;
+    m_openFolderButton = newButton(tr("&Open folder"), u"openFolderButton"_s, u"folder"_s);
+    m_remedyButton = newButton({}, u"writeRemedyButton"_s);
+    m_alternativeButton = newButton({}, u"writeAlternativeButton"_s);
+    for (QPushButton *button : {m_openFolderButton, m_alternativeButton, m_remedyButton})
+        row->addWidget(button, 0, Qt::AlignTop);
+    connect(m_openFolderButton, &QPushButton::clicked, this, &DeployPanel::openFolderRequested);
+    connect(m_remedyButton, &QPushButton::clicked, this, &DeployPanel::remedyRequested);
+    connect(m_alternativeButton, &QPushButton::clicked, this, &DeployPanel::alternativeRequested);
+    return page;
 }
 
-QWidget *DeployPanel::progressPart()
+QWidget *DeployPanel::createProgressPage()
 {
     const Grid grid(this);
-    auto *part = new QWidget;
-    auto *layout = newLayout<QVBoxLayout>(part, 1.0 / 3);
-    auto *top = new QHBoxLayout;
+    auto *page = new QWidget;
+    auto *layout = newLayout<QVBoxLayout>(page, 1.0 / 3);
+    auto *headlineRow = new QHBoxLayout;
     m_progressHeadline = newHeadline(u"writeProgressHeadline"_s);
-    top->addWidget(m_progressHeadline, 1);
-    m_stop = newButton(tr("&Stop"), u"stopWritingButton"_s);
-    connect(m_stop, &QPushButton::clicked, this, &DeployPanel::stopRequested);
-    top->addWidget(m_stop);
-    layout->addLayout(top);
-    m_bar = new QProgressBar;
-    m_bar->setObjectName(u"writeProgressBar"_s);
-    m_bar->setAccessibleName(tr("Progress"));
-    m_bar->setTextVisible(false);
-    m_bar->setFixedHeight(grid.lines(2.0 / 3));
-    layout->addWidget(m_bar);
+    headlineRow->addWidget(m_progressHeadline, 1);
+    m_stopButton = newButton(tr("&Stop"), u"stopWritingButton"_s);
+    connect(m_stopButton, &QPushButton::clicked, this, &DeployPanel::stopRequested);
+    headlineRow->addWidget(m_stopButton);
+    layout->addLayout(headlineRow);
+    m_progressBar = new QProgressBar;
+    m_progressBar->setObjectName(u"writeProgressBar"_s);
+    m_progressBar->setAccessibleName(tr("Progress"));
+    m_progressBar->setTextVisible(false);
+    m_progressBar->setFixedHeight(grid.lines(2.0 / 3));
+    layout->addWidget(m_progressBar);
     m_progressDetail = new SecondaryLabel;
     layout->addWidget(m_progressDetail);
     layout->addStretch();
-    return part;
+    return page;
 }
 
 } // namespace das

@@ -34,20 +34,20 @@ signals:
     void alternativeRequested();
 
 private:
-    QWidget *messagePart();
-    QWidget *progressPart();
+    QWidget *createMessagePage();
+    QWidget *createProgressPage();
 
     QStackedWidget *m_stack;
     StateIcon *m_icon = nullptr;
     QLabel *m_headline = nullptr;
     QLabel *m_detail = nullptr;
-    QPushButton *m_open = nullptr;
-    QPushButton *m_stop = nullptr;
-    QPushButton *m_remedy = nullptr;
-    QPushButton *m_alternative = nullptr;
+    QPushButton *m_openFolderButton = nullptr;
+    QPushButton *m_stopButton = nullptr;
+    QPushButton *m_remedyButton = nullptr;
+    QPushButton *m_alternativeButton = nullptr;
     QLabel *m_progressHeadline = nullptr;
     QLabel *m_progressDetail = nullptr;
-    QProgressBar *m_bar = nullptr;
+    QProgressBar *m_progressBar = nullptr;
     QString m_headlineText;
 };
 

@@ -15,15 +15,19 @@ DeployPasswords::DeployPasswords(PlanSession &session) : m_session(session)
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
     QGridLayout *grid = DeployTarget::newFieldGrid(this);
     grid->setColumnStretch(2, 1);
-    const auto add = [&](const QString &label, const QString &name, const QString &objectName) {
+    const auto addPasswordField = [&](const QString &label, const QString &name,
+                                      const QString &objectName) {
         auto *field = new PasswordField(session, name, objectName);
         field->setMaximumWidth(Grid(this).chars(36));
         m_labels.insert(name, DeployTarget::addField(grid, grid->rowCount(), label, field));
     };
-    add({}, kDatabasePasswordName, u"writeDatabasePasswordEdit"_s);
-    add(DeployPage::tr("S&ubversion password"), kSvnPasswordName, u"writeSvnPasswordEdit"_s);
-    add(DeployPage::tr("Administrator password"), kAdminPasswordName, u"writeAdminPasswordEdit"_s);
-    add(DeployPage::tr("Keystore password"), kKeystorePasswordName, u"writeKeystorePasswordEdit"_s);
+    addPasswordField({}, kDatabasePasswordName, u"writeDatabasePasswordEdit"_s);
+    addPasswordField(DeployPage::tr("S&ubversion password"), kSvnPasswordName,
+                     u"writeSvnPasswordEdit"_s);
+    addPasswordField(DeployPage::tr("Administrator password"), kAdminPasswordName,
+                     u"writeAdminPasswordEdit"_s);
+    addPasswordField(DeployPage::tr("Keystore password"), kKeystorePasswordName,
+                     u"writeKeystorePasswordEdit"_s);
     hideAll();
 }
 

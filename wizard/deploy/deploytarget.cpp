@@ -15,28 +15,30 @@ constexpr qreal kLabelWidth = 17;
 
 } // namespace
 
-DeployTarget::DeployTarget(PlanPage &page, PlanSession &session, DeployChoice choice)
+DeployTarget::DeployTarget(PlanPage &page, PlanSession &session, DeployCardInfo cardInfo)
     : QObject(&page),
       m_page(page),
       m_session(session),
-      m_choice(std::move(choice))
+      m_cardInfo(std::move(cardInfo))
 {
-    connect(&m_work, &QFutureWatcherBase::progressValueChanged, this, &DeployTarget::progressed);
-    connect(&m_work, &QFutureWatcherBase::finished, this, [this] { finishWork(m_work.result()); });
+    connect(&m_writeWatcher, &QFutureWatcherBase::progressValueChanged, this,
+            &DeployTarget::progressChanged);
+    connect(&m_writeWatcher, &QFutureWatcherBase::finished, this,
+            [this] { finishWriting(m_writeWatcher.result()); });
 }
 
 DeployTarget::~DeployTarget()
 {
-    *m_isStopAsked = true;
+    *m_isStopRequested = true;
 }
 
-void DeployTarget::startWork(const Work &work)
+void DeployTarget::startWriting(const WriteFunction &work)
 {
-    m_work.setFuture(QtConcurrent::run([total = count(), work, isStopped = newStopCheck()](
-                                           QPromise<Result<QStringList>> &promise) {
+    m_writeWatcher.setFuture(QtConcurrent::run([total = count(), work, isStopped = newStopCheck()](
+                                                   QPromise<Result<QStringList>> &promise) {
         promise.setProgressRange(0, total);
-        promise.addResult(work([&](int done) {
-            promise.setProgressValue(done);
+        promise.addResult(work([&](int completedCount) {
+            promise.setProgressValue(completedCount);
             return !isStopped();
         }));
     }));
@@ -44,8 +46,8 @@ void DeployTarget::startWork(const Work &work)
 
 CancelCheck DeployTarget::newStopCheck()
 {
-    m_isStopAsked = std::make_shared<std::atomic_bool>(false);
-    return [isAsked = m_isStopAsked] { return isAsked->load(); };
+    m_isStopRequested = std::make_shared<std::atomic_bool>(false);
+    return [isRequested = m_isStopRequested] { return isRequested->load(); };
 }
 
 PlannedChanges &DeployTarget::changes() const
@@ -60,9 +62,9 @@ QStringList DeployTarget::missingPasswords() const
                : changes().preview().bundlePasswords.missing;
 }
 
-QString DeployTarget::countText(int n) const
+QString DeployTarget::countText(int itemCount) const
 {
-    return tr("%n nodes", nullptr, n);
+    return tr("%n nodes", nullptr, itemCount);
 }
 
 QString DeployTarget::stopText() const

@@ -21,36 +21,37 @@ class PlanTable;
 
 /// A message in the panel of the Deploy page.
 struct DeployMessage {
-    QString icon; ///< The name of an icon, such as "error". It may be empty.
+    QString icon; ///< The name of an icon, such as "error", or an empty string.
     QString headline;
     QString detail = {};
     QString remedy = {}; ///< The text of an optional button that calls DeployTarget::remedy().
-    QString alternative =
-        {}; ///< The text of an optional button that calls DeployTarget::alternative().
+    /// The text of an optional button that calls DeployTarget::alternative().
+    QString alternative = {};
 };
 
-/// Describes the card with which the user chooses a way to deploy.
-struct DeployChoice {
+/// Describes the card with which the user chooses a deployment method.
+struct DeployCardInfo {
     QString id; ///< An ID such as "bundles", which is used in object names and in the settings.
     QString title;
     QString explanation = {};
 };
 
-/// The phase of a deployment. It ends as Written, Stopped or Failed.
+/// The phase of a deployment. The final phases are Written, Stopped and Failed.
 enum class DeployPhase : quint8 { Ready, Writing, Written, Stopped, Failed };
 
-/// A way to deploy the cluster, with its own fields and table. The Deploy page provides what all
-/// ways share: the cards, the password fields, the message panel and the Next button.
+/// The base class of a deployment method, such as SSH or node bundles. Each method has its own
+/// fields and table. The Deploy page provides the shared parts: the cards, the password fields, the
+/// message panel and the Next button.
 ///
-/// To add a way, derive from this class and add it in DeployPage::addTargets().
+/// To add a method, derive from this class and add it in DeployPage::addTargets().
 class DeployTarget : public QObject {
     Q_OBJECT
 
 public:
-    DeployTarget(PlanPage &page, PlanSession &session, DeployChoice choice);
+    DeployTarget(PlanPage &page, PlanSession &session, DeployCardInfo cardInfo);
     ~DeployTarget() override;
 
-    const DeployChoice &choice() const { return m_choice; }
+    const DeployCardInfo &cardInfo() const { return m_cardInfo; }
 
     /// Returns the fields above the panel, or nullptr if there are none. The page owns the widget.
     virtual QWidget *fields() { return nullptr; }
@@ -63,8 +64,10 @@ public:
     /// passwords.
     virtual QString reasonNotReady() const = 0;
     /// Returns the message that the panel shows before the deployment.
-    virtual DeployMessage ready() const = 0;
+    virtual DeployMessage readyMessage() const = 0;
+    /// Called when the user clicks the button that DeployMessage::remedy labels.
     virtual void remedy() {}
+    /// Called when the user clicks the button that DeployMessage::alternative labels.
     virtual void alternative() {}
     /// Returns the names of the passwords that the user must enter first.
     virtual QStringList missingPasswords() const;
@@ -74,22 +77,23 @@ public:
     /// Returns true if the nodes already match the plan, so that Next only leaves the page.
     virtual bool isDone() const { return false; }
     /// Returns the text of the Next button, such as "Create 7 bundles".
-    virtual QString action() const = 0;
+    virtual QString actionText() const = 0;
     /// Asks for any confirmation that the deployment needs, and passes the decision to `answer`.
     virtual void confirm(const std::function<void(bool)> &answer) { answer(true); }
     virtual void start() = 0;
     /// Stops the deployment before the next node.
-    virtual void stop() { *m_isStopAsked = true; }
-    /// Shows in the table that `done` items are complete, and returns a headline for the panel.
-    virtual QString showProgress(int done) = 0;
+    virtual void stop() { *m_isStopRequested = true; }
+    /// Shows in the table that `completedCount` items are complete, and returns a headline for the
+    /// panel.
+    virtual QString showProgress(int completedCount) = 0;
     /// Returns the explanation of the Stop button.
     virtual QString stopText() const;
     /// Returns the text below the progress bar, such as an estimate of the remaining time.
     virtual QString progressDetail() const { return {}; }
     /// Returns the number of items to write.
     virtual int count() const = 0;
-    /// Returns a text for `n` items, such as "7 bundles".
-    virtual QString countText(int n) const;
+    /// Returns a text for `itemCount` items, such as "7 bundles".
+    virtual QString countText(int itemCount) const;
     /// Returns the folder that contains everything that was written, if there is one.
     virtual QString folder() const { return {}; }
 
@@ -101,7 +105,7 @@ public:
     static void alignLabels(const QList<QWidget *> &widgets);
 
 signals:
-    /// Emitted when the result of ready() or reasonNotReady() changes.
+    /// Emitted when the result of readyMessage() or reasonNotReady() changes.
     void changed();
     /// Emitted when the result of the last deployment no longer matches the fields.
     void outdated();
@@ -109,21 +113,21 @@ signals:
     void startRequested();
     /// Asks the page to show the Backups tab.
     void backupsRequested();
-    void progressed(int done);
+    void progressChanged(int completedCount);
     void finished(das::DeployPhase end, const das::DeployMessage &message);
 
 protected:
     /// A function that writes files and returns their paths. It runs in a worker thread, so it must
     /// capture everything by value.
-    using Work = std::function<Result<QStringList>(const Progress &progress)>;
+    using WriteFunction = std::function<Result<QStringList>(const Progress &progress)>;
 
-    /// Runs `work` in a worker thread, and then calls finishWork() with its result.
-    void startWork(const Work &work);
-    virtual void finishWork(const Result<QStringList> & /*paths*/) {}
-    bool isWorking() const { return m_work.isRunning(); }
+    /// Runs `work` in a worker thread, and then calls finishWriting() with its result.
+    void startWriting(const WriteFunction &work);
+    virtual void finishWriting(const Result<QStringList> & /*paths*/) {}
+    bool isWriteRunning() const { return m_writeWatcher.isRunning(); }
     /// Returns a thread-safe function that tells whether stop() has been called from now on.
     CancelCheck newStopCheck();
-    bool isStopAsked() const { return *m_isStopAsked; }
+    bool isStopRequested() const { return *m_isStopRequested; }
 
     PlanSession &session() const { return m_session; }
     const ClusterPlan &plan() const { return m_session.plan(); }
@@ -133,9 +137,9 @@ protected:
 private:
     PlanPage &m_page;
     PlanSession &m_session;
-    DeployChoice m_choice;
-    QFutureWatcher<Result<QStringList>> m_work;
-    std::shared_ptr<std::atomic_bool> m_isStopAsked = std::make_shared<std::atomic_bool>(false);
+    DeployCardInfo m_cardInfo;
+    QFutureWatcher<Result<QStringList>> m_writeWatcher;
+    std::shared_ptr<std::atomic_bool> m_isStopRequested = std::make_shared<std::atomic_bool>(false);
 };
 
 } // namespace das

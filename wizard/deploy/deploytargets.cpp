@@ -17,28 +17,28 @@ const QString kTargetKey = u"write/target"_s;
 
 } // namespace
 
-DeployTargets::DeployTargets(const QList<DeployTarget *> &ways) : m_ways(ways)
+DeployTargets::DeployTargets(const QList<DeployTarget *> &methods) : m_methods(methods)
 {
-    for (DeployTarget *way : ways) {
-        const DeployChoice &choice = way->choice();
+    for (DeployTarget *method : methods) {
+        const DeployCardInfo &cardInfo = method->cardInfo();
         m_cards.append(
-            new ChoiceCard(choice.title, choice.explanation, choice.id + u"TargetRadio"_s));
-        connect(m_cards.last(), &ChoiceCard::chosen, this, [this, way] { choose(way); });
+            new ChoiceCard(cardInfo.title, cardInfo.explanation, cardInfo.id + u"TargetRadio"_s));
+        connect(m_cards.last(), &ChoiceCard::chosen, this, [this, method] { choose(method); });
     }
     newLayout<QVBoxLayout>(this)->addLayout(ChoiceCard::createRow(m_cards));
 }
 
-DeployTarget *DeployTargets::last() const
+DeployTarget *DeployTargets::lastUsedMethod() const
 {
-    const auto way =
-        std::ranges::find(m_ways, QSettings().value(kTargetKey).toString(),
-                          [](const DeployTarget *target) { return target->choice().id; });
-    return way == m_ways.end() ? nullptr : *way;
+    const auto method =
+        std::ranges::find(m_methods, QSettings().value(kTargetKey).toString(),
+                          [](const DeployTarget *target) { return target->cardInfo().id; });
+    return method == m_methods.end() ? nullptr : *method;
 }
 
-void DeployTargets::setChosen(DeployTarget *way)
+void DeployTargets::setChosen(DeployTarget *method)
 {
-    m_cards[m_ways.indexOf(way)]->setChosen(true);
+    m_cards[m_methods.indexOf(method)]->setChosen(true);
 }
 
 void DeployTargets::setExplanationsVisible(bool areVisible)
@@ -47,10 +47,10 @@ void DeployTargets::setExplanationsVisible(bool areVisible)
         card->setExplanationVisible(areVisible);
 }
 
-void DeployTargets::choose(DeployTarget *way)
+void DeployTargets::choose(DeployTarget *method)
 {
-    QSettings().setValue(kTargetKey, way->choice().id);
-    emit chosen(way);
+    QSettings().setValue(kTargetKey, method->cardInfo().id);
+    emit chosen(method);
 }
 
 } // namespace das

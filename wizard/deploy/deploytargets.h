@@ -7,26 +7,27 @@ namespace das {
 class ChoiceCard;
 class DeployTarget;
 
-/// Shows the ways to deploy as a row of cards, of which the user chooses one.
+/// Shows the deployment methods as a row of cards, of which the user chooses one.
 class DeployTargets : public QWidget {
     Q_OBJECT
 
 public:
-    explicit DeployTargets(const QList<DeployTarget *> &ways);
+    explicit DeployTargets(const QList<DeployTarget *> &methods);
 
-    /// Returns the way that the user chose last, for any plan, or nullptr if there is none.
-    DeployTarget *last() const;
-    /// Marks the card of `way` without emitting chosen().
-    void setChosen(DeployTarget *way);
-    /// Chooses `way` as if the user had clicked its card.
-    void choose(DeployTarget *way);
+    /// Returns the deployment method that the user chose last, for any plan, or nullptr if there is
+    /// none.
+    DeployTarget *lastUsedMethod() const;
+    /// Marks the card of `method` without emitting chosen().
+    void setChosen(DeployTarget *method);
+    /// Chooses `method` as if the user had clicked its card.
+    void choose(DeployTarget *method);
     void setExplanationsVisible(bool areVisible);
 
 signals:
-    void chosen(das::DeployTarget *way);
+    void chosen(das::DeployTarget *method);
 
 private:
-    QList<DeployTarget *> m_ways;
+    QList<DeployTarget *> m_methods;
     QList<ChoiceCard *> m_cards;
 };
 

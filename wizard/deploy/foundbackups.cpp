@@ -12,34 +12,34 @@ namespace das {
 
 namespace {
 
-/// "today, 14:21": inside a sentence.
-QString momentText(const QDateTime &when)
+/// Formats a time for use inside a sentence, such as "today, 14:21".
+QString deploymentTimeText(const QDateTime &dateTime)
 {
-    const qint64 days = when.date().daysTo(QDate::currentDate());
+    const qint64 days = dateTime.date().daysTo(QDate::currentDate());
     if (days != 0 && days != 1)
-        return when.toString(u"yyyy-MM-dd HH:mm"_s);
+        return dateTime.toString(u"yyyy-MM-dd HH:mm"_s);
     return (days == 0 ? Text::tr("today, %1") : Text::tr("yesterday, %1"))
-        .arg(when.time().toString(u"HH:mm"_s));
+        .arg(dateTime.time().toString(u"HH:mm"_s));
 }
 
-BackupHome homeOf(const NodePlan &node, const QList<RestoredFile> &files)
+BackupRow toBackupRow(const NodePlan &node, const QList<RestoredFile> &files)
 {
-    BackupHome home{.node = node.id, .home = node.folderOnThisComputer(), .files = files};
+    BackupRow home{.node = node.id, .home = node.folderOnThisComputer(), .files = files};
     QDateTime editedAt;
     for (const RestoredFile &file : editedFiles(home)) {
         const QFileInfo info(node.folderOnThisComputer() + u'/' + file.file.path);
         const QDateTime time = info.exists() ? info.lastModified() : QDateTime::currentDateTime();
         editedAt = editedAt.isValid() ? std::min(editedAt, time) : time;
     }
-    home.editedAt = editedAt.isValid() ? momentText(editedAt) : QString();
+    home.editedAt = editedAt.isValid() ? deploymentTimeText(editedAt) : QString();
     return home;
 }
 
-FoundBackups backupsOf(const DeploymentRecord &record)
+FoundBackups toFoundBackups(const DeploymentRecord &record)
 {
     FoundBackups found;
-    found.moment = momentText(record.time.toLocalTime());
-    found.rolledOut = record.plan;
+    found.timeText = deploymentTimeText(record.time.toLocalTime());
+    found.sshDeployedPlan = record.plan;
     for (const NodePlan &node : record.plan.nodes) {
         if (record.nodes.contains(node.id))
             found.homes.append({.node = node.id, .home = node.folderOnThisComputer()});
@@ -47,19 +47,21 @@ FoundBackups backupsOf(const DeploymentRecord &record)
     return found;
 }
 
-FoundBackups backupsOf(const LocalDeployment &deployment, const ClusterPlan &plan)
+FoundBackups toFoundBackups(const LocalDeployment &deployment, const ClusterPlan &plan)
 {
     FoundBackups found;
-    found.moment = momentText(deployment.time);
+    found.timeText = deploymentTimeText(deployment.time);
     QList<BackupSet> remaining =
-        deployment.sets; // Nodes on different hosts can have the same path.
+        // Each backup is matched only once, because nodes on different hosts can have the same
+        // path.
+        deployment.sets;
     for (const NodePlan &node : plan.nodes) {
         const auto set =
             std::ranges::find(remaining, node.folderOnThisComputer(), &BackupSet::home);
         if (set == remaining.end())
             continue;
         if (const Result<QList<RestoredFile>> files = filesToRestore(*set))
-            found.homes.append(homeOf(node, *files));
+            found.homes.append(toBackupRow(node, *files));
         else
             found.problem = files.error();
         found.sets.append(*set);
@@ -96,8 +98,8 @@ FoundBackups findBackups(const ClusterPlan &plan)
     // record, which is written at the end.
     const QList<DeploymentRecord> records = deploymentRecords(plan);
     if (!records.isEmpty() && (local->sets.isEmpty() || records.first().time >= local->time))
-        return backupsOf(records.first());
-    return backupsOf(*local, plan);
+        return toFoundBackups(records.first());
+    return toFoundBackups(*local, plan);
 }
 
 } // namespace das

@@ -9,15 +9,19 @@ namespace das {
 
 /// The backups of the last deployment.
 struct FoundBackups {
-    QString moment;          ///< The time for use inside a sentence, such as "today, 14:21".
-    QList<BackupHome> homes; ///< The nodes that it changed. Empty if there is nothing to undo.
-    QList<BackupSet> sets;   ///< Their backups, if it was deployed on this computer.
-    std::optional<ClusterPlan> rolledOut; ///< Its plan, if it was deployed over SSH.
-    std::optional<Error> problem;         ///< the backups cannot be read
+    /// The time of the deployment for use inside a sentence, such as "today, 14:21".
+    QString timeText;
+    /// The nodes that the deployment changed. Empty if there is nothing to undo.
+    QList<BackupRow> homes;
+    /// The backups of the nodes, if the deployment wrote to folders on this computer.
+    QList<BackupSet> sets;
+    /// The deployed plan, if the deployment was made over SSH.
+    std::optional<ClusterPlan> sshDeployedPlan;
+    std::optional<Error> problem; ///< The reason why the backups cannot be read, if there is one.
 };
 
-/// Finds the last deployment among those to the plan's folders on this computer and those made from
-/// here over SSH. It reads every deployed file, so call it in a worker thread.
+/// Finds the plan's last deployment from this computer, whether into local folders or over SSH. The
+/// function reads every deployed file, so call it in a worker thread.
 FoundBackups findBackups(const ClusterPlan &plan);
 
 } // namespace das

@@ -10,21 +10,22 @@ namespace das {
 namespace {
 
 constexpr int kMaxNamedFiles = 8;
-const QString kHomesUnderWayKey = u"write/underWay"_s;
+const QString kFoldersInProgressKey = u"write/underWay"_s;
 
-QString firstOf(const QStringList &names)
+QString truncatedNameList(const QStringList &names)
 {
-    QStringList shown = names.mid(0, kMaxNamedFiles);
+    QStringList listedNames = names.mid(0, kMaxNamedFiles);
     if (names.size() > kMaxNamedFiles)
-        shown.append(HomeRestore::tr("and %1 more").arg(names.size() - kMaxNamedFiles));
-    return shown.join(u'\n');
+        listedNames.append(HomeRestore::tr("and %1 more").arg(names.size() - kMaxNamedFiles));
+    return listedNames.join(u'\n');
 }
 
 } // namespace
 
 HomeRestore::HomeRestore(QObject *parent) : QObject(parent)
 {
-    connect(&m_watcher, &QFutureWatcherBase::finished, this, [this] { show(m_watcher.result()); });
+    connect(&m_watcher, &QFutureWatcherBase::finished, this,
+            [this] { handleOutcome(m_watcher.result()); });
 }
 
 void HomeRestore::start(const QStringList &homes, Dialogs &dialogs)
@@ -36,16 +37,16 @@ void HomeRestore::start(const QStringList &homes, Dialogs &dialogs)
 
 void HomeRestore::offerLeftBehind(Dialogs &dialogs)
 {
-    const QStringList marked = QSettings().value(kHomesUnderWayKey).toStringList();
-    const QStringList homes = interruptedHomes(marked).value_or(marked);
+    const QStringList markedFolders = QSettings().value(kFoldersInProgressKey).toStringList();
+    const QStringList homes = interruptedHomes(markedFolders).value_or(markedFolders);
     if (homes.isEmpty())
-        return unmarkHomesUnderWay();
+        return clearFoldersInProgress();
     dialogs.confirm(
         tr("The deployment to %n nodes was interrupted", nullptr, static_cast<int>(homes.size())),
         tr("They may have both old and new files. Restore the previous files.") + u"\n\n"_s +
-            firstOf(homes),
-        tr("&Restore"), tr("&Later"), [this, homes, &dialogs](bool yes) {
-            if (yes)
+            truncatedNameList(homes),
+        tr("&Restore"), tr("&Later"), [this, homes, &dialogs](bool isConfirmed) {
+            if (isConfirmed)
                 start(homes, dialogs);
         });
 }
@@ -55,10 +56,10 @@ void HomeRestore::run(EditedFilePolicy edited)
     m_watcher.setFuture(QtConcurrent::run(undoLocally, m_homes, edited));
 }
 
-void HomeRestore::show(const Result<RestoreOutcome> &outcome)
+void HomeRestore::handleOutcome(const Result<RestoreOutcome> &outcome)
 {
     if (outcome && !outcome->edited.isEmpty())
-        return askAboutEdited(outcome->edited);
+        return confirmReplacingEditedFiles(outcome->edited);
     QStringList homes;
     if (!outcome && m_dialogs != nullptr)
         m_dialogs->showError(tr("The files were not restored"), outcome.error());
@@ -69,7 +70,7 @@ void HomeRestore::show(const Result<RestoreOutcome> &outcome)
     emit finished(homes);
 }
 
-void HomeRestore::askAboutEdited(const QList<EditedFile> &files)
+void HomeRestore::confirmReplacingEditedFiles(const QList<EditedFile> &files)
 {
     if (m_dialogs == nullptr)
         return emit finished({});
@@ -79,9 +80,9 @@ void HomeRestore::askAboutEdited(const QList<EditedFile> &files)
     m_dialogs->confirm(
         tr("%n files were edited after the deployment", nullptr, static_cast<int>(files.size())),
         tr("If you restore the previous files, the edited ones are kept in the backup.") +
-            u"\n\n"_s + firstOf(names),
-        tr("&Restore anyway"), tr("Cancel"), [this](bool yes) {
-            if (yes)
+            u"\n\n"_s + truncatedNameList(names),
+        tr("&Restore anyway"), tr("Cancel"), [this](bool isConfirmed) {
+            if (isConfirmed)
                 run(EditedFilePolicy::Replace);
             else
                 emit finished({});
@@ -91,13 +92,14 @@ void HomeRestore::askAboutEdited(const QList<EditedFile> &files)
 void markHomesUnderWay(const QStringList &homes)
 {
     QSettings settings;
-    settings.setValue(kHomesUnderWayKey, homes);
-    settings.sync(); // it must be on the disk before the first home is touched
+    settings.setValue(kFoldersInProgressKey, homes);
+    // The marker must reach the disk before the first installation folder is changed.
+    settings.sync();
 }
 
-void unmarkHomesUnderWay()
+void clearFoldersInProgress()
 {
-    QSettings().remove(kHomesUnderWayKey);
+    QSettings().remove(kFoldersInProgressKey);
 }
 
 } // namespace das

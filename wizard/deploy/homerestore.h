@@ -8,8 +8,8 @@
 
 namespace das {
 
-/// Puts homes back to what they were before the last run, on a worker thread. Files that somebody
-/// edited since are asked about first.
+/// Restores the files that installation folders had before the last deployment. The work runs in a
+/// worker thread. The user is asked first if files were edited after the deployment.
 class HomeRestore : public QObject {
     Q_OBJECT
 
@@ -17,29 +17,30 @@ public:
     explicit HomeRestore(QObject *parent = nullptr);
 
     bool isRunning() const { return m_watcher.isRunning(); }
-    /// Not while it runs.
+    /// Starts restoring the installation folders `homes`. Do not call this while isRunning() is
+    /// true.
     void start(const QStringList &homes, Dialogs &dialogs);
-    /// Asks whether to put back what an earlier start of the program left half written, if there
-    /// is such a thing.
+    /// Offers to restore the installation folders if the program ended during an earlier
+    /// deployment.
     void offerLeftBehind(Dialogs &dialogs);
 
 signals:
-    /// The homes that were put back; none if that failed or was declined.
+    /// Emitted with the restored folders. The list is empty if the restore failed or was declined.
     void finished(const QStringList &homes);
 
 private:
     void run(EditedFilePolicy edited);
-    void show(const Result<RestoreOutcome> &outcome);
-    void askAboutEdited(const QList<EditedFile> &files);
+    void handleOutcome(const Result<RestoreOutcome> &outcome);
+    void confirmReplacingEditedFiles(const QList<EditedFile> &files);
 
     QStringList m_homes;
     QPointer<Dialogs> m_dialogs;
     QFutureWatcher<Result<RestoreOutcome>> m_watcher;
 };
 
-/// Remembers which homes are being written, so that the next start knows of a run that did not come
-/// to its end.
+/// Records in the settings which installation folders are being written, so that the next start of
+/// the program can detect an interrupted deployment.
 void markHomesUnderWay(const QStringList &homes);
-void unmarkHomesUnderWay();
+void clearFoldersInProgress();
 
 } // namespace das

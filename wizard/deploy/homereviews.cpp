@@ -21,7 +21,7 @@ Result<> inspectFolder(HomeReview &review, const ProductProfile &profile)
         return tl::unexpected(interrupted.error());
     review.isInterrupted = !interrupted->isEmpty();
     return openPackOf(profile, review.changes.home).map([&](const auto &folder) {
-        review.server = serverProcessId(*folder, profile);
+        review.serverPid = serverProcessId(*folder, profile);
     });
 }
 
@@ -36,7 +36,7 @@ Result<> checkCanUnpack(const NodePlan &node, const ClusterWork &work)
     return {};
 }
 
-Result<> takeChanges(HomeReview &review, const ClusterPreview &preview)
+Result<> copyPreviewChanges(HomeReview &review, const ClusterPreview &preview)
 {
     const auto found =
         std::ranges::find(preview.nodes, review.changes.nodeId, &NodePreview::nodeId);
@@ -50,13 +50,13 @@ Result<> takeChanges(HomeReview &review, const ClusterPreview &preview)
     return node.refusalReason.isEmpty() ? Result<>() : fail(node.refusalReason);
 }
 
-/// Turns the review of the folder that a node is in into the review of its new folder.
+/// Updates `review` for a node that moves, so that it describes the new installation folder.
 void addMove(HomeReview &review, const FolderMove &move, const ClusterWork &work)
 {
     review.previousHome = move.from;
     review.changes.home = move.to;
     review.needsUnpacking = isMissingOrEmpty(move.to);
-    if (review.server != 0)
+    if (review.serverPid != 0)
         review.problem = {
             HomesTarget::tr("Stop the server in %1 before the node moves").arg(move.from)};
     else if (review.needsUnpacking && !QFileInfo(work.source).isFile())
@@ -64,8 +64,8 @@ void addMove(HomeReview &review, const FolderMove &move, const ClusterWork &work
             "Choose the zip of the product pack, which is unpacked into this folder")};
 }
 
-HomeReview reviewOf(const NodeStart &source, const Result<ClusterPreview> &preview,
-                    const ClusterWork &work)
+HomeReview reviewNodeFolder(const NodeStart &source, const Result<ClusterPreview> &preview,
+                            const ClusterWork &work)
 {
     const QString &folder = source.node.folderOnThisComputer();
     HomeReview review{.changes = {source.node.id, folder, {}},
@@ -76,8 +76,9 @@ HomeReview reviewOf(const NodeStart &source, const Result<ClusterPreview> &previ
     const Result<> checked =
         (review.exists ? inspectFolder(review, *work.profile) : checkCanUnpack(source.node, work))
             .and_then([&] {
-                return preview.and_then(
-                    [&](const ClusterPreview &all) { return takeChanges(review, all); });
+                return preview.and_then([&](const ClusterPreview &clusterPreview) {
+                    return copyPreviewChanges(review, clusterPreview);
+                });
             });
     if (const std::optional<FolderMove> move = localMoveOf(source, work.plan))
         addMove(review, *move, work);
@@ -88,7 +89,7 @@ HomeReview reviewOf(const NodeStart &source, const Result<ClusterPreview> &previ
 
 } // namespace
 
-QFuture<QList<HomeReview>> reviewHomesLater(const ClusterWork &work,
+QFuture<QList<HomeReview>> reviewHomesAsync(const ClusterWork &work,
                                             const Result<ClusterPreview> &preview)
 {
     return QtConcurrent::run([work, preview](QPromise<QList<HomeReview>> &promise) {
@@ -96,13 +97,13 @@ QFuture<QList<HomeReview>> reviewHomesLater(const ClusterWork &work,
         for (const NodeStart &source : startsAsTheyAre(work)) {
             if (promise.isCanceled())
                 break;
-            reviews.append(reviewOf(source, preview, work));
+            reviews.append(reviewNodeFolder(source, preview, work));
         }
         promise.addResult(reviews);
     });
 }
 
-void setFoldersBelow(ClusterPlan &plan, const QString &parent)
+void assignLocalFolders(ClusterPlan &plan, const QString &parent)
 {
     const auto homeName = [](const NodePlan &node) { return QDir(node.home).dirName(); };
     const QDir folder(parent);
@@ -118,24 +119,24 @@ void setFoldersBelow(ClusterPlan &plan, const QString &parent)
     }
 }
 
-void askAboutServers(const QList<NodeFolder> &folders, const ProductProfile *profile,
-                     Dialogs &dialogs, const std::function<void(bool)> &answer)
+void confirmIfServersRunning(const QList<NodeFolder> &folders, const ProductProfile *profile,
+                             Dialogs &dialogs, const std::function<void(bool)> &answer)
 {
-    QStringList running;
+    QStringList runningServers;
     for (const NodeFolder &folder : profile == nullptr ? QList<NodeFolder>() : folders) {
         const Result<std::unique_ptr<PackSource>> pack = openPack(folder.path);
         const qint64 process = pack ? serverProcessId(**pack, *profile) : 0;
         if (process != 0)
-            running.append(
+            runningServers.append(
                 HomesTarget::tr("%1, process %2").arg(folder.nodeId, QString::number(process)));
     }
-    if (running.isEmpty())
+    if (runningServers.isEmpty())
         return answer(true);
     dialogs.confirm(
-        HomesTarget::tr("%n servers are running", nullptr, static_cast<int>(running.size())),
+        HomesTarget::tr("%n servers are running", nullptr, static_cast<int>(runningServers.size())),
         HomesTarget::tr(
             "%1. Stop them first: a running server would use old and new values at once.")
-            .arg(running.join(u"; "_s)),
+            .arg(runningServers.join(u"; "_s)),
         HomesTarget::tr("&Continue anyway"), DeployTarget::tr("Cancel"), answer);
 }
 

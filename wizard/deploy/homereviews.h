@@ -19,7 +19,7 @@ struct HomeReview {
     QString previousHome = {};   ///< The folder from which the node moves here, if any.
     bool isInterrupted = false;  ///< True if an earlier deployment was interrupted there.
     std::optional<Error> problem = {}; ///< The reason why the folder cannot be changed.
-    qint64 server = 0; ///< The process ID of a server that runs in the folder, or 0.
+    qint64 serverPid = 0; ///< The process ID of a server that runs in the folder, or 0.
 
     bool isChosen() const { return exists || needsUnpacking; }
     bool isWritable() const { return isChosen() && !isInterrupted && !problem; }
@@ -27,13 +27,13 @@ struct HomeReview {
 
 /// Inspects the folders of all nodes in a worker thread, and takes their changes from `preview`. If
 /// the preview is an error, no folder is writable. The future can be cancelled.
-QFuture<QList<HomeReview>> reviewHomesLater(const ClusterWork &work,
+QFuture<QList<HomeReview>> reviewHomesAsync(const ClusterWork &work,
                                             const Result<ClusterPreview> &preview);
 
 /// Sets the local folder of each node to its folder in `parent`. This is an installation folder
 /// that is named like the node or like the node's `home`, or else a new folder with the node's
 /// name.
-void setFoldersBelow(ClusterPlan &plan, const QString &parent);
+void assignLocalFolders(ClusterPlan &plan, const QString &parent);
 
 /// The installation folder of a node on this computer.
 struct NodeFolder {
@@ -44,7 +44,7 @@ struct NodeFolder {
 /// Asks the user whether to continue if servers are running in `folders`, and passes the decision
 /// to `answer`. A server may have been started since the folders were reviewed. If no server is
 /// running, `answer` is called with true at once.
-void askAboutServers(const QList<NodeFolder> &folders, const ProductProfile *profile,
-                     Dialogs &dialogs, const std::function<void(bool)> &answer);
+void confirmIfServersRunning(const QList<NodeFolder> &folders, const ProductProfile *profile,
+                             Dialogs &dialogs, const std::function<void(bool)> &answer);
 
 } // namespace das

@@ -30,7 +30,7 @@ bool isBlocked(const HomeReview &review)
     return review.isChosen() && !review.isWritable();
 }
 
-DeployRow plannedRowOf(const HomeReview &review)
+DeployRow plannedFolderRow(const HomeReview &review)
 {
     const HomeChanges &changes = review.changes;
     if (!review.isChosen())
@@ -48,9 +48,9 @@ DeployRow plannedRowOf(const HomeReview &review)
         return row(DeployState::Planned, HomesTarget::tr("will be unpacked"));
     if (changes.files.isEmpty())
         return row(DeployState::LeftOut, HomesTarget::tr("up to date"));
-    if (review.server != 0)
+    if (review.serverPid != 0)
         return row(DeployState::Warned,
-                   HomesTarget::tr("server is running (process %1)").arg(review.server));
+                   HomesTarget::tr("server is running (process %1)").arg(review.serverPid));
     return row(DeployState::Planned, HomesTarget::tr("will be changed"));
 }
 
@@ -61,8 +61,8 @@ QList<RowColumn<DeployRow>> folderColumns()
     };
     return {{.title = HomesTarget::tr("Files"), .text = fileCount},
             {.title = HomesTarget::tr("Folder on this computer"),
-             .text = &DeployRow::last,
-             .toolTip = &DeployRow::last},
+             .text = &DeployRow::sizeOrPath,
+             .toolTip = &DeployRow::sizeOrPath},
             {.title = {}}};
 }
 
@@ -99,14 +99,14 @@ HomesTarget::HomesTarget(PlanPage &page, PlanSession &session)
     connect(m_table, &PlanTable::activated, this,
             [this](const QModelIndex &index) { chooseFolder(index.row()); });
     connect(m_restore, &HomeRestore::finished, this, [this] {
-        changes().outdate();
+        changes().invalidate();
         emit outdated();
     });
     connect(&m_watcher, &QFutureWatcherBase::finished, this, [this] {
-        if (m_reading == Reading::Running && !m_watcher.isCanceled())
+        if (m_reviewState == ReviewState::Running && !m_watcher.isCanceled())
             showReviews(m_watcher.result());
     });
-    connect(&changes(), &PlannedChanges::changed, this, &HomesTarget::outdate);
+    connect(&changes(), &PlannedChanges::changed, this, &HomesTarget::invalidateReviews);
 }
 
 HomesTarget::~HomesTarget()
@@ -119,21 +119,21 @@ void HomesTarget::refresh()
     using enum PlannedChanges::State;
     m_isResultShown = false;
     const PlannedChanges::State state = changes().state();
-    if (m_reading != Reading::Outdated || (state != Ready && state != NotPossible))
+    if (m_reviewState != ReviewState::Outdated || (state != Ready && state != NotPossible))
         return;
     if (session().profile() == nullptr)
         return showReviews({});
-    m_reading = Reading::Running;
-    m_watcher.setFuture(reviewHomesLater(
+    m_reviewState = ReviewState::Running;
+    m_watcher.setFuture(reviewHomesAsync(
         workOf(session()), state == Ready ? Result<ClusterPreview>(changes().preview())
                                           : tl::unexpected(changes().error())));
 }
 
 QString HomesTarget::reasonNotReady() const
 {
-    if (m_reading == Reading::Outdated && changes().state() == PlannedChanges::State::Ready)
+    if (m_reviewState == ReviewState::Outdated && changes().state() == PlannedChanges::State::Ready)
         return tr("Check the folders again");
-    if (m_reading != Reading::Done)
+    if (m_reviewState != ReviewState::Done)
         return tr("Reading the installation folders");
     if (m_restore->isRunning())
         return tr("Restoring the files");
@@ -142,12 +142,12 @@ QString HomesTarget::reasonNotReady() const
     if (const auto blocked = static_cast<int>(std::ranges::count_if(m_reviews, isBlocked));
         blocked > 0)
         return tr("%n nodes cannot be changed", nullptr, blocked);
-    return m_toWrite.isEmpty() ? tr("Choose the folders") : QString();
+    return m_foldersToWrite.isEmpty() ? tr("Choose the folders") : QString();
 }
 
-DeployMessage HomesTarget::ready() const
+DeployMessage HomesTarget::readyMessage() const
 {
-    if (m_reading != Reading::Done)
+    if (m_reviewState != ReviewState::Done)
         return {u"running"_s, tr("Reading the installation folders")};
     if (const QStringList homes = interruptedFolders(); !homes.isEmpty())
         return {u"error"_s, tr("An earlier deployment was interrupted"),
@@ -168,19 +168,19 @@ DeployMessage HomesTarget::ready() const
 DeployMessage HomesTarget::plannedMessage() const
 {
     QStringList sentences;
-    if (const auto unpacked = std::ranges::count_if(m_toWrite, &HomeReview::needsUnpacking))
+    if (const auto unpacked = std::ranges::count_if(m_foldersToWrite, &HomeReview::needsUnpacking))
         sentences.append(
             tr("The product pack is unpacked into %n folders first.", nullptr, int(unpacked)));
-    if (!std::ranges::all_of(m_toWrite, &QString::isEmpty, &HomeReview::previousHome))
+    if (!std::ranges::all_of(m_foldersToWrite, &QString::isEmpty, &HomeReview::previousHome))
         sentences.append(tr("A node that moves takes its settings, node ID, index and applications "
                             "along. Its old folder remains for undo."));
-    sentences.append(m_toWrite.isEmpty()
+    sentences.append(m_foldersToWrite.isEmpty()
                          ? tr("The chosen folders match the plan.")
                          : tr("A backup is kept in das-setup-backup of each installation folder."));
     if (const auto skipped =
             m_reviews.size() - std::ranges::count_if(m_reviews, &HomeReview::isChosen))
         sentences.append(tr("%n nodes have no folder and are skipped.", nullptr, int(skipped)));
-    if (m_toWrite.isEmpty())
+    if (m_foldersToWrite.isEmpty())
         return {u"ok"_s, tr("No pending changes"), sentences.join(u' '), tr("Chec&k again")};
     return {{},
             tr("%n nodes will be changed", nullptr, count()),
@@ -214,17 +214,17 @@ void HomesTarget::remedy()
                 emit changed();
             });
     }
-    changes().outdate();
+    changes().invalidate();
     emit outdated();
 }
 
 bool HomesTarget::isDone() const
 {
-    return m_reading == Reading::Done && std::ranges::any_of(m_reviews, isUpToDate) &&
-           m_toWrite.isEmpty() && std::ranges::none_of(m_reviews, isBlocked);
+    return m_reviewState == ReviewState::Done && std::ranges::any_of(m_reviews, isUpToDate) &&
+           m_foldersToWrite.isEmpty() && std::ranges::none_of(m_reviews, isBlocked);
 }
 
-QString HomesTarget::action() const
+QString HomesTarget::actionText() const
 {
     return count() == 0 ? tr("&Deploy") : tr("&Deploy to %n nodes", nullptr, count());
 }
@@ -232,46 +232,47 @@ QString HomesTarget::action() const
 void HomesTarget::confirm(const std::function<void(bool)> &answer)
 {
     QList<NodeFolder> homes;
-    for (const HomeReview &folder : std::as_const(m_toWrite))
+    for (const HomeReview &folder : std::as_const(m_foldersToWrite))
         homes.append({folder.changes.nodeId, folder.changes.home});
-    askAboutServers(homes, session().profile(), page().dialogs(), answer);
+    confirmIfServersRunning(homes, session().profile(), page().dialogs(), answer);
 }
 
 void HomesTarget::start()
 {
     QStringList homes;
-    for (const HomeReview &folder : std::as_const(m_toWrite))
+    for (const HomeReview &folder : std::as_const(m_foldersToWrite))
         homes.append(folder.changes.home);
     markHomesUnderWay(homes);
     m_fields->setEnabled(false);
-    startWork(
-        [folders = m_toWrite, work = workOf(session()), notes = m_notes](const Progress &progress) {
-            return writeFolders(folders, work, progress, *notes);
-        });
+    startWriting([folders = m_foldersToWrite, work = workOf(session()),
+                  notes = m_notes](const Progress &progress) {
+        return writeFolders(folders, work, progress, *notes);
+    });
 }
 
-QString HomesTarget::showProgress(int done)
+QString HomesTarget::showProgress(int completedCount)
 {
-    m_model->setWriting(done);
+    m_model->setWriting(completedCount);
     return tr("Preparing node %1 of %2: %3")
-        .arg(done + 1)
+        .arg(completedCount + 1)
         .arg(count())
-        .arg(m_toWrite.value(done).changes.nodeId);
+        .arg(m_foldersToWrite.value(completedCount).changes.nodeId);
 }
 
 void HomesTarget::addFields()
 {
-    QPushButton *choose =
+    QPushButton *chooseButton =
         newButton(tr("Choose &parent folder..."), u"chooseParentFolderButton"_s, u"folder"_s);
-    connect(choose, &QPushButton::clicked, this, &HomesTarget::chooseParentFolder);
+    connect(chooseButton, &QPushButton::clicked, this, &HomesTarget::chooseParentFolder);
     auto *row = newLayout<QHBoxLayout>(m_fields);
-    row->addWidget(choose);
+    row->addWidget(chooseButton);
     row->addWidget(new SecondaryLabel(tr("Each node uses the folder with its name in it. Missing "
                                          "folders are unpacked from the product pack.")),
                    1);
 }
 
-/// Gives each row a button. It takes no focus, because Enter in the table has the same effect.
+/// Adds a "Choose..." button to each row. The buttons take no focus, because Enter in the table has
+/// the same effect.
 void HomesTarget::addChooseButtons()
 {
     for (int row = 0; row < m_model->rowCount(); ++row) {
@@ -306,35 +307,35 @@ void HomesTarget::chooseParentFolder()
     page().dialogs().chooseFolder(
         tr("Parent folder of the installation folders"), u"homes"_s, [this](const QString &path) {
             session().update(tr("change of the folders"),
-                             [&path](ClusterPlan &plan) { setFoldersBelow(plan, path); });
+                             [&path](ClusterPlan &plan) { assignLocalFolders(plan, path); });
         });
 }
 
-void HomesTarget::outdate()
+void HomesTarget::invalidateReviews()
 {
     m_watcher.cancel();
-    m_reading = Reading::Outdated;
+    m_reviewState = ReviewState::Outdated;
 }
 
 void HomesTarget::showReviews(const QList<HomeReview> &reviews)
 {
-    m_reading = Reading::Done;
+    m_reviewState = ReviewState::Done;
     m_reviews = reviews;
-    m_toWrite.clear();
+    m_foldersToWrite.clear();
     QList<DeployRow> rows;
     for (const HomeReview &review : reviews) {
-        rows.append(plannedRowOf(review));
+        rows.append(plannedFolderRow(review));
         if (review.isWritable() && !isUpToDate(review))
-            m_toWrite.append(review);
+            m_foldersToWrite.append(review);
     }
     m_model->setRows(rows);
     addChooseButtons();
     emit changed();
 }
 
-void HomesTarget::finishWork(const Result<QStringList> &paths)
+void HomesTarget::finishWriting(const Result<QStringList> &paths)
 {
-    unmarkHomesUnderWay();
+    clearFoldersInProgress();
     m_fields->setEnabled(true);
     if (paths) {
         m_isResultShown = true;
@@ -348,7 +349,7 @@ void HomesTarget::finishWork(const Result<QStringList> &paths)
                               (QStringList(summary) + *m_notes).join(u'\n'), tr("&Restore...")});
     }
     m_model->setAll(DeployState::Failed);
-    if (isStopAsked())
+    if (isStopRequested())
         return emit finished(DeployPhase::Stopped,
                              {u"hint"_s, tr("Stopped. No node was configured"),
                               tr("All nodes still have their previous files. Folders that were "

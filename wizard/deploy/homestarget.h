@@ -23,28 +23,28 @@ public:
     PlanTable *table() override { return m_table; }
     void refresh() override;
     QString reasonNotReady() const override;
-    DeployMessage ready() const override;
+    DeployMessage readyMessage() const override;
     void remedy() override;
     void alternative() override;
     QStringList missingPasswords() const override;
     bool isDone() const override;
-    QString action() const override;
+    QString actionText() const override;
     void confirm(const std::function<void(bool)> &answer) override;
     void start() override;
-    QString showProgress(int done) override;
-    int count() const override { return int(m_toWrite.size()); }
+    QString showProgress(int completedCount) override;
+    int count() const override { return int(m_foldersToWrite.size()); }
 
 private:
-    enum class Reading : quint8 { Outdated, Running, Done };
+    enum class ReviewState : quint8 { Outdated, Running, Done };
 
     void addFields();
     void addChooseButtons();
     void chooseFolder(int row);
     void chooseParentFolder();
-    void outdate();
+    void invalidateReviews();
     void showReviews(const QList<HomeReview> &reviews);
     DeployMessage plannedMessage() const;
-    void finishWork(const Result<QStringList> &paths) override;
+    void finishWriting(const Result<QStringList> &paths) override;
     QStringList interruptedFolders() const;
 
     HomeRestore *m_restore;
@@ -52,12 +52,12 @@ private:
     QWidget *m_fields;
     PlanTable *m_table;
     QFutureWatcher<QList<HomeReview>> m_watcher;
-    Reading m_reading = Reading::Outdated;
+    ReviewState m_reviewState = ReviewState::Outdated;
     QList<HomeReview> m_reviews; ///< The folders of all nodes, in plan order.
     /// The notes of the last deployment. Its worker thread writes them before it finishes.
     std::shared_ptr<QStringList> m_notes = std::make_shared<QStringList>();
-    QList<HomeReview> m_toWrite;  ///< The folders that will change.
-    bool m_isResultShown = false; ///< True while the page shows a successful deployment.
+    QList<HomeReview> m_foldersToWrite; ///< The folders that will change.
+    bool m_isResultShown = false;       ///< True while the page shows a successful deployment.
 };
 
 } // namespace das

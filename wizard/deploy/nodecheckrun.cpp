@@ -8,7 +8,7 @@ namespace das {
 
 namespace {
 
-bool isNotReached(const NodeProgress &node)
+bool isNodeUnreachable(const NodeProgress &node)
 {
     return node.hasFailed && node.step == DeploymentStep::Waiting;
 }
@@ -40,10 +40,10 @@ NodeCheckRun::NodeCheckRun(QObject *parent) : QObject(parent)
     connect(&m_watcher, &QFutureWatcherBase::finished, this, [this] {
         if (m_watcher.isCanceled())
             return;
-        const Result<DeploymentResult> end = m_watcher.result();
-        m_failure = end ? QString() : end.error().text();
-        if (end)
-            m_nodes = end->nodes;
+        const Result<DeploymentResult> checkResult = m_watcher.result();
+        m_failure = checkResult ? QString() : checkResult.error().text();
+        if (checkResult)
+            m_nodes = checkResult->nodes;
         emit changed();
     });
 }
@@ -54,33 +54,34 @@ NodeCheckRun::~NodeCheckRun()
     m_watcher.waitForFinished();
 }
 
-void NodeCheckRun::follow(const ClusterWork &work, const SshAccess &access)
+void NodeCheckRun::update(const ClusterWork &work, const SshAccess &access)
 {
     if (m_plan != work.plan)
-        m_leftOut.clear();
-    if (!m_isAsked && m_access == access && m_plan == work.plan)
+        m_skippedNodeIds.clear();
+    if (!m_isCheckRequested && m_access == access && m_plan == work.plan)
         return;
     m_access = access;
     m_plan = work.plan;
     m_failure.clear();
     m_nodes = initialProgress(work.plan);
-    m_watcher.cancel(); // an earlier one
-    m_isBegun = std::exchange(m_isAsked, false);
-    if (!m_isBegun)
+    m_watcher.cancel(); // Cancel any earlier check.
+    m_hasStarted = std::exchange(m_isCheckRequested, false);
+    if (!m_hasStarted)
         return;
-    m_watcher.setFuture(QtConcurrent::run([work, base = optionsFor(DeploymentKind::Check, access)](
-                                              QPromise<Result<DeploymentResult>> &promise) {
-        DeploymentOptions options = base;
-        options.stopRequest = [&promise] {
-            return promise.isCanceled() ? StopRequest::Now : StopRequest::None;
-        };
-        promise.addResult(deploy(work, options));
-    }));
+    m_watcher.setFuture(
+        QtConcurrent::run([work, baseOptions = optionsFor(DeploymentKind::Check, access)](
+                              QPromise<Result<DeploymentResult>> &promise) {
+            DeploymentOptions options = baseOptions;
+            options.stopRequest = [&promise] {
+                return promise.isCanceled() ? StopRequest::Now : StopRequest::None;
+            };
+            promise.addResult(deploy(work, options));
+        }));
 }
 
 DeploymentOptions NodeCheckRun::optionsFor(DeploymentKind kind, const SshAccess &access) const
 {
-    DeploymentOptions options{.kind = kind, .access = access, .skippedNodes = m_leftOut};
+    DeploymentOptions options{.kind = kind, .access = access, .skippedNodes = m_skippedNodeIds};
     options.signIn.trustHostKeys = [accepted = m_acceptedKeys](const QList<HostKey> &keys) {
         return std::ranges::all_of(
             keys, [&accepted](const HostKey &key) { return accepted.contains(key.fingerprint); });
@@ -90,21 +91,21 @@ DeploymentOptions NodeCheckRun::optionsFor(DeploymentKind kind, const SshAccess 
 
 QString NodeCheckRun::reasonNotReady() const
 {
-    if (!m_isBegun)
+    if (!m_hasStarted)
         return tr("Check the nodes to continue");
     if (m_watcher.isRunning())
         return tr("Checking the nodes");
     if (!m_failure.isEmpty())
         return tr("The nodes could not be checked");
-    if (hasNewKeys())
+    if (hasUnknownHostKeys())
         return tr("Compare and trust the host keys");
-    return countNotReached() > 0 ? tr("Cannot sign in to %n nodes", nullptr, countNotReached())
-                                 : QString();
+    return countUnreachable() > 0 ? tr("Cannot sign in to %n nodes", nullptr, countUnreachable())
+                                  : QString();
 }
 
-int NodeCheckRun::countNotReached() const
+int NodeCheckRun::countUnreachable() const
 {
-    return int(std::ranges::count_if(m_nodes, isNotReached));
+    return int(std::ranges::count_if(m_nodes, isNodeUnreachable));
 }
 
 int NodeCheckRun::countNotReady() const
@@ -114,7 +115,7 @@ int NodeCheckRun::countNotReady() const
 
 DeployMessage NodeCheckRun::message() const
 {
-    if (!m_isBegun)
+    if (!m_hasStarted)
         return {u"todo"_s, tr("Nodes not checked yet"),
                 tr("Checks the requirements and connections of each node. Nothing is changed."),
                 tr("Chec&k nodes")};
@@ -123,12 +124,12 @@ DeployMessage NodeCheckRun::message() const
                 tr("Checks the requirements and connections of each node. Nothing is changed.")};
     if (!m_failure.isEmpty())
         return {u"error"_s, tr("The nodes could not be checked"), m_failure, tr("Chec&k again")};
-    if (hasNewKeys())
+    if (hasUnknownHostKeys())
         return {u"hint"_s,
                 tr("%n unknown host keys", nullptr,
                    int(std::ranges::count_if(m_nodes, &NodeProgress::hasNewHostKey))),
                 tr("Compare the fingerprints in the table with those of the hosts."), tr("Tr&ust")};
-    if (const int count = countNotReached(); count > 0)
+    if (const int count = countUnreachable(); count > 0)
         return withCommonCause({u"error"_s, tr("%n nodes cannot be reached", nullptr, count),
                                 tr("Select a node and press Enter for details."),
                                 tr("Chec&k again"),
@@ -137,45 +138,46 @@ DeployMessage NodeCheckRun::message() const
     if (const int count = countNotReady(); count > 0)
         return {u"warning"_s, tr("%n nodes have issues", nullptr, count),
                 tr("Select a node and press Enter for details."), tr("Chec&k again")};
-    return allReady();
+    return allReadyMessage();
 }
 
-DeployMessage NodeCheckRun::allReady() const
+DeployMessage NodeCheckRun::allReadyMessage() const
 {
     const int groups = m_nodes.isEmpty() ? 0 : m_nodes.last().group;
-    return {u"ok"_s, tr("%n nodes are ready", nullptr, int(m_nodes.size() - m_leftOut.size())),
+    return {u"ok"_s,
+            tr("%n nodes are ready", nullptr, int(m_nodes.size() - m_skippedNodeIds.size())),
             tr("Servers start in groups. Each group starts when the one before has joined.") +
                 u' ' + tr("This takes about %n minutes.", nullptr, groups * kMinutesPerGroup),
             tr("Chec&k again")};
 }
 
-void NodeCheckRun::forget()
+void NodeCheckRun::discardResults()
 {
     m_access.reset();
-    m_leftOut.clear();
+    m_skippedNodeIds.clear();
 }
 
-void NodeCheckRun::ask()
+void NodeCheckRun::requestCheck()
 {
-    m_leftOut.clear();
-    m_isAsked = true;
+    m_skippedNodeIds.clear();
+    m_isCheckRequested = true;
 }
 
-void NodeCheckRun::leaveOut()
+void NodeCheckRun::skipUnreachableNodes()
 {
     for (const NodeProgress &node : std::as_const(m_nodes)) {
-        if (isNotReached(node))
-            m_leftOut.append(node.node);
+        if (isNodeUnreachable(node))
+            m_skippedNodeIds.append(node.node);
     }
-    m_isAsked = true;
+    m_isCheckRequested = true;
 }
 
-void NodeCheckRun::acceptKeys()
+void NodeCheckRun::trustNewHostKeys()
 {
     for (const NodeProgress &node : std::as_const(m_nodes))
         m_acceptedKeys.append(node.newHostKey);
     m_acceptedKeys.removeAll(QString());
-    m_isAsked = true;
+    m_isCheckRequested = true;
 }
 
 } // namespace das

@@ -7,11 +7,12 @@
 
 namespace das {
 
-/// A server takes about a minute, and not all of a group start at once.
+/// The estimated time to start one group of servers. A server starts in about a minute, but the
+/// servers of a group do not all start at once.
 inline constexpr int kMinutesPerGroup = 3;
 
-/// Looks from the nodes whether they are ready for a deployment, beside everything else; changes
-/// nothing there.
+/// Checks over SSH whether the nodes are ready for a deployment. The check runs in a worker thread
+/// and changes nothing on the nodes.
 class NodeCheckRun : public QObject {
     Q_OBJECT
 
@@ -19,28 +20,33 @@ public:
     explicit NodeCheckRun(QObject *parent = nullptr);
     ~NodeCheckRun() override;
 
-    /// Drops what was seen of another plan or access. Connects only if the user has asked for it
-    /// since the last call: a failed sign-in can raise an alarm.
-    void follow(const ClusterWork &work, const SshAccess &access);
-    /// What was seen is out of date.
-    void forget();
-    /// The next follow() looks at all nodes.
-    void ask();
+    /// Discards the results if the plan or the SSH access has changed. Starts a check only if the
+    /// user has requested one since the last call, because a failed sign-in can raise a security
+    /// alarm.
+    void update(const ClusterWork &work, const SshAccess &access);
+    /// Marks the results as outdated, so that the next update() discards them.
+    void discardResults();
+    /// Makes the next update() check all nodes, including the skipped ones.
+    void requestCheck();
 
-    /// As far as it is seen.
+    /// Returns the state of each node as far as it has been checked.
     const QList<NodeProgress> &nodes() const { return m_nodes; }
-    /// Why nothing can be deployed yet; empty: it can.
+    /// Returns why the deployment cannot start yet, or an empty string if it can.
     QString reasonNotReady() const;
-    /// How many nodes lack something that a deployment does not bring.
+    /// Returns the number of reachable nodes that lack a requirement which the deployment does not
+    /// install.
     int countNotReady() const;
     DeployMessage message() const;
 
-    /// Leaves out the nodes that cannot be reached; the next follow() looks again.
-    void leaveOut();
-    const QStringList &leftOut() const { return m_leftOut; }
-    /// Trusts the hosts that SSH does not know yet; the next follow() looks again.
-    void acceptKeys();
-    bool hasNewKeys() const { return std::ranges::any_of(m_nodes, &NodeProgress::hasNewHostKey); }
+    /// Skips the nodes that cannot be reached, and makes the next update() check again.
+    void skipUnreachableNodes();
+    const QStringList &skippedNodeIds() const { return m_skippedNodeIds; }
+    /// Trusts the unknown host keys, and makes the next update() check again.
+    void trustNewHostKeys();
+    bool hasUnknownHostKeys() const
+    {
+        return std::ranges::any_of(m_nodes, &NodeProgress::hasNewHostKey);
+    }
     /// Returns options with the user's decisions so far: the trusted host keys and the skipped
     /// nodes. Any other host key is declined, and appears in NodeProgress::newHostKey.
     DeploymentOptions optionsFor(DeploymentKind kind, const SshAccess &access) const;
@@ -49,17 +55,17 @@ signals:
     void changed();
 
 private:
-    int countNotReached() const;
-    DeployMessage allReady() const;
+    int countUnreachable() const;
+    DeployMessage allReadyMessage() const;
 
     ClusterPlan m_plan;
     std::optional<SshAccess> m_access;
     QList<NodeProgress> m_nodes;
     QStringList m_acceptedKeys;
-    QStringList m_leftOut;
-    bool m_isAsked = false;
-    bool m_isBegun = false; ///< for m_plan and m_access
-    QString m_failure;      ///< why it could not look
+    QStringList m_skippedNodeIds;
+    bool m_isCheckRequested = false;
+    bool m_hasStarted = false; ///< True if a check has been started for m_plan and m_access.
+    QString m_failure;         ///< The reason why the check could not run. Empty if it ran.
     QFutureWatcher<Result<DeploymentResult>> m_watcher;
 };
 

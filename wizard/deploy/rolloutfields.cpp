@@ -42,7 +42,7 @@ RolloutFields::RolloutFields(PlanSession &session) : m_session(session)
     grid->setColumnStretch(1, 4);
     grid->setColumnStretch(3, 2);
     addSignInFields();
-    addRouteFields();
+    addJumpHostAndPortFields();
     addServerFields();
     connect(&session, &PlanSession::planChanged, this, &RolloutFields::load);
     load();
@@ -54,7 +54,8 @@ QLineEdit *RolloutFields::addEdit(int row, int column, const Field &field)
     edit->setObjectName(field.objectName);
     edit->setPlaceholderText(field.placeholder);
     if (column == 0)
-        edit->setMaximumWidth(Grid(this).chars(36)); // This is the width of the passwords below.
+        // The field gets the same width as the password fields below it.
+        edit->setMaximumWidth(Grid(this).chars(36));
     setHelp(*edit, field.help);
     auto *label = new QLabel(field.label);
     label->setBuddy(edit);
@@ -71,13 +72,15 @@ QLineEdit *RolloutFields::addEdit(int row, int column, const Field &field)
 
 void RolloutFields::addSignInFields()
 {
-    const QString byDefault = RolloutTarget::tr("from your SSH configuration");
+    const QString defaultPlaceholder = RolloutTarget::tr("from your SSH configuration");
     addEdit(0, 0,
-            {u"ssh/user"_s, u"rolloutUserEdit"_s, RolloutTarget::tr("SSH us&er"), byDefault,
+            {u"ssh/user"_s, u"rolloutUserEdit"_s, RolloutTarget::tr("SSH us&er"),
+             defaultPlaceholder,
              RolloutTarget::tr("The user who signs in to the hosts. Leave it empty to use your SSH "
                                "configuration.")});
     addEdit(0, 2,
-            {u"ssh/keyFile"_s, u"rolloutKeyFileEdit"_s, RolloutTarget::tr("Key &file"), byDefault,
+            {u"ssh/keyFile"_s, u"rolloutKeyFileEdit"_s, RolloutTarget::tr("Key &file"),
+             defaultPlaceholder,
              RolloutTarget::tr("The path of your private SSH key. It may be relative to the plan "
                                "file. Leave it empty to use your SSH agent and configuration."),
              3});
@@ -94,7 +97,7 @@ void RolloutFields::addSignInFields()
     });
 }
 
-void RolloutFields::addRouteFields()
+void RolloutFields::addJumpHostAndPortFields()
 {
     addEdit(1, 2,
             {u"ssh/jumpHost"_s, u"rolloutJumpHostEdit"_s, RolloutTarget::tr("&Jump host"),
@@ -121,22 +124,22 @@ void RolloutFields::addServerFields()
              "The user who owns the installation folders and runs the "
              "servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user "
              "owns the folders or is root: each server then runs as the owner of its folder.")});
-    m_makesDatabases = new QCheckBox(RolloutTarget::tr("Create d&atabases and tables"));
-    m_makesDatabases->setObjectName(u"rolloutDatabasesCheck"_s);
-    m_makesDatabases->setChecked(true);
-    setHelp(*m_makesDatabases,
+    m_createDatabasesCheck = new QCheckBox(RolloutTarget::tr("Create d&atabases and tables"));
+    m_createDatabasesCheck->setObjectName(u"rolloutDatabasesCheck"_s);
+    m_createDatabasesCheck->setChecked(true);
+    setHelp(*m_createDatabasesCheck,
             RolloutTarget::tr("Creates missing databases and tables before the first start. This "
                               "computer must reach the database server."));
     auto *grid = qobject_cast<QGridLayout *>(layout());
-    grid->addWidget(m_makesDatabases, 2, 2, 1, 4, Qt::AlignLeft);
-    m_closesEventPorts = new QCheckBox(
+    grid->addWidget(m_createDatabasesCheck, 2, 2, 1, 4, Qt::AlignLeft);
+    m_closeEventPortsCheck = new QCheckBox(
         RolloutTarget::tr("Close the event &ports with a firewall rule while a receiver restarts"));
-    m_closesEventPorts->setObjectName(u"rolloutEventPortsCheck"_s);
-    setHelp(*m_closesEventPorts,
+    m_closeEventPortsCheck->setObjectName(u"rolloutEventPortsCheck"_s);
+    setHelp(*m_closeEventPortsCheck,
             RolloutTarget::tr("A restarting receiver accepts events and loses them. This temporary "
                               "rule keeps clients away until it stores events again. It needs "
                               "root, and nft or iptables on the host."));
-    grid->addWidget(m_closesEventPorts, 3, 1, 1, 5, Qt::AlignLeft);
+    grid->addWidget(m_closeEventPortsCheck, 3, 1, 1, 5, Qt::AlignLeft);
 }
 
 void RolloutFields::load()
@@ -163,20 +166,20 @@ void RolloutFields::store(const QString &planKey)
     m_session.update(RolloutTarget::tr("change of the SSH settings"), change, planKey);
 }
 
-void RolloutFields::setCanMakeDatabases(bool canMakeDatabases)
+void RolloutFields::setCanCreateDatabases(bool canCreateDatabases)
 {
-    m_canMakeDatabases = canMakeDatabases;
-    m_makesDatabases->setVisible(canMakeDatabases);
+    m_canCreateDatabases = canCreateDatabases;
+    m_createDatabasesCheck->setVisible(canCreateDatabases);
 }
 
-bool RolloutFields::makesDatabases() const
+bool RolloutFields::createsDatabases() const
 {
-    return m_canMakeDatabases && m_makesDatabases->isChecked();
+    return m_canCreateDatabases && m_createDatabasesCheck->isChecked();
 }
 
 bool RolloutFields::closesEventPorts() const
 {
-    return m_closesEventPorts->isChecked();
+    return m_closeEventPortsCheck->isChecked();
 }
 
 QWidget *RolloutFields::fieldFor(const QString &planKey) const

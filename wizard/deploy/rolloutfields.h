@@ -19,8 +19,8 @@ public:
     explicit RolloutFields(PlanSession &session);
 
     /// Shows or hides the option to create databases, which needs the database password.
-    void setCanMakeDatabases(bool canMakeDatabases);
-    bool makesDatabases() const;
+    void setCanCreateDatabases(bool canCreateDatabases);
+    bool createsDatabases() const;
     /// Returns true if the user allows a temporary firewall rule on restarting receivers.
     bool closesEventPorts() const;
     /// Returns the field for a plan setting such as "ssh/user", or nullptr if there is none.
@@ -35,16 +35,16 @@ private:
 
     QLineEdit *addEdit(int row, int column, const Field &field);
     void addSignInFields();
-    void addRouteFields();
+    void addJumpHostAndPortFields();
     void addServerFields();
     void load();
     void store(const QString &planKey);
 
     PlanSession &m_session;
     QMap<QString, QLineEdit *> m_edits; ///< The fields by plan key.
-    QCheckBox *m_makesDatabases = nullptr;
-    QCheckBox *m_closesEventPorts = nullptr;
-    bool m_canMakeDatabases = true;
+    QCheckBox *m_createDatabasesCheck = nullptr;
+    QCheckBox *m_closeEventPortsCheck = nullptr;
+    bool m_canCreateDatabases = true;
 };
 
 } // namespace das

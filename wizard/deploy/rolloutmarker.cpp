@@ -11,7 +11,7 @@ namespace das {
 
 namespace {
 
-const QString kRolloutUnderWayKey = u"rollout/underWay"_s;
+const QString kSshDeploymentInProgressKey = u"rollout/underWay"_s;
 
 QString lockFile()
 {
@@ -30,24 +30,24 @@ void RolloutMarker::begin(const QString &planFile)
     QDir().mkpath(QFileInfo(lockFile()).path());
     m_lock.tryLock(0);
     QSettings settings;
-    settings.setValue(kRolloutUnderWayKey, planFile);
-    settings.sync(); // it must be on the disk before the first node is touched
+    settings.setValue(kSshDeploymentInProgressKey, planFile);
+    settings.sync(); // The marker must reach the disk before the first node is changed.
 }
 
 void RolloutMarker::end()
 {
-    QSettings().remove(kRolloutUnderWayKey);
+    QSettings().remove(kSshDeploymentInProgressKey);
     m_lock.unlock();
 }
 
-void RolloutMarker::tellLeftBehind(Dialogs &dialogs,
-                                   const std::function<void(const QString &)> &open)
+void RolloutMarker::reportInterruptedDeployment(Dialogs &dialogs,
+                                                const std::function<void(const QString &)> &open)
 {
-    RolloutMarker earlier;
-    if (!QSettings().contains(kRolloutUnderWayKey) || !earlier.m_lock.tryLock(0))
-        return; // none, or in a window that is there
-    const QString planFile = QSettings().value(kRolloutUnderWayKey).toString();
-    earlier.end();
+    RolloutMarker previousMarker;
+    if (!QSettings().contains(kSshDeploymentInProgressKey) || !previousMarker.m_lock.tryLock(0))
+        return; // No deployment was interrupted, or another window is still deploying.
+    const QString planFile = QSettings().value(kSshDeploymentInProgressKey).toString();
+    previousMarker.end();
     const QString text = DeploymentState::tr("DAS Setup closed during a deployment");
     const QString detail =
         DeploymentState::tr("The current step finishes by itself, which can take some "
@@ -56,8 +56,8 @@ void RolloutMarker::tellLeftBehind(Dialogs &dialogs,
         return dialogs.showText(text, detail);
     dialogs.ask(text, detail,
                 DeploymentState::tr("&Open %1").arg(QFileInfo(planFile).completeBaseName()),
-                DeploymentState::tr("&Later"), [open, planFile](bool isWanted) {
-                    if (isWanted)
+                DeploymentState::tr("&Later"), [open, planFile](bool isConfirmed) {
+                    if (isConfirmed)
                         open(planFile);
                 });
 }

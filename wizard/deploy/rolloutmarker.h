@@ -6,20 +6,21 @@
 
 namespace das {
 
-/// Remembers that a deployment is under way here, so that the next start knows of one whose window
-/// ended before it.
+/// Records that a deployment over SSH is in progress, so that the next start of the program can
+/// detect that the window closed during it.
 class RolloutMarker {
 public:
     RolloutMarker();
 
     void begin(const QString &planFile);
     void end();
-    /// Says once what was left running, and what to do; `open` gets the plan's file if that is
-    /// wanted.
-    static void tellLeftBehind(Dialogs &dialogs, const std::function<void(const QString &)> &open);
+    /// Tells the user, once, about an interrupted deployment and how to resume it. Calls `open`
+    /// with the plan file if the user wants to open that plan.
+    static void reportInterruptedDeployment(Dialogs &dialogs,
+                                            const std::function<void(const QString &)> &open);
 
 private:
-    QLockFile m_lock; ///< while the program lives that deploys
+    QLockFile m_lock; ///< Locked while this process is deploying.
 };
 
 } // namespace das

@@ -9,13 +9,14 @@ namespace das {
 
 namespace {
 
-QString iconOf(const NodeProgress &node, DeploymentStep step)
+QString deploymentStepIcon(const NodeProgress &node, DeploymentStep step)
 {
     if (node.step == DeploymentStep::Restored)
         return step == DeploymentStep::Reached ? u"ok"_s : u"todo"_s;
     if (node.step >= step)
         return u"ok"_s;
-    // The step Starting has no column, so Started follows Configured too.
+    // The table has no column for the step Starting, so Started also counts as the step after
+    // Configured.
     const bool isNext =
         int(step) == int(node.step) + 1 ||
         (step == DeploymentStep::Started && node.step == DeploymentStep::Configured);
@@ -27,10 +28,10 @@ QString iconOf(const NodeProgress &node, DeploymentStep step)
 RowColumn<NodeProgress> stepColumn(const QString &title, DeploymentStep step)
 {
     return {.title = title,
-            .icon = [step](const NodeProgress &node) { return iconOf(node, step); }};
+            .icon = [step](const NodeProgress &node) { return deploymentStepIcon(node, step); }};
 }
 
-QString wordOf(const QString &icon)
+QString accessibleStepText(const QString &icon)
 {
     if (icon == "ok"_L1)
         return RolloutModel::tr("yes");
@@ -39,7 +40,7 @@ QString wordOf(const QString &icon)
     return icon == "running"_L1 ? RolloutModel::tr("in progress") : RolloutModel::tr("no");
 }
 
-QString textOf(const NodeProgress &node)
+QString latestNodeMessage(const NodeProgress &node)
 {
     if (node.hasNewHostKey())
         return RolloutModel::tr("new key: %1").arg(node.newHostKey);
@@ -60,22 +61,23 @@ QString textOf(const NodeProgress &node)
 } // namespace
 
 RolloutModel::RolloutModel(QObject *parent)
-    : RowsModel({{.title = tr("Node"), .text = &NodeProgress::node},
-                 stepColumn(tr("Reached"), DeploymentStep::Reached),
-                 stepColumn(tr("Configured"), DeploymentStep::Configured),
-                 stepColumn(tr("Started"), DeploymentStep::Started),
-                 stepColumn(tr("Joined"), DeploymentStep::Joined),
-                 {.title = tr("Latest message"), .text = textOf, .toolTip = detailsOf}},
-                parent)
+    : RowsModel(
+          {{.title = tr("Node"), .text = &NodeProgress::node},
+           stepColumn(tr("Reached"), DeploymentStep::Reached),
+           stepColumn(tr("Configured"), DeploymentStep::Configured),
+           stepColumn(tr("Started"), DeploymentStep::Started),
+           stepColumn(tr("Joined"), DeploymentStep::Joined),
+           {.title = tr("Latest message"), .text = latestNodeMessage, .toolTip = detailsText}},
+          parent)
 {
 }
 
-QString RolloutModel::detailsOf(const NodeProgress &node)
+QString RolloutModel::detailsText(const NodeProgress &node)
 {
-    constexpr qsizetype kMaxCount = 20;
-    QStringList lines{textOf(node), node.remedy};
+    constexpr qsizetype kMaxLogLines = 20;
+    QStringList lines{latestNodeMessage(node), node.remedy};
     lines.removeAll(QString());
-    return (lines + node.details.last(qMin(kMaxCount, node.details.size()))).join(u'\n');
+    return (lines + node.details.last(qMin(kMaxLogLines, node.details.size()))).join(u'\n');
 }
 
 QVariant RolloutModel::data(const QModelIndex &index, int role) const
@@ -84,7 +86,7 @@ QVariant RolloutModel::data(const QModelIndex &index, int role) const
         return {};
     const QVariant icon = RowsModel::data(index, StateDelegate::IconNameRole);
     if (role == Qt::AccessibleTextRole && icon.isValid())
-        return wordOf(icon.toString());
+        return accessibleStepText(icon.toString());
     const NodeProgress &node = rows()[index.row()];
     if (role == Qt::BackgroundRole && node.hasFailed && !node.hasNewHostKey())
         return severityTint(Severity::Error, QApplication::palette());

@@ -5,7 +5,7 @@
 
 namespace das {
 
-/// The nodes while they are deployed: how far each is, and what it says.
+/// The table model of a deployment over SSH. It shows the progress and latest message of each node.
 class RolloutModel : public RowsModel<NodeProgress> {
     Q_OBJECT
 
@@ -21,8 +21,8 @@ public:
 
     explicit RolloutModel(QObject *parent = nullptr);
 
-    /// All that it says, and what helps, above as much of its log as a tooltip has room for.
-    static QString detailsOf(const NodeProgress &node);
+    /// Returns the node's message and remedy, followed by as many log lines as fit into a tooltip.
+    static QString detailsText(const NodeProgress &node);
 
     QVariant data(const QModelIndex &index, int role) const override;
 };

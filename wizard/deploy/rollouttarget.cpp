@@ -34,7 +34,7 @@ QString nodeFileText(const QString &node, const QString &path)
 }
 
 /// Returns the files that the deployment would write although they are not in `agreed`.
-QStringList filesBeyond(const QSet<QString> &agreed, const DeploymentReview &review)
+QStringList findUnreviewedFiles(const QSet<QString> &agreed, const DeploymentReview &review)
 {
     QStringList files;
     for (const auto &[node, paths] : review.files.asKeyValueRange()) {
@@ -65,11 +65,11 @@ RolloutTarget::RolloutTarget(PlanPage &page, PlanSession &session)
     connect(m_fields, &RolloutFields::passwordEdited, this, &DeployTarget::changed);
     connect(m_hostCheck, &NodeCheckRun::changed, this, &DeployTarget::changed);
     connect(&m_watcher, &QFutureWatcherBase::resultReadyAt, this, [this](int index) {
-        if (const Result<DeploymentResult> now = m_watcher.resultAt(index); now)
-            show(now->nodes);
+        if (const Result<DeploymentResult> progress = m_watcher.resultAt(index); progress)
+            showNodeProgress(progress->nodes);
     });
     connect(&m_watcher, &QFutureWatcherBase::finished, this, &RolloutTarget::finish);
-    // These calls are queued, because the page has to fill and show the table first.
+    // The scrolling is queued, because the page has to fill and show the table first.
     connect(m_hostCheck, &NodeCheckRun::changed, this, &RolloutTarget::scrollToFailedNode,
             Qt::QueuedConnection);
     connect(this, &DeployTarget::finished, this, &RolloutTarget::scrollToFailedNode,
@@ -79,24 +79,24 @@ RolloutTarget::RolloutTarget(PlanPage &page, PlanSession &session)
 RolloutTarget::~RolloutTarget()
 {
     DeployTarget::stop();
-    m_watcher.waitForFinished(); // Ansible ends with what it has begun
+    m_watcher.waitForFinished(); // Wait until Ansible has finished its current step.
 }
 
 void RolloutTarget::refresh()
 {
     m_resumeNode.clear();
-    m_canPutBack = false;
+    m_canRestore = false;
     m_isReviewShown = false;
     m_openQuestions = {};
     m_acceptedHolder.clear();
     m_unreviewedFiles.clear();
     m_removedNodeCount = 0;
     if (changes().state() == PlannedChanges::State::Ready)
-        m_fields->setCanMakeDatabases(
+        m_fields->setCanCreateDatabases(
             session().secrets().contains(kDatabasePasswordName) ||
-            changes().bundleWork().secrets.contains(kDatabasePasswordName));
+            changes().bundleInput().secrets.contains(kDatabasePasswordName));
     if (canCheckHosts())
-        m_hostCheck->follow(workOf(session()), DeploymentState::of(session()).access());
+        m_hostCheck->update(workOf(session()), DeploymentState::of(session()).access());
     m_model->setRows(canCheckHosts() ? m_hostCheck->nodes() : initialProgress(plan()));
 }
 
@@ -118,10 +118,10 @@ QString RolloutTarget::reasonNotReady() const
     return findAnsible() ? m_hostCheck->reasonNotReady() : tr("Install Ansible on this computer");
 }
 
-DeployMessage RolloutTarget::ready() const
+DeployMessage RolloutTarget::readyMessage() const
 {
-    if (const Result<> fits = checkRollout(plan()); !fits)
-        return {u"error"_s, tr("This plan cannot be deployed over SSH"), fits.error().text()};
+    if (const Result<> supported = checkRollout(plan()); !supported)
+        return {u"error"_s, tr("This plan cannot be deployed over SSH"), supported.error().text()};
     if (const Result<QString> ansible = findAnsible(); !ansible)
         return {u"error"_s, tr("Ansible is not installed on this computer"), ansible.error().text(),
                 tr("Chec&k again")};
@@ -134,12 +134,12 @@ void RolloutTarget::remedy()
 {
     if (!findAnsible())
         return emit changed();
-    if (m_canPutBack)
-        return askToPutBack();
-    if (m_hostCheck->hasNewKeys()) {
-        m_hostCheck->acceptKeys();
+    if (m_canRestore)
+        return confirmRestore();
+    if (m_hostCheck->hasUnknownHostKeys()) {
+        m_hostCheck->trustNewHostKeys();
     } else if (canCheckHosts()) {
-        m_hostCheck->ask();
+        m_hostCheck->requestCheck();
     }
     emit outdated();
 }
@@ -149,26 +149,26 @@ void RolloutTarget::alternative()
     if (m_openQuestions.review && !m_unreviewedFiles.isEmpty())
         return page().dialogs().showText(tr("Files that were not in the review"),
                                          m_unreviewedFiles.join(u'\n'));
-    const auto failed = std::ranges::find_if(m_model->rows(), &NodeProgress::hasFailed);
-    if (m_canPutBack && failed != m_model->rows().end())
-        return showLog(int(failed - m_model->rows().begin()));
-    m_hostCheck->leaveOut();
+    const auto failedRow = std::ranges::find_if(m_model->rows(), &NodeProgress::hasFailed);
+    if (m_canRestore && failedRow != m_model->rows().end())
+        return showLog(int(failedRow - m_model->rows().begin()));
+    m_hostCheck->skipUnreachableNodes();
     emit outdated();
 }
 
 void RolloutTarget::showLog(int row)
 {
     const NodeProgress &node = m_model->rows()[row];
-    if (const QString details = RolloutModel::detailsOf(node); !details.isEmpty())
+    if (const QString details = RolloutModel::detailsText(node); !details.isEmpty())
         page().dialogs().showText(node.node, details);
 }
 
 void RolloutTarget::scrollToFailedNode()
 {
-    const auto failed = std::ranges::find_if(m_model->rows(), &NodeProgress::hasFailed);
-    if (failed == m_model->rows().end())
+    const auto failedRow = std::ranges::find_if(m_model->rows(), &NodeProgress::hasFailed);
+    if (failedRow == m_model->rows().end())
         return;
-    const QModelIndex index = m_model->index(int(failed - m_model->rows().begin()), 0);
+    const QModelIndex index = m_model->index(int(failedRow - m_model->rows().begin()), 0);
     m_table->setCurrentIndex(index);
     m_table->scrollTo(index, QAbstractItemView::PositionAtTop);
 }
@@ -194,32 +194,32 @@ void RolloutTarget::confirm(const std::function<void(bool)> &answer)
                              tr("Cancel"), answer);
 }
 
-void RolloutTarget::putBack(const ClusterPlan &plan)
+void RolloutTarget::restoreNodes(const ClusterPlan &plan)
 {
-    m_toPutBack = plan;
-    askToPutBack();
+    m_planToRestore = plan;
+    confirmRestore();
 }
 
-void RolloutTarget::askToPutBack()
+void RolloutTarget::confirmRestore()
 {
-    const auto nodes = static_cast<int>(m_toPutBack.value_or(plan()).nodes.size());
+    const auto nodes = static_cast<int>(m_planToRestore.value_or(plan()).nodes.size());
     page().dialogs().confirm(
         tr("Restore %n nodes?", nullptr, nodes),
         tr("Restores the previous files. Servers that ran before are restarted, "
            "the others are stopped. If a file was edited later, nothing changes.") +
             u' ' + tr("Events can be lost while a receiver restarts."),
-        tr("&Restore"), tr("Cancel"), [this](bool isWanted) {
-            if (!isWanted || m_watcher.isRunning())
-                return m_toPutBack.reset();
+        tr("&Restore"), tr("Cancel"), [this](bool isConfirmed) {
+            if (!isConfirmed || m_watcher.isRunning())
+                return m_planToRestore.reset();
             m_kind = DeploymentKind::Undo;
             emit startRequested();
         });
 }
 
-QString RolloutTarget::action() const
+QString RolloutTarget::actionText() const
 {
-    if (m_isReviewShown && m_resumeNode.isEmpty() && changing() > 0)
-        return tr("&Change %n nodes", nullptr, changing());
+    if (m_isReviewShown && m_resumeNode.isEmpty() && changingNodeCount() > 0)
+        return tr("&Change %n nodes", nullptr, changingNodeCount());
     return m_resumeNode.isEmpty() ? tr("&Deploy to %n nodes", nullptr, count())
                                   : tr("&Resume from %1").arg(m_resumeNode);
 }
@@ -239,11 +239,13 @@ DeploymentOptions RolloutTarget::takeOptions()
 {
     DeploymentOptions options =
         m_hostCheck->optionsFor(m_kind, DeploymentState::of(session()).access());
-    options.skipsHostChecks = m_hostCheck->countNotReady() > 0; // The user agreed in confirm().
-    if (m_fields->makesDatabases()) {
+    // The user has agreed in confirm() to deploy despite the failed checks.
+    options.skipsHostChecks = m_hostCheck->countNotReady() > 0;
+    if (m_fields->createsDatabases()) {
         ClusterWork work = workOf(session());
-        if (m_kind != DeploymentKind::Undo) // The step also tests the passwords that are written.
-            work.secrets.insert(changes().bundleWork().secrets);
+        // The database step also tests the passwords that the deployment writes.
+        if (m_kind != DeploymentKind::Undo)
+            work.secrets.insert(changes().bundleInput().secrets);
         options.prepareDatabases = databasePreparationStep(work);
     }
     if (const QString holder = std::exchange(m_openQuestions, {}).holder; !holder.isEmpty())
@@ -258,10 +260,11 @@ DeploymentOptions RolloutTarget::takeOptions()
     };
     options.confirmChanges = [this, isUndo = m_kind == DeploymentKind::Undo,
                               mayStopServers = m_isReviewShown, files = agreedFiles(),
-                              removable = m_removedNodeCount](const DeploymentReview &review) {
+                              agreedRemovalCount =
+                                  m_removedNodeCount](const DeploymentReview &review) {
         const bool isAgreed = isUndo || ((mayStopServers || !review.stopsServers) &&
-                                         review.removedNodeCount <= removable &&
-                                         filesBeyond(files, review).isEmpty());
+                                         review.removedNodeCount <= agreedRemovalCount &&
+                                         findUnreviewedFiles(files, review).isEmpty());
         if (!isAgreed)
             m_openQuestions.review = review;
         return isAgreed;
@@ -269,7 +272,7 @@ DeploymentOptions RolloutTarget::takeOptions()
     options.reportPhase = [this](const QString &title) {
         QMetaObject::invokeMethod(this, [this, title] {
             m_phaseTitle = title;
-            show(m_model->rows());
+            showNodeProgress(m_model->rows());
         });
     };
     options.stopRequest = [isStopped = newStopCheck()] {
@@ -284,14 +287,14 @@ void RolloutTarget::start()
         layoutTopology(plan(), session().profile(), progressTopologyState(plan(), {})));
     m_phaseTitle = tr("Starting the deployment");
     m_fields->setEnabled(false);
-    m_underWay.begin(session().filePath());
-    ClusterWork work = m_kind == DeploymentKind::Undo ? workOf(session()) : changes().bundleWork();
-    const std::optional<ClusterPlan> earlier = std::exchange(m_toPutBack, std::nullopt);
+    m_inProgressMarker.begin(session().filePath());
+    ClusterWork work = m_kind == DeploymentKind::Undo ? workOf(session()) : changes().bundleInput();
+    const std::optional<ClusterPlan> planToRestore = std::exchange(m_planToRestore, std::nullopt);
     if (m_kind == DeploymentKind::Undo)
-        work.plan = earlier.value_or(work.plan);
+        work.plan = planToRestore.value_or(work.plan);
     m_watcher.setFuture(QtConcurrent::run(
-        [work, base = takeOptions()](QPromise<Result<DeploymentResult>> &promise) {
-            DeploymentOptions options = base;
+        [work, baseOptions = takeOptions()](QPromise<Result<DeploymentResult>> &promise) {
+            DeploymentOptions options = baseOptions;
             options.reportProgress = [&promise](const QList<NodeProgress> &nodes) {
                 promise.addResult(DeploymentResult{.nodes = nodes});
             };
@@ -302,12 +305,12 @@ void RolloutTarget::start()
 void RolloutTarget::stop()
 {
     DeployTarget::stop();
-    show(m_model->rows()); // says so at once
+    showNodeProgress(m_model->rows()); // Show at once that the deployment is stopping.
 }
 
 QString RolloutTarget::showProgress(int /*done*/)
 {
-    if (isStopAsked())
+    if (isStopRequested())
         return tr("Stopping after the current step");
     if (m_kind == DeploymentKind::Undo)
         return tr("Stopping the servers and restoring the files");
@@ -340,48 +343,51 @@ QString RolloutTarget::progressDetail() const
         if (node.group > 0 && node.step < DeploymentStep::Joined)
             groups.insert(node.group);
     }
-    return groups.isEmpty() || isStopAsked() || m_kind == DeploymentKind::Undo
+    return groups.isEmpty() || isStopRequested() || m_kind == DeploymentKind::Undo
                ? QString()
                : tr("About %n minutes left.", nullptr, int(groups.size()) * kMinutesPerGroup);
 }
 
 int RolloutTarget::count() const
 {
-    return int(plan().nodes.size() - m_hostCheck->leftOut().size());
+    return int(plan().nodes.size() - m_hostCheck->skippedNodeIds().size());
 }
 
-void RolloutTarget::show(const QList<NodeProgress> &nodes)
+void RolloutTarget::showNodeProgress(const QList<NodeProgress> &nodes)
 {
     m_model->setRows(nodes);
     m_drawing->setDiagram(
         layoutTopology(plan(), session().profile(), progressTopologyState(plan(), nodes)));
-    emit progressed(countAt(m_kind == DeploymentKind::Undo ? DeploymentStep::Restored
-                                                           : DeploymentStep::Joined));
+    emit progressChanged(countNodesAtStep(m_kind == DeploymentKind::Undo ? DeploymentStep::Restored
+                                                                         : DeploymentStep::Joined));
 }
 
 void RolloutTarget::finish()
 {
     m_fields->setEnabled(true);
-    m_underWay.end();
+    m_inProgressMarker.end();
     DeploymentState::of(session()).reload();
-    const Result<DeploymentResult> end = m_watcher.resultAt(m_watcher.future().resultCount() - 1);
+    const Result<DeploymentResult> runResult =
+        m_watcher.resultAt(m_watcher.future().resultCount() - 1);
     const DeploymentKind kind = std::exchange(m_kind, DeploymentKind::Deploy);
     m_resumeNode.clear();
     m_removedNodeCount = 0;
-    if (!end)
+    if (!runResult)
         return emit finished(DeployPhase::Failed,
-                             {u"error"_s, tr("Deployment not started"), end.error().text()});
-    const bool isDone = end->outcome == DeploymentResult::Outcome::Done;
-    m_canPutBack = kind == DeploymentKind::Undo ? !isDone : countAt(DeploymentStep::Configured) > 0;
+                             {u"error"_s, tr("Deployment not started"), runResult.error().text()});
+    const bool isDone = runResult->outcome == DeploymentResult::Outcome::Done;
+    m_canRestore =
+        kind == DeploymentKind::Undo ? !isDone : countNodesAtStep(DeploymentStep::Configured) > 0;
     if (!isDone)
-        return finishEarly(*end, kind);
+        return finishEarly(*runResult, kind);
     m_acceptedHolder.clear();
     m_isReviewShown = false;
     m_unreviewedFiles.clear();
     if (kind == DeploymentKind::Deploy)
-        return emit finished(DeployPhase::Written, withWarning(rolledOut(), end->warning));
-    m_hostCheck->forget();
-    emit finished(DeployPhase::Stopped, withWarning(putBack(), end->warning));
+        return emit finished(DeployPhase::Written,
+                             withWarning(deployedMessage(), runResult->warning));
+    m_hostCheck->discardResults();
+    emit finished(DeployPhase::Stopped, withWarning(restoredMessage(), runResult->warning));
 }
 
 void RolloutTarget::finishEarly(const DeploymentResult &result, DeploymentKind kind)
@@ -390,30 +396,31 @@ void RolloutTarget::finishEarly(const DeploymentResult &result, DeploymentKind k
         return emit finished(DeployPhase::Stopped, takeOverMessage(m_openQuestions.holder));
     if (m_openQuestions.review) {
         m_isReviewShown = true;
-        m_unreviewedFiles += filesBeyond(agreedFiles(), *m_openQuestions.review);
+        m_unreviewedFiles += findUnreviewedFiles(agreedFiles(), *m_openQuestions.review);
         m_removedNodeCount = m_openQuestions.review->removedNodeCount;
         m_model->setRows(m_openQuestions.review->nodes);
         return emit finished(DeployPhase::Stopped,
                              withWarning(reviewMessage(), m_openQuestions.review->risks));
     }
     if (std::ranges::any_of(result.nodes, &NodeProgress::hasNewHostKey)) {
-        m_canPutBack = false; // The button then checks the nodes, which offers to trust the keys.
+        // The remedy button then checks the nodes, and the check offers to trust the host keys.
+        m_canRestore = false;
         return emit finished(DeployPhase::Stopped,
                              {u"hint"_s, tr("Some host keys are unknown"),
                               tr("Nothing was changed. Check the nodes to trust their keys."),
-                              afterwards()});
+                              remedyButtonText()});
     }
-    const auto isBehind = [this](const NodeProgress &node) {
+    const auto hasNotJoined = [this](const NodeProgress &node) {
         return node.group > 0 && node.step < DeploymentStep::Joined &&
-               !m_hostCheck->leftOut().contains(node.node);
+               !m_hostCheck->skippedNodeIds().contains(node.node);
     };
-    if (const auto next = std::ranges::find_if(result.nodes, isBehind);
+    if (const auto next = std::ranges::find_if(result.nodes, hasNotJoined);
         next != result.nodes.end() && kind == DeploymentKind::Deploy)
         m_resumeNode = next->node;
     const auto failedNode = std::ranges::find_if(result.nodes, &NodeProgress::hasFailed);
     if (failedNode == result.nodes.end())
-        return emit finished(DeployPhase::Stopped, stopped());
-    emit finished(DeployPhase::Failed, failed(*failedNode));
+        return emit finished(DeployPhase::Stopped, stoppedMessage());
+    emit finished(DeployPhase::Failed, failureMessage(*failedNode));
 }
 
 /// Returns the message that announces the changes to running servers.
@@ -428,7 +435,7 @@ DeployMessage RolloutTarget::reviewMessage() const
                "computer expected. If you continue, running servers restart as the table shows."),
             {},
             tr("Show f&iles")};
-    return {u"hint"_s, tr("%n nodes will change, one after another", nullptr, changing()),
+    return {u"hint"_s, tr("%n nodes will change, one after another", nullptr, changingNodeCount()),
             tr("The table shows the order. Each node joins before the next one stops.")};
 }
 
@@ -437,43 +444,46 @@ DeployMessage RolloutTarget::takeOverMessage(const QString &holder) const
     return {u"warning"_s, tr("Another deployment has not finished: %1").arg(holder),
             tr("Nothing was changed. If someone is deploying now, wait. Otherwise, this deployment "
                "can replace it."),
-            afterwards()};
+            remedyButtonText()};
 }
 
-DeployMessage RolloutTarget::rolledOut() const
+DeployMessage RolloutTarget::deployedMessage() const
 {
     return {u"ok"_s, tr("%n nodes have joined the cluster", nullptr, count()),
             tr("A backup is kept on each node."), tr("Restore all no&des...")};
 }
 
-DeployMessage RolloutTarget::putBack() const
+DeployMessage RolloutTarget::restoredMessage() const
 {
-    return {u"ok"_s, tr("%n nodes restored", nullptr, countAt(DeploymentStep::Restored)),
+    return {u"ok"_s, tr("%n nodes restored", nullptr, countNodesAtStep(DeploymentStep::Restored)),
             isRunningCluster() ? tr("Servers that ran before are running again.")
                                : tr("Their servers are stopped.")};
 }
 
-DeployMessage RolloutTarget::stopped() const
+DeployMessage RolloutTarget::stoppedMessage() const
 {
-    return {u"hint"_s,
-            tr("Stopped: %n nodes are running", nullptr, countAt(DeploymentStep::Starting)),
-            tr("They keep running. You can resume the deployment at any time."), afterwards()};
+    return {
+        u"hint"_s,
+        tr("Stopped: %n nodes are running", nullptr, countNodesAtStep(DeploymentStep::Starting)),
+        tr("They keep running. You can resume the deployment at any time."), remedyButtonText()};
 }
 
-DeployMessage RolloutTarget::failed(const NodeProgress &node) const
+DeployMessage RolloutTarget::failureMessage(const NodeProgress &node) const
 {
-    const QString others =
-        isRunningCluster() ? tr("The other nodes keep running.")
-                           : tr("%n nodes keep running.", nullptr, countAt(DeploymentStep::Joined));
+    const QString otherNodesText =
+        isRunningCluster()
+            ? tr("The other nodes keep running.")
+            : tr("%n nodes keep running.", nullptr, countNodesAtStep(DeploymentStep::Joined));
     return {u"error"_s, tr("%1: %2").arg(node.node, node.message),
-            node.remedy.isEmpty() ? others : node.remedy + u". "_s + others, afterwards(),
-            m_canPutBack && !node.details.isEmpty() ? tr("Show lo&g") : QString()};
+            node.remedy.isEmpty() ? otherNodesText : node.remedy + u". "_s + otherNodesText,
+            remedyButtonText(),
+            m_canRestore && !node.details.isEmpty() ? tr("Show lo&g") : QString()};
 }
 
-/// What remedy() does once a run has ended early.
-QString RolloutTarget::afterwards() const
+/// Returns the text of the remedy button after a deployment has stopped or failed.
+QString RolloutTarget::remedyButtonText() const
 {
-    return m_canPutBack ? tr("Restore all no&des...") : tr("Chec&k again");
+    return m_canRestore ? tr("Restore all no&des...") : tr("Chec&k again");
 }
 
 bool RolloutTarget::isRunningCluster() const
@@ -482,16 +492,17 @@ bool RolloutTarget::isRunningCluster() const
         m_model->rows(), [](const NodeProgress &node) { return !node.plannedAction.isEmpty(); });
 }
 
-int RolloutTarget::changing() const
+int RolloutTarget::changingNodeCount() const
 {
     return int(std::ranges::count_if(m_model->rows(), [](const NodeProgress &node) {
         return !node.plannedAction.isEmpty() && node.group > 0;
     }));
 }
 
-int RolloutTarget::countAt(DeploymentStep step) const
+int RolloutTarget::countNodesAtStep(DeploymentStep step) const
 {
-    // A node that was restored or removed is not further along than one that has joined.
+    // Restored and Removed come after Joined in the enum, but they do not count as further
+    // progress.
     const DeploymentStep last = std::max(step, DeploymentStep::Joined);
     return int(std::ranges::count_if(m_model->rows(), [step, last](const NodeProgress &node) {
         return node.step >= step && node.step <= last;

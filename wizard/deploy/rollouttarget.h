@@ -25,8 +25,8 @@ public:
     RolloutTarget(PlanPage &page, PlanSession &session);
     ~RolloutTarget() override;
 
-    /// Puts back the nodes of that plan, which was deployed before, once the user agrees.
-    void putBack(const ClusterPlan &plan);
+    /// Asks for confirmation, and then undoes the last deployment of `plan` on its nodes.
+    void restoreNodes(const ClusterPlan &plan);
 
     /// Returns the drawing that shows the progress of the nodes. The page owns the widget.
     DiagramView *drawing() const { return m_drawing; }
@@ -35,20 +35,21 @@ public:
     PlanTable *table() override { return m_table; }
     void refresh() override;
     QString reasonNotReady() const override;
-    DeployMessage ready() const override;
+    DeployMessage readyMessage() const override;
     void remedy() override;
     void alternative() override;
-    QString action() const override;
+    QString actionText() const override;
     void confirm(const std::function<void(bool)> &answer) override;
     void start() override;
     void stop() override;
-    QString showProgress(int done) override;
+    QString showProgress(int completedCount) override;
     QString stopText() const override;
     QString progressDetail() const override;
     int count() const override;
 
 private:
-    /// The questions that a run has declined.
+    /// The questions that were declined during a deployment because the user had not answered them
+    /// yet.
     struct OpenQuestions {
         QString holder; ///< The owner of an unfinished deployment. Empty if there is none.
         std::optional<DeploymentReview> review;
@@ -56,33 +57,36 @@ private:
 
     DeploymentOptions takeOptions();
     QSet<QString> agreedFiles() const;
-    void show(const QList<NodeProgress> &nodes);
+    void showNodeProgress(const QList<NodeProgress> &nodes);
     void finish();
     void finishEarly(const DeploymentResult &result, DeploymentKind kind);
-    void askToPutBack();
+    void confirmRestore();
     DeployMessage reviewMessage() const;
     void showLog(int row);
     void scrollToFailedNode();
     bool canCheckHosts() const;
     DeployMessage takeOverMessage(const QString &holder) const;
-    DeployMessage rolledOut() const;
-    DeployMessage putBack() const;
-    DeployMessage stopped() const;
-    DeployMessage failed(const NodeProgress &node) const;
-    QString afterwards() const;
-    /// A run from here has seen that servers run, which it changes one after another.
+    DeployMessage deployedMessage() const;
+    DeployMessage restoredMessage() const;
+    DeployMessage stoppedMessage() const;
+    DeployMessage failureMessage(const NodeProgress &node) const;
+    QString remedyButtonText() const;
+    /// Returns true if the deployment has found running servers, which it changes one at a time.
     bool isRunningCluster() const;
-    int changing() const; ///< nodes, in such a run
-    int countAt(DeploymentStep step) const;
+    int
+    changingNodeCount() const; ///< Returns the number of nodes that change in a running cluster.
+    int countNodesAtStep(DeploymentStep step) const;
 
     RolloutModel *m_model;
     NodeCheckRun *m_hostCheck;
     RolloutFields *m_fields;
     PlanTable *m_table;
     DiagramView *m_drawing;
-    std::optional<ClusterPlan> m_toPutBack;         ///< none: that of the session
-    DeploymentKind m_kind = DeploymentKind::Deploy; ///< of the next run, or of the present one
-    bool m_canPutBack = false;                      ///< a run from here has written something
+    /// The deployed plan to undo. If it is not set, the session's plan is used.
+    std::optional<ClusterPlan> m_planToRestore;
+    /// The kind of the current run, or of the next one if none is in progress.
+    DeploymentKind m_kind = DeploymentKind::Deploy;
+    bool m_canRestore = false;    ///< True if the last run has left changes that can be undone.
     bool m_isReviewShown = false; ///< True if the user has seen which servers will restart.
     QString m_acceptedHolder; ///< The owner of the deployment that the user has agreed to replace.
     /// The worker thread writes this value. Read it only while no run is in progress.
@@ -90,9 +94,9 @@ private:
     /// The files, as "node: path", that an earlier run has found to differ from the review.
     QStringList m_unreviewedFiles;
     int m_removedNodeCount = 0; ///< Nodes that the next run removes from the cluster.
-    QString m_resumeNode;       ///< the node that an earlier run ended at
+    QString m_resumeNode;       ///< The node at which a stopped deployment resumes.
     QString m_phaseTitle;       ///< The title of the phase that the present run has reached.
-    RolloutMarker m_underWay;
+    RolloutMarker m_inProgressMarker;
     QFutureWatcher<Result<DeploymentResult>> m_watcher;
 };
 
