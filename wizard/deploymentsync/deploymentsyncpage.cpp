@@ -177,10 +177,10 @@ void DeploymentSyncPage::setSyncKind(SyncKind kind)
 {
     session().update(tr("change of the deployment synchronizer"), [kind](ClusterPlan &plan) {
         plan.deploymentSync.kind = kind;
-        const QList<NodePlan> receiverNodeIds = plan.nodesWith(Role::Receiver);
+        const QList<NodePlan> receivers = plan.nodesWith(Role::Receiver);
         if (kind == SyncKind::Svn && plan.deploymentSync.autoCommitNode.isEmpty() &&
-            !receiverNodeIds.isEmpty())
-            plan.deploymentSync.autoCommitNode = receiverNodeIds.first().id;
+            !receivers.isEmpty())
+            plan.deploymentSync.autoCommitNode = receivers.first().id;
     });
 }
 
