@@ -18,7 +18,7 @@ namespace {
 constexpr int kPixelsPerUnit = 2;
 constexpr int kDotsPerMetre = 7559;
 
-TopologyDiagram drawingOf(const DiagramSheet &sheet)
+TopologyDiagram layoutSheetDiagram(const DiagramSheet &sheet)
 {
     return layoutTopology(sheet.plan, sheet.profile, sheet.notes.state);
 }
@@ -33,7 +33,7 @@ SvgTitle titleOfSheet(const DiagramSheet &sheet)
 /// Paints title and drawing in the light colours, in units of kDiagramPageSize.
 void paintSheet(QPainter &painter, const DiagramSheet &sheet)
 {
-    const TopologyDiagram diagram = drawingOf(sheet);
+    const TopologyDiagram diagram = layoutSheetDiagram(sheet);
     const DiagramPage page = diagramPage(diagram, titleOfSheet(sheet));
     DiagramPainter draw(painter, {.font = sheet.font});
     for (const DiagramText &text : page.title)
@@ -61,7 +61,7 @@ QByteArray sheetAsPng(const DiagramSheet &sheet)
 
 } // namespace
 
-QString suffixOf(ExportFormat format)
+QString exportFileSuffix(ExportFormat format)
 {
     switch (format) {
     case ExportFormat::Svg:
@@ -74,11 +74,11 @@ QString suffixOf(ExportFormat format)
     return u"html"_s;
 }
 
-QByteArray exported(ExportFormat format, const DiagramSheet &sheet)
+QByteArray renderExport(ExportFormat format, const DiagramSheet &sheet)
 {
     switch (format) {
     case ExportFormat::Svg:
-        return topologySvg(drawingOf(sheet), titleOfSheet(sheet));
+        return topologySvg(layoutSheetDiagram(sheet), titleOfSheet(sheet));
     case ExportFormat::Png:
         return sheetAsPng(sheet);
     case ExportFormat::HtmlReport:

@@ -10,7 +10,7 @@ namespace das {
 enum class ExportFormat : quint8 { Svg, Png, HtmlReport };
 
 /// Returns "svg", "png" or "html".
-QString suffixOf(ExportFormat format);
+QString exportFileSuffix(ExportFormat format);
 
 /// The content of an export. It holds only values, so that a worker thread can write it.
 struct DiagramSheet {
@@ -18,11 +18,11 @@ struct DiagramSheet {
     const ProductProfile *profile = nullptr;
     ReportNotes notes; ///< SVG and PNG use only the name and the state.
     QFont font;
-    QString origin = {}; ///< See SvgTitle::origin.
+    QString origin = {}; ///< The note on where the picture comes from. See SvgTitle::origin.
 };
 
 /// Returns the content of the exported file. The same sheet gives the same SVG and PNG. A report
 /// reads the backups in the installation folders, so do not call this on the GUI thread.
-QByteArray exported(ExportFormat format, const DiagramSheet &sheet);
+QByteArray renderExport(ExportFormat format, const DiagramSheet &sheet);
 
 } // namespace das

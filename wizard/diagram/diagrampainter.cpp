@@ -17,12 +17,12 @@ namespace {
 
 constexpr QRgb kRgbMask = 0xffffff;
 
-Rgb rgbOf(const QPalette &palette, QPalette::ColorRole role)
+Rgb paletteRgb(const QPalette &palette, QPalette::ColorRole role)
 {
     return palette.color(QPalette::Active, role).rgb() & kRgbMask;
 }
 
-QFont fontOf(const DiagramText &text, QFont font)
+QFont fontForDiagramText(const DiagramText &text, QFont font)
 {
     // A size in points would depend on the resolution of the device, and hinted letters would
     // change their width with the scale.
@@ -36,8 +36,8 @@ QFont fontOf(const DiagramText &text, QFont font)
 
 DiagramPalette diagramPalette(const QPalette &palette)
 {
-    return {rgbOf(palette, QPalette::Window), rgbOf(palette, QPalette::Base),
-            rgbOf(palette, QPalette::Text)};
+    return {paletteRgb(palette, QPalette::Window), paletteRgb(palette, QPalette::Base),
+            paletteRgb(palette, QPalette::Text)};
 }
 
 DiagramPainter::DiagramPainter(QPainter &painter, DiagramLook look)
@@ -51,22 +51,23 @@ DiagramPainter::DiagramPainter(QPainter &painter, DiagramLook look)
 void DiagramPainter::diagram(const TopologyDiagram &diagram, const QString &selectedId,
                              const QColor &highlight)
 {
-    for (const DiagramBox &each : diagram.boxes) {
-        box(each);
-        if (each.id != selectedId)
+    for (const DiagramBox &shape : diagram.boxes) {
+        box(shape);
+        if (shape.id != selectedId)
             continue;
-        constexpr qreal kRing = 2.4;
-        m_painter.setPen(QPen(highlight, kRing));
+        constexpr qreal kRingWidth = 2.4;
+        m_painter.setPen(QPen(highlight, kRingWidth));
         m_painter.setBrush(Qt::NoBrush);
-        m_painter.drawRoundedRect(each.rect.adjusted(-kRing, -kRing, kRing, kRing),
-                                  each.radius + kRing, each.radius + kRing);
+        m_painter.drawRoundedRect(
+            shape.rect.adjusted(-kRingWidth, -kRingWidth, kRingWidth, kRingWidth),
+            shape.radius + kRingWidth, shape.radius + kRingWidth);
     }
-    for (const DiagramArrow &each : diagram.arrows)
-        arrow(each);
-    for (const DiagramText &each : diagram.texts)
-        text(each);
-    for (const DiagramIcon &each : diagram.icons)
-        icon(each);
+    for (const DiagramArrow &shape : diagram.arrows)
+        arrow(shape);
+    for (const DiagramText &shape : diagram.texts)
+        text(shape);
+    for (const DiagramIcon &shape : diagram.icons)
+        icon(shape);
 }
 
 QColor DiagramPainter::colour(ColourRole role) const
@@ -96,22 +97,23 @@ void DiagramPainter::text(const DiagramText &text)
 {
     if (text.text.isEmpty())
         return;
-    const QFont font = fontOf(text, m_look.font);
-    QPointF at = text.baseline;
+    const QFont font = fontForDiagramText(text, m_look.font);
+    QPointF position = text.baseline;
     if (text.anchor != TextAnchor::Left) {
         const qreal width = QFontMetricsF(font).horizontalAdvance(text.text);
-        at.rx() -= text.anchor == TextAnchor::Middle ? width / 2 : width;
+        position.rx() -= text.anchor == TextAnchor::Middle ? width / 2 : width;
     }
     m_painter.setFont(font);
     m_painter.setPen(colour(text.style.colour));
-    m_painter.drawText(at, withBidiIsolates(text.text));
+    m_painter.drawText(position, withBidiIsolates(text.text));
 }
 
 void DiagramPainter::icon(const DiagramIcon &icon)
 {
-    const QColor sign = colour(ColourRole::Canvas);
+    const QColor symbolColour = colour(ColourRole::Canvas);
     if (!m_look.isOnScreen) {
-        QSvgRenderer(iconSvg(icon.name, colour(icon.colour), sign)).render(&m_painter, icon.rect);
+        QSvgRenderer(iconSvg(icon.name, colour(icon.colour), symbolColour))
+            .render(&m_painter, icon.rect);
         return;
     }
     // The icon is placed on whole pixels, because a scaled pixmap would be blurred.
@@ -123,8 +125,8 @@ void DiagramPainter::icon(const DiagramIcon &icon)
     m_painter.translate((mapped.center() - half).toPoint() + half);
     if (icon.name == markIcon(Mark::Busy))
         m_painter.rotate(m_look.spinnerAngle);
-    m_painter.drawPixmap(-half, iconPixmap(icon.name, colour(icon.colour), sign, {side, side},
-                                           m_painter.device()->devicePixelRatioF()));
+    m_painter.drawPixmap(-half, iconPixmap(icon.name, colour(icon.colour), symbolColour,
+                                           {side, side}, m_painter.device()->devicePixelRatioF()));
     m_painter.restore();
 }
 

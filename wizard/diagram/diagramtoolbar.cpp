@@ -48,7 +48,8 @@ QToolButton *DiagramToolBar::addButton(const QString &iconName, const QString &t
                                        const QString &objectName)
 {
     QToolButton *button = newToolButton(iconName, text, objectName);
-    button->setAccessibleName({}); // The name follows the text, which may change.
+    // Without an explicit accessible name, screen readers use the button text, which may change.
+    button->setAccessibleName({});
     button->setFocusPolicy(Qt::TabFocus);
     button->setText(text);
     button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
@@ -68,14 +69,15 @@ void DiagramToolBar::addExport()
     m_export = addButton(u"export"_s, tr("&Export..."), u"topologyExportButton"_s);
     auto *menu = new QMenu(this);
     menu->setObjectName(u"topologyExportMenu"_s);
-    const auto add = [this, menu](const QString &text, const QString &name, ExportFormat format) {
+    const auto addFormatAction = [this, menu](const QString &text, const QString &name,
+                                              ExportFormat format) {
         menu->addAction(text, this, [this, format] { emit exportRequested(format); })
             ->setObjectName(name);
     };
-    add(tr("&SVG, for web pages and editors..."), u"svg"_s, ExportFormat::Svg);
-    add(tr("&PNG, for documents and mail..."), u"png"_s, ExportFormat::Png);
+    addFormatAction(tr("&SVG, for web pages and editors..."), u"svg"_s, ExportFormat::Svg);
+    addFormatAction(tr("&PNG, for documents and mail..."), u"png"_s, ExportFormat::Png);
     menu->addSection(tr("Includes all nodes and databases"));
-    add(tr("&Report as HTML..."), u"report-html"_s, ExportFormat::HtmlReport);
+    addFormatAction(tr("&Report as HTML..."), u"report-html"_s, ExportFormat::HtmlReport);
     connect(m_export, &QToolButton::clicked, menu,
             [this, menu] { menu->popup(m_export->mapToGlobal(QPoint(0, m_export->height()))); });
 }

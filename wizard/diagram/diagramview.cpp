@@ -156,7 +156,8 @@ void DiagramView::changeEvent(QEvent *event)
 void DiagramView::focusInEvent(QFocusEvent * /*event*/)
 {
     viewport()->update();
-    // Qt reports the focus of the view after this event, so the card has to follow it.
+    // Qt announces the view's focus after this event, so the card's focus is announced in a queued
+    // call.
     QMetaObject::invokeMethod(this, &DiagramView::notifyFocusedCard, Qt::QueuedConnection);
 }
 
@@ -219,21 +220,22 @@ void DiagramView::updateScale()
     const QSizeF drawing = m_diagram.bounds.size().expandedTo({1, 1});
     const QSize margins(2 * kDiagramMargin, 2 * kDiagramMargin);
     // The scale ignores the scroll bars, which would otherwise appear and disappear in turn.
-    const QSizeF room = maximumViewportSize() - margins;
+    const QSizeF availableSize = maximumViewportSize() - margins;
     const qreal unit = QFontInfo(font()).pixelSize() / kDiagramFontPixels;
-    m_scale = std::clamp(std::min(room.width() / drawing.width(), room.height() / drawing.height()),
+    m_scale = std::clamp(std::min(availableSize.width() / drawing.width(),
+                                  availableSize.height() / drawing.height()),
                          kSmallestScale * unit, kLargestScale * unit);
 
-    const QSize needed = (drawing * m_scale).toSize() + margins;
-    const bool fits = needed.boundedTo(maximumViewportSize()) == needed;
-    const QSize shown = fits ? needed : viewport()->size();
+    const QSize neededSize = (drawing * m_scale).toSize() + margins;
+    const bool fitsViewport = neededSize.boundedTo(maximumViewportSize()) == neededSize;
+    const QSize visibleSize = fitsViewport ? neededSize : viewport()->size();
     const auto setRange = [](QScrollBar *bar, int length, int page) {
         bar->setRange(0, std::max(0, length - page));
         bar->setPageStep(page);
         bar->setSingleStep(2 * kDiagramMargin);
     };
-    setRange(horizontalScrollBar(), needed.width(), shown.width());
-    setRange(verticalScrollBar(), needed.height(), shown.height());
+    setRange(horizontalScrollBar(), neededSize.width(), visibleSize.width());
+    setRange(verticalScrollBar(), neededSize.height(), visibleSize.height());
     viewport()->update();
 }
 

@@ -29,13 +29,13 @@ PlanDrawing::PlanDrawing(PlanSession &session, PlanPage &page)
     : m_session(session),
       m_page(page),
       m_tests(ConnectionTests::of(session)),
-      m_tools(new DiagramToolBar),
+      m_toolBar(new DiagramToolBar),
       m_view(new DiagramView),
       m_panel(new SelectionPanel)
 {
     m_view->setObjectName(u"topologyView"_s);
     auto *column = newLayout<QVBoxLayout>(this, 1.0 / 3);
-    column->addWidget(m_tools);
+    column->addWidget(m_toolBar);
     column->addWidget(m_view, 1);
     column->addWidget(m_panel);
     m_panel->hide();
@@ -43,8 +43,8 @@ PlanDrawing::PlanDrawing(PlanSession &session, PlanPage &page)
     connect(m_view, &DiagramView::selectionActivated, this, &PlanDrawing::goToSelection);
     connect(m_panel, &SelectionPanel::goToFieldRequested, this, &PlanDrawing::goToSelection);
     connect(m_panel, &SelectionPanel::fixRequested, this, &PlanDrawing::fixSelection);
-    connect(m_tools, &DiagramToolBar::testAllRequested, this, &PlanDrawing::testOrStop);
-    connect(m_tools, &DiagramToolBar::exportRequested, this, &PlanDrawing::exportTo);
+    connect(m_toolBar, &DiagramToolBar::testAllRequested, this, &PlanDrawing::testOrStop);
+    connect(m_toolBar, &DiagramToolBar::exportRequested, this, &PlanDrawing::exportTo);
     connect(&m_tests, &ConnectionTests::changed, this, [this] {
         if (m_page.isVisible())
             reload();
@@ -66,8 +66,8 @@ void PlanDrawing::testConnections()
 {
     const QStringList missing = m_tests.missingPasswordNames();
     m_tests.start();
-    const bool isAsked = m_tests.counts().runningCount == 0 && !missing.isEmpty();
-    if (isAsked) // Nothing can be tested without a password.
+    const bool needsPassword = m_tests.counts().runningCount == 0 && !missing.isEmpty();
+    if (needsPassword) // Nothing can be tested without a password.
         emit m_page.goToFieldRequested(planKeyForPassword(missing.first()));
 }
 
@@ -82,7 +82,7 @@ void PlanDrawing::testOrStop()
 void PlanDrawing::showTests()
 {
     const ConnectionTestCounts counts = m_tests.counts();
-    m_tools->showTests(counts.runningCount > 0, counts.targetCount > 0, testsText(counts));
+    m_toolBar->showTests(counts.runningCount > 0, counts.targetCount > 0, testsText(counts));
 }
 
 QString PlanDrawing::testsText(const ConnectionTestCounts &counts) const
@@ -94,10 +94,11 @@ QString PlanDrawing::testsText(const ConnectionTestCounts &counts) const
         return tr("%1 to %2")
             .arg(tr("%n connections", nullptr, counts.notPassedCount),
                  tr("%n services", nullptr, services));
-    const QString left =
+    const QString servicesWithoutPassword =
         serviceTitlesForPasswords(m_session.plan(), m_tests.missingPasswordNames());
-    if (counts.runningCount == 0 && counts.lastTestEndedAt.isValid() && !left.isEmpty())
-        text = tr("%1 Password missing: %2.").arg(text, left);
+    if (counts.runningCount == 0 && counts.lastTestEndedAt.isValid() &&
+        !servicesWithoutPassword.isEmpty())
+        text = tr("%1 Password missing: %2.").arg(text, servicesWithoutPassword);
     return text;
 }
 
@@ -105,8 +106,9 @@ void PlanDrawing::showSelection()
 {
     const ClusterPlan &plan = m_session.plan();
     const QString id = m_view->selectedCard().id;
-    const std::optional<Issue> tested = testIssueOfSelection();
-    const QString advice = tested && !tested->detail.isEmpty() ? tested->detail + u". "_s : u""_s;
+    const std::optional<Issue> testIssue = testIssueOfSelection();
+    const QString advice =
+        testIssue && !testIssue->detail.isEmpty() ? testIssue->detail + u". "_s : u""_s;
     const auto service = std::ranges::find(m_services, id, &TopologyService::boxId);
     if (const qsizetype index = nodeBoxIds(plan).indexOf(id); index >= 0) {
         const NodePlan &node = plan.nodes[index];
@@ -124,7 +126,8 @@ void PlanDrawing::showSelection()
                          tr("Publishes the dashboards on port 443. DAS Setup does not test it."),
                          tr("&Go to service"), issueOfSelection());
     }
-    m_panel->setVisible(!id.isEmpty()); // Without a selection, the drawing gets the room.
+    // The panel is hidden without a selection, so that the drawing gets its space.
+    m_panel->setVisible(!id.isEmpty());
 }
 
 void PlanDrawing::goToSelection()
@@ -135,7 +138,8 @@ void PlanDrawing::goToSelection()
 
 void PlanDrawing::fixSelection()
 {
-    m_view->setFocus(); // The button disappears together with the issue.
+    // Move the focus away from the fix button, which disappears together with the issue.
+    m_view->setFocus();
     if (const std::optional<Issue> issue = issueOfSelection())
         m_session.applyFix(*issue);
 }
@@ -145,12 +149,12 @@ void PlanDrawing::fixSelection()
 std::optional<Issue> PlanDrawing::issueOfSelection() const
 {
     const QString id = m_view->selectedCard().id;
-    std::optional<Issue> tested = testIssueOfSelection();
+    std::optional<Issue> testIssue = testIssueOfSelection();
     for (const Issue &issue : m_session.issues() + m_session.importIssues()) {
         if (boxOfKey(issue.where, m_session.plan()) == id)
-            return tested && tested->severity > issue.severity ? tested : issue;
+            return testIssue && testIssue->severity > issue.severity ? testIssue : issue;
     }
-    return tested;
+    return testIssue;
 }
 
 /// Returns the worst connection test of the selected card if it has failed or warned.
@@ -190,7 +194,7 @@ DiagramSheet PlanDrawing::sheet() const
 void PlanDrawing::exportTo(ExportFormat format)
 {
     const bool isReport = format == ExportFormat::HtmlReport;
-    const QString suffix = suffixOf(format);
+    const QString suffix = exportFileSuffix(format);
     const auto write = [this, format, content = sheet()](const QString &path) {
         writeExport(format, content, path);
     };
@@ -202,17 +206,17 @@ void PlanDrawing::exportTo(ExportFormat format)
 void PlanDrawing::writeExport(ExportFormat format, const DiagramSheet &content, const QString &path)
 {
     const QString name = QFileInfo(path).fileName();
-    m_tools->showProgress(tr("Exporting"), true);
+    m_toolBar->showProgress(tr("Exporting"), true);
     auto *watcher = new QFutureWatcher<Result<>>(this);
     connect(watcher, &QFutureWatcherBase::finished, this, [this, watcher, name] {
         watcher->deleteLater();
         const Result<> result = watcher->result();
-        m_tools->showProgress(result ? tr("Exported as %1").arg(name) : QString(), false);
+        m_toolBar->showProgress(result ? tr("Exported as %1").arg(name) : QString(), false);
         if (!result)
             m_page.dialogs().showError(tr("%1 cannot be written").arg(name), result.error());
     });
     watcher->setFuture(QtConcurrent::run([format, content, path] {
-        return writeFile(path, exported(format, content), kPublicFileMode);
+        return writeFile(path, renderExport(format, content), kPublicFileMode);
     }));
 }
 

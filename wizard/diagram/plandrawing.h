@@ -47,7 +47,7 @@ private:
     PlanSession &m_session;
     PlanPage &m_page;
     ConnectionTests &m_tests;
-    DiagramToolBar *m_tools;
+    DiagramToolBar *m_toolBar;
     DiagramView *m_view;
     SelectionPanel *m_panel;
     TopologyState m_state;

@@ -13,7 +13,7 @@ namespace das {
 
 namespace {
 
-QString wholeText(const Issue &issue)
+QString issueToolTipText(const Issue &issue)
 {
     QStringList parts{issue.message, issue.detail};
     if (!issue.fix.apply)
@@ -30,8 +30,8 @@ SelectionPanel::SelectionPanel(QWidget *parent)
       m_icon(new StateIcon),
       m_issue(new ElidedLabel(1)),
       m_ports(new ElidedLabel(2, ElidedLabel::TextColour::Secondary)),
-      m_fix(newButton({}, u"topologyFixButton"_s)),
-      m_goTo(newButton({}, u"topologyGoToButton"_s))
+      m_fixButton(newButton({}, u"topologyFixButton"_s)),
+      m_goToButton(newButton({}, u"topologyGoToButton"_s))
 {
     setObjectName(u"topologySelectionPanel"_s);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
@@ -42,20 +42,20 @@ SelectionPanel::SelectionPanel(QWidget *parent)
     const Grid grid(this);
     auto *row = newLayout<QHBoxLayout>(this);
     auto *texts = newLayout<QVBoxLayout>(nullptr, 0);
-    auto *head = newLayout<QHBoxLayout>();
-    head->addWidget(m_name);
-    head->addSpacing(grid.lines(1.0 / 3));
-    head->addWidget(m_icon, 0, Qt::AlignTop);
-    head->addWidget(m_issue);
-    head->addStretch();
-    texts->addLayout(head);
+    auto *titleRow = newLayout<QHBoxLayout>();
+    titleRow->addWidget(m_name);
+    titleRow->addSpacing(grid.lines(1.0 / 3));
+    titleRow->addWidget(m_icon, 0, Qt::AlignTop);
+    titleRow->addWidget(m_issue);
+    titleRow->addStretch();
+    texts->addLayout(titleRow);
     texts->addWidget(m_ports);
     row->addLayout(texts, 1);
     row->addSpacing(grid.lines(1.0 / 2));
-    row->addWidget(m_fix, 0, Qt::AlignVCenter);
-    row->addWidget(m_goTo, 0, Qt::AlignVCenter);
-    connect(m_fix, &QPushButton::clicked, this, &SelectionPanel::fixRequested);
-    connect(m_goTo, &QPushButton::clicked, this, &SelectionPanel::goToFieldRequested);
+    row->addWidget(m_fixButton, 0, Qt::AlignVCenter);
+    row->addWidget(m_goToButton, 0, Qt::AlignVCenter);
+    connect(m_fixButton, &QPushButton::clicked, this, &SelectionPanel::fixRequested);
+    connect(m_goToButton, &QPushButton::clicked, this, &SelectionPanel::goToFieldRequested);
 }
 
 void SelectionPanel::showBox(const QString &title, const QString &details, const QString &goToText,
@@ -63,15 +63,15 @@ void SelectionPanel::showBox(const QString &title, const QString &details, const
 {
     m_icon->setVisible(issue.has_value());
     m_issue->setVisible(issue.has_value());
-    m_fix->setVisible(issue && issue->fix.apply);
+    m_fixButton->setVisible(issue && issue->fix.apply);
     m_name->setText(title);
     m_ports->setText(details);
-    m_goTo->setText(goToText);
+    m_goToButton->setText(goToText);
     if (!issue)
         return;
-    m_icon->setIcon(iconNameOf(issue->severity));
-    m_issue->setText(issue->message, wholeText(*issue));
-    m_fix->setText(issue->fix.label);
+    m_icon->setIcon(severityIconName(issue->severity));
+    m_issue->setText(issue->message, issueToolTipText(*issue));
+    m_fixButton->setText(issue->fix.label);
 }
 
 } // namespace das

@@ -32,8 +32,8 @@ private:
     StateIcon *m_icon;
     ElidedLabel *m_issue;
     ElidedLabel *m_ports;
-    QPushButton *m_fix;
-    QPushButton *m_goTo;
+    QPushButton *m_fixButton;
+    QPushButton *m_goToButton;
 };
 
 } // namespace das
