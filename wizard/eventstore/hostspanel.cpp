@@ -35,12 +35,12 @@ HostsPanel::HostsPanel(PlanSession &session)
       m_table(new PlanTable(u"hostsTable"_s))
 {
     auto *layout = newLayout<QVBoxLayout>(this);
-    layout->addWidget(makeHeading());
+    layout->addWidget(createHeadingRow());
     m_table->setAccessibleName(tr("Host names"));
     m_table->setMinColumnChars({22, 19.5, 20});
     m_table->setModel(m_model);
     layout->addWidget(m_table);
-    layout->addWidget(makeButtons());
+    layout->addWidget(createButtonRow());
     m_emptyState = new EmptyState(
         u"server"_s, tr("No host names"),
         tr("Every node must resolve every Hadoop host, through DNS or its hosts file."),
@@ -64,7 +64,7 @@ bool HostsPanel::focusHost(const QString &name)
     return false;
 }
 
-QWidget *HostsPanel::makeHeading()
+QWidget *HostsPanel::createHeadingRow()
 {
     auto *heading = new QWidget;
     auto *layout = newLayout<QHBoxLayout>(heading);
@@ -76,7 +76,7 @@ QWidget *HostsPanel::makeHeading()
     return heading;
 }
 
-QWidget *HostsPanel::makeButtons()
+QWidget *HostsPanel::createButtonRow()
 {
     auto *buttons = new QWidget;
     auto *layout = newLayout<QHBoxLayout>(buttons);

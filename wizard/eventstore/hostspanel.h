@@ -27,8 +27,8 @@ public:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    QWidget *makeHeading();
-    QWidget *makeButtons();
+    QWidget *createHeadingRow();
+    QWidget *createButtonRow();
     void addHost();
     void addMissingHosts();
     void removeSelectedHosts();
