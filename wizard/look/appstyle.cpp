@@ -131,12 +131,12 @@ void AppStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *optio
     const bool isCheckOrRadioIndicator =
         element == PE_IndicatorCheckBox || element == PE_IndicatorRadioButton;
     if (isLineEdit && frame != nullptr && isOutlineTooDark(option)) {
-        const QStyleOptionFrame outlinedFrameOption = withVisibleOutline(*frame);
-        return QProxyStyle::drawPrimitive(element, &outlinedFrameOption, painter, widget);
+        const QStyleOptionFrame outlinedOption = withVisibleOutline(*frame);
+        return QProxyStyle::drawPrimitive(element, &outlinedOption, painter, widget);
     }
     if (isCheckOrRadioIndicator && button != nullptr && isOutlineTooDark(option)) {
-        const QStyleOptionButton outlinedFrameOption = withVisibleOutline(*button);
-        return QProxyStyle::drawPrimitive(element, &outlinedFrameOption, painter, widget);
+        const QStyleOptionButton outlinedOption = withVisibleOutline(*button);
+        return QProxyStyle::drawPrimitive(element, &outlinedOption, painter, widget);
     }
     QProxyStyle::drawPrimitive(element, option, painter, widget);
     // Fusion draws a default button identically with and without focus, so add a focus frame.
@@ -150,9 +150,9 @@ void AppStyle::drawControl(ControlElement element, const QStyleOption *option, Q
 {
     const auto *item = qstyleoption_cast<const QStyleOptionViewItem *>(option);
     if (element == CE_ItemViewItem && item != nullptr) {
-        QStyleOptionViewItem outlinedFrameOption(*item);
-        outlinedFrameOption.text = withBidiIsolates(outlinedFrameOption.text);
-        return QProxyStyle::drawControl(element, &outlinedFrameOption, painter, widget);
+        QStyleOptionViewItem isolatedTextOption(*item);
+        isolatedTextOption.text = withBidiIsolates(isolatedTextOption.text);
+        return QProxyStyle::drawControl(element, &isolatedTextOption, painter, widget);
     }
     const auto *button = qstyleoption_cast<const QStyleOptionButton *>(option);
     m_isDrawingRtlButtonLabel = element == CE_PushButtonLabel && button != nullptr &&
@@ -187,8 +187,8 @@ void AppStyle::drawComplexControl(ComplexControl control, const QStyleOptionComp
 {
     const auto *spinBox = qstyleoption_cast<const QStyleOptionSpinBox *>(option);
     if (control == CC_SpinBox && spinBox != nullptr && isOutlineTooDark(option)) {
-        const QStyleOptionSpinBox outlinedFrameOption = withVisibleOutline(*spinBox);
-        return QProxyStyle::drawComplexControl(control, &outlinedFrameOption, painter, widget);
+        const QStyleOptionSpinBox outlinedOption = withVisibleOutline(*spinBox);
+        return QProxyStyle::drawComplexControl(control, &outlinedOption, painter, widget);
     }
     QProxyStyle::drawComplexControl(control, option, painter, widget);
 }

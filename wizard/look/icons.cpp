@@ -91,7 +91,7 @@ QByteArray iconSvg(const QString &name, const QColor &colour, const QColor &inne
     return svg;
 }
 
-QString iconNameOf(Severity severity)
+QString severityIconName(Severity severity)
 {
     return severityName(severity);
 }

@@ -12,7 +12,7 @@ namespace das {
 QIcon icon(const QString &name);
 
 /// Returns the icon name for `severity`: "error", "warning" or "hint".
-QString iconNameOf(Severity severity);
+QString severityIconName(Severity severity);
 
 /// Returns the SVG source of the icon `name`, drawn in `colour`. `innerSymbolColour` replaces the
 /// white parts, such as a check mark. This function can be called from any thread.
