@@ -47,7 +47,8 @@ void KeyPairRows::addKeystoreRow(const PlanPage &page)
                           },
                       .write =
                           [](ClusterPlan &plan, const QString &text) {
-                              // The path is being typed, so it must not be taken for kNewKeystore.
+                              // A path that is still being typed must not be mistaken for the
+                              // special value kNewKeystore.
                               plan.security.keystore = text == kNewKeystore ? u"./"_s + text : text;
                           }});
     QPushButton *chooseButton = row->addButton(tr("Choose..."), u"chooseKeystoreButton"_s);
@@ -73,9 +74,9 @@ void KeyPairRows::addCertificateRow()
                                 "A PKCS12 keystore is first copied into the JKS format."));
     m_certificateRow->explanation()->setTextInteractionFlags(Qt::TextSelectableByMouse);
     connect(renewButton, &QPushButton::clicked, this,
-            [this] { m_keys.provide(CertificateRenewal::Renew); });
+            [this] { m_keys.provideKeystore(CertificateRenewal::Renew); });
     connect(m_exportButton, &QPushButton::clicked, this,
-            [this] { m_keys.provide(CertificateRenewal::Keep); });
+            [this] { m_keys.provideKeystore(CertificateRenewal::Keep); });
 }
 
 void KeyPairRows::setKeystore(const QString &keystore)

@@ -40,7 +40,8 @@ private:
     FormRow *m_checkBoxRow;
     FormRow *m_certificateRow = nullptr;
     QPushButton *m_exportButton = nullptr;
-    /// The keystore that the check box has removed from the plan, and puts there again.
+    /// The keystore that was removed from the plan when the check box was cleared. Checking the box
+    /// restores it.
     QString m_removedKeystore;
 };
 

@@ -186,7 +186,7 @@ void NodeActions::copy()
 
 void NodeActions::applyTypedText(int row, NodeColumn column, const QString &text)
 {
-    if (const QStringList values = rangeValuesOf(column, text); values.size() > 1)
+    if (const QStringList values = expandCellRange(column, text); values.size() > 1)
         return m_session.update(tr("fill series"), [&](ClusterPlan &plan) {
             setCellsDownwards(plan, m_session.profile(), row, column, values);
         });

@@ -55,7 +55,7 @@ QRect paintIssueIcon(QPainter *painter, const QStyleOptionViewItem &option, Seve
                      QRect rect)
 {
     const int size = iconSize(option.font);
-    const QString name = iconNameOf(severity);
+    const QString name = severityIconName(severity);
     const QRect iconRect = QStyle::alignedRect(option.direction, Qt::AlignRight | Qt::AlignVCenter,
                                                {size, size}, rect);
     painter->drawPixmap(iconRect,
@@ -215,7 +215,9 @@ bool NodeDelegate::editorEvent(QEvent *event, QAbstractItemModel * /*model*/,
         break;
     }
     case QEvent::MouseButtonDblClick:
-        return true; // Ignore it: each of the two mouse releases already toggles the check box.
+        // Ignore the double click, because each of its two mouse releases already toggles the check
+        // box.
+        return true;
     case QEvent::KeyPress:
         if (static_cast<const QKeyEvent *>(event)->key() != Qt::Key_Space)
             return false;

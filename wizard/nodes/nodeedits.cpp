@@ -156,7 +156,7 @@ void moveRowsOneStep(ClusterPlan &plan, const QList<int> &rows, int direction)
     }
 }
 
-QStringList rangeValuesOf(NodeColumn column, const QString &text)
+QStringList expandCellRange(NodeColumn column, const QString &text)
 {
     const bool mayBeRange =
         column == NodeColumn::Address || (isNameOrPathColumn(column) && text.contains(u'['));

@@ -33,7 +33,7 @@ void moveRowsOneStep(ClusterPlan &plan, const QList<int> &rows, int direction);
 
 /// Returns the values of a range such as "192.0.2.[21-27]", or of a list of addresses. Returns an
 /// empty list if `text` is neither, or if the column does not accept ranges.
-QStringList rangeValuesOf(NodeColumn column, const QString &text);
+QStringList expandCellRange(NodeColumn column, const QString &text);
 /// Sets `column` to one of `values` in each row from `firstRow` on. If the table has too few rows,
 /// nodes with the roles of the last one are added.
 void setCellsDownwards(ClusterPlan &plan, const ProductProfile *profile, int firstRow,

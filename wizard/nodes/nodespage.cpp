@@ -259,7 +259,8 @@ void NodesPage::updateTabIcons()
     const auto worstSeverityOfForm = [this](int tabIndex) {
         const QList<Issue> issues = session().issuesForSettings(
             tabIndex == kSecurityTabIndex ? kSecurityTabSettingPaths : kAdvancedTabSettingPaths);
-        return issues.isEmpty() ? Severity::Hint : issues.first().severity; // Errors come first.
+        // Issues are sorted with errors first.
+        return issues.isEmpty() ? Severity::Hint : issues.first().severity;
     };
     for (int tabIndex = 0; tabIndex < m_tabBar->count(); ++tabIndex) {
         const std::optional<Severity> worstSeverity =
@@ -268,7 +269,8 @@ void NodesPage::updateTabIcons()
                 : m_model->worstSeverityIn(static_cast<NodeColumnSet>(tabIndex));
         const bool showsIcon = worstSeverity && *worstSeverity != Severity::Hint &&
                                tabIndex != m_tabBar->currentIndex();
-        m_tabBar->setTabIcon(tabIndex, showsIcon ? icon(iconNameOf(*worstSeverity)) : QIcon());
+        m_tabBar->setTabIcon(tabIndex,
+                             showsIcon ? icon(severityIconName(*worstSeverity)) : QIcon());
     }
 }
 
