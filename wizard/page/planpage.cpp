@@ -143,9 +143,9 @@ Form *PlanPage::addForm(QVBoxLayout *layout)
     return m_form;
 }
 
-ConnectionPanel *PlanPage::addConnectionPanel(const ConnectionPanelOptions &setup)
+ConnectionPanel *PlanPage::addConnectionPanel(const ConnectionPanelOptions &options)
 {
-    m_connectionPanel = new ConnectionPanel(m_session, setup);
+    m_connectionPanel = new ConnectionPanel(m_session, options);
     connect(m_connectionPanel, &ConnectionPanel::passwordRequired, this, &PlanPage::focusField);
     if (m_form == nullptr) {
         m_bodyLayout->addWidget(m_connectionPanel);

@@ -150,7 +150,7 @@ protected:
     /// space, and focusField() looks for fields in it.
     Form *addForm(QVBoxLayout *layout = nullptr);
     /// Adds the connection test panel to the end of the form, or of body() if the page has no form.
-    ConnectionPanel *addConnectionPanel(const ConnectionPanelOptions &setup);
+    ConnectionPanel *addConnectionPanel(const ConnectionPanelOptions &options);
     /// Creates a widget that lists the validation issues of some settings. For example, the prefix
     /// "nodes" selects the issues of "nodes/1/port". Clicking an issue focuses the affected field.
     /// The caller must add the widget to a layout.
