@@ -32,8 +32,8 @@ private:
     PlanSession &m_session;
     /// The jars being downloaded from Maven, in the same order as the results of m_downloadWatcher.
     QList<JarSource> m_jarsBeingDownloaded;
-    QStringList
-        m_manualDownloadFileNames; ///< The file names of the jars that the user downloads manually.
+    /// The file names of the jars that the user downloads manually.
+    QStringList m_manualDownloadFileNames;
     QFutureWatcher<Result<QString>> m_downloadWatcher;
 };
 

@@ -19,12 +19,13 @@ struct PackInspection {
     /// path does not exist. If the pack is unusable, PackSurvey::problem gives the reason.
     std::optional<PackSurvey> survey = {};
 
-    // All members from here on explain why the pack is not recognised. They are empty otherwise.
+    // The reason why the pack is not recognised. This member and the following ones are empty for a
+    // recognised pack.
     Issue problem = {};
     StepStatus status = {};
     QString reasonNotReady = {};
-    QStringList candidateProductIds =
-        {}; ///< The IDs of the product versions that match the pack's files.
+    /// The IDs of the product versions that match the pack's files.
+    QStringList candidateProductIds = {};
 };
 
 /// Opens the product pack at `path`, detects its product version and summarizes its files.

@@ -51,7 +51,8 @@ void PackView::clear()
 {
     if (m_content != nullptr) {
         m_content->hide();
-        m_content->deleteLater(); // Deferred, because one of its buttons may be handling a click.
+        // The deletion is deferred, because a button in the content may be handling a click.
+        m_content->deleteLater();
     }
     m_content = new QWidget;
     m_layout = newLayout<QVBoxLayout>(m_content);
