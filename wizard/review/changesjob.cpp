@@ -15,25 +15,26 @@ namespace {
 /// Returns a task that creates the diffs of a node and appends them to `preview`.
 NodeTask newDiffTask(ClusterPreview &preview, const ChangeReview &review)
 {
-    return [&preview, &review, masking = NodeDiffs(PasswordVisibility::Masked),
-            showing = NodeDiffs(PasswordVisibility::Shown)](
+    return [&preview, &review, maskedDiffs = NodeDiffs(PasswordVisibility::Masked),
+            unmaskedDiffs = NodeDiffs(PasswordVisibility::Shown)](
                int index, const NodeChanges &changes,
                const CancelCheck & /*isCancelled*/) mutable -> Result<JobEnd> {
         NodePreview node{
             changes.nodeId, review.baseline(index), {}, changes.refusalReason, review.move(index)};
         for (const FileChange &file : changes.files) {
-            const FileDiff masked = masking.cachedUnifiedDiff(changes.nodeId, file);
+            const FileDiff masked = maskedDiffs.cachedUnifiedDiff(changes.nodeId, file);
             const bool hasSecret = masked.unified.contains(kMaskedPassword);
             node.files.append({file, masked,
-                               hasSecret ? showing.cachedUnifiedDiff(changes.nodeId, file).unified
-                                         : masked.unified});
+                               hasSecret
+                                   ? unmaskedDiffs.cachedUnifiedDiff(changes.nodeId, file).unified
+                                   : masked.unified});
         }
         return [&preview, node] { preview.nodes.append(node); };
     };
 }
 
-Result<ClusterPreview> previewOf(ClusterWork work, const QStringList &replacedPasswords,
-                                 const Progress &progress)
+Result<ClusterPreview> computeClusterPreview(ClusterWork work, const QStringList &replacedPasswords,
+                                             const Progress &progress)
 {
     const bool hasPack = QFileInfo::exists(work.source);
     const auto newReview = [&] {
@@ -101,12 +102,12 @@ int ClusterPreview::lineCount() const
     return count;
 }
 
-QFuture<Result<ClusterPreview>> previewLater(const ClusterWork &work,
-                                             const QStringList &replacedPasswords)
+QFuture<Result<ClusterPreview>> computePreviewAsync(const ClusterWork &work,
+                                                    const QStringList &replacedPasswords)
 {
     return QtConcurrent::run([work, replacedPasswords](QPromise<Result<ClusterPreview>> &promise) {
-        promise.addResult(previewOf(work, replacedPasswords,
-                                    [&promise](int /*node*/) { return !promise.isCanceled(); }));
+        promise.addResult(computeClusterPreview(
+            work, replacedPasswords, [&promise](int /*node*/) { return !promise.isCanceled(); }));
     });
 }
 

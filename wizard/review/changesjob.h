@@ -18,8 +18,8 @@ ClusterWork workOf(const PlanSession &session);
 /// A pending change of one file, with its diff.
 struct FilePreview {
     FileChange change;
-    FileDiff masked; ///< The diff with masked passwords.
-    QString shown;   ///< The unified diff with visible passwords.
+    FileDiff masked;      ///< The diff with masked passwords.
+    QString unmaskedDiff; ///< The unified diff with visible passwords.
 };
 
 /// The pending changes of one node.
@@ -32,7 +32,7 @@ struct NodePreview {
 };
 
 /// The pending changes of the nodes, in plan order. Without a product pack, nodes that have neither
-/// a folder nor a snapshot are left out.
+/// a folder nor a snapshot are omitted.
 struct ClusterPreview {
     QList<NodePreview> nodes;
     DeploymentPasswords passwords; ///< The passwords from which `nodes` were computed.
@@ -48,7 +48,7 @@ struct ClusterPreview {
 
 /// Computes the preview in a worker thread. `replacedPasswords` names the entered passwords that
 /// replace those of the nodes. Cancelling the future stops the work before the next node.
-QFuture<Result<ClusterPreview>> previewLater(const ClusterWork &work,
-                                             const QStringList &replacedPasswords);
+QFuture<Result<ClusterPreview>> computePreviewAsync(const ClusterWork &work,
+                                                    const QStringList &replacedPasswords);
 
 } // namespace das

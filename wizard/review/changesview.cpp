@@ -44,8 +44,8 @@ ChangesView::ChangesView(PlannedChanges &changes)
     setStretchFactor(1, 1);
     setSizes({Grid(this).chars(kTreeWidthChars), Grid(this).chars(2 * kTreeWidthChars)});
     connect(&m_changes, &PlannedChanges::changed, this, &ChangesView::fillTree);
-    auto *find = new QShortcut(QKeySequence::Find, this);
-    connect(find, &QShortcut::activated, this, [this] {
+    auto *findShortcut = new QShortcut(QKeySequence::Find, this);
+    connect(findShortcut, &QShortcut::activated, this, [this] {
         m_search->setFocus(Qt::ShortcutFocusReason);
         m_search->selectAll();
     });
@@ -54,7 +54,8 @@ ChangesView::ChangesView(PlannedChanges &changes)
 
 ChangesView::~ChangesView()
 {
-    // The children emit signals while they are destroyed, which is after this class's members.
+    // Child widgets emit signals during their destruction, when this object's members are already
+    // gone.
     m_tree->selectionModel()->disconnect(this);
     m_diff->disconnect(this);
 }
@@ -116,50 +117,52 @@ QWidget *ChangesView::createDiffSide()
 {
     auto *side = new QWidget;
     auto *layout = newLayout<QVBoxLayout>(side, 1.0 / 3);
-    auto *top = new WrappingRow(1);
-    auto *order = newLayout<QHBoxLayout>();
+    auto *optionsRow = new WrappingRow(1);
+    auto *groupingRow = newLayout<QHBoxLayout>();
     m_grouping = new QComboBox;
     m_grouping->setObjectName(u"changesGroupingCombo"_s);
     m_grouping->setAccessibleName(tr("Group by"));
     setHelp(*m_grouping, tr("Groups the changes by node or by file."));
     m_grouping->addItems({tr("Group by node"), tr("Group by file")});
     connect(m_grouping, &QComboBox::currentIndexChanged, this, &ChangesView::fillTree);
-    m_counts = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
-    m_counts->setObjectName(u"changesCounts"_s);
+    m_lineCountLabel = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
+    m_lineCountLabel->setObjectName(u"changesCounts"_s);
     m_showPasswords = new QCheckBox(tr("Show pass&words"));
     m_showPasswords->setObjectName(u"showPasswordsCheck"_s);
     setHelp(*m_showPasswords, tr("Passwords are hidden again when you leave the page."));
     connect(m_showPasswords, &QCheckBox::toggled, this, &ChangesView::showFile);
-    order->addWidget(m_grouping);
-    order->addStretch();
-    order->addWidget(m_counts);
-    top->addLayout(order, 1);
-    top->addWidget(m_showPasswords);
-    layout->addLayout(top);
+    groupingRow->addWidget(m_grouping);
+    groupingRow->addStretch();
+    groupingRow->addWidget(m_lineCountLabel);
+    optionsRow->addLayout(groupingRow, 1);
+    optionsRow->addWidget(m_showPasswords);
+    layout->addLayout(optionsRow);
 
-    auto *head = new QHBoxLayout;
-    m_file = new ElidedLabel(1, ElidedLabel::TextColour::Text, QFont::DemiBold);
-    m_file->setObjectName(u"changesFileLabel"_s);
+    auto *fileRow = new QHBoxLayout;
+    m_fileLabel = new ElidedLabel(1, ElidedLabel::TextColour::Text, QFont::DemiBold);
+    m_fileLabel->setObjectName(u"changesFileLabel"_s);
     m_nodeLabel = new SecondaryLabel;
     m_nodeLabel->setWordWrap(false);
-    m_position = new SecondaryLabel;
-    m_position->setObjectName(u"changesPositionLabel"_s);
-    m_position->setWordWrap(false);
-    QToolButton *up =
+    m_positionLabel = new SecondaryLabel;
+    m_positionLabel->setObjectName(u"changesPositionLabel"_s);
+    m_positionLabel->setWordWrap(false);
+    QToolButton *previousButton =
         newToolButton(u"up"_s, tr("Previous change (Shift+F8)"), u"previousChangeButton"_s);
-    QToolButton *down = newToolButton(u"down"_s, tr("Next change (F8)"), u"nextChangeButton"_s);
-    QToolButton *copy =
+    QToolButton *nextButton =
+        newToolButton(u"down"_s, tr("Next change (F8)"), u"nextChangeButton"_s);
+    QToolButton *copyButton =
         newToolButton(u"copy"_s, tr("Copy the changes in this file"), u"copyDiffButton"_s);
-    connect(up, &QToolButton::clicked, this, [this] { goToNextChange(false); });
-    connect(down, &QToolButton::clicked, this, [this] { goToNextChange(true); });
-    connect(copy, &QToolButton::clicked, this, &ChangesView::copyDiff);
-    head->addWidget(m_file);
-    head->addWidget(m_nodeLabel);
-    head->addStretch();
-    for (QWidget *widget : {static_cast<QWidget *>(m_position), static_cast<QWidget *>(up),
-                            static_cast<QWidget *>(down), static_cast<QWidget *>(copy)})
-        head->addWidget(widget);
-    layout->addLayout(head);
+    connect(previousButton, &QToolButton::clicked, this, [this] { goToNextChange(false); });
+    connect(nextButton, &QToolButton::clicked, this, [this] { goToNextChange(true); });
+    connect(copyButton, &QToolButton::clicked, this, &ChangesView::copyDiff);
+    fileRow->addWidget(m_fileLabel);
+    fileRow->addWidget(m_nodeLabel);
+    fileRow->addStretch();
+    for (QWidget *widget :
+         {static_cast<QWidget *>(m_positionLabel), static_cast<QWidget *>(previousButton),
+          static_cast<QWidget *>(nextButton), static_cast<QWidget *>(copyButton)})
+        fileRow->addWidget(widget);
+    layout->addLayout(fileRow);
 
     m_diff = new DiffView;
     m_diff->setObjectName(u"changesDiff"_s);
@@ -177,8 +180,8 @@ void ChangesView::fillTree()
     m_fileIndex = -1;
     m_model->show(preview,
                   isByNode ? ChangeTreeModel::Grouping::ByNode : ChangeTreeModel::Grouping::ByFile);
-    m_counts->setText(tr("%n lines", nullptr, preview.lineCount()));
-    m_tree->goToFirst();
+    m_lineCountLabel->setText(tr("%n lines", nullptr, preview.lineCount()));
+    m_tree->goToFirstFile();
     if (!m_tree->currentIndex().isValid())
         showFile();
 }
@@ -204,14 +207,14 @@ void ChangesView::showFile()
 {
     const QList<NodePreview> &nodes = m_changes.preview().nodes;
     if (m_nodeIndex < 0 || m_nodeIndex >= nodes.size()) {
-        m_file->setText({});
+        m_fileLabel->setText({});
         m_nodeLabel->clear();
         m_diff->show({});
         return;
     }
     const NodePreview &node = nodes[m_nodeIndex];
     const FilePreview &file = node.files[m_fileIndex];
-    m_file->setText(file.change.path);
+    m_fileLabel->setText(file.change.path);
     m_nodeLabel->setText(tr("on %1").arg(node.nodeId));
     if (file.change.isBinary)
         return m_diff->showNote(file.change.isNew
@@ -219,7 +222,7 @@ void ChangesView::showFile()
                                           .arg(locale().formattedDataSize(file.change.after.size()))
                                     : tr("This file is replaced. It is not text."));
     const int change = m_diff->currentChange();
-    m_diff->show({m_showPasswords->isChecked() ? file.shown : file.masked.unified,
+    m_diff->show({m_showPasswords->isChecked() ? file.unmaskedDiff : file.masked.unified,
                   file.masked.addedLineCount, file.masked.removedLineCount});
     if (sender() == m_showPasswords && change > 0)
         m_diff->setCurrentChange(change);
@@ -227,7 +230,7 @@ void ChangesView::showFile()
 
 void ChangesView::refreshPosition()
 {
-    m_position->setText(
+    m_positionLabel->setText(
         m_diff->changeCount() == 0
             ? QString()
             : tr("Change %1 of %2").arg(m_diff->currentChange() + 1).arg(m_diff->changeCount()));

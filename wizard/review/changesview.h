@@ -45,11 +45,11 @@ private:
     ChangeTree *m_tree;
     QLineEdit *m_search = nullptr;
     QComboBox *m_grouping = nullptr;
-    ElidedLabel *m_counts = nullptr;
+    ElidedLabel *m_lineCountLabel = nullptr;
     QCheckBox *m_showPasswords = nullptr;
-    ElidedLabel *m_file = nullptr;
+    ElidedLabel *m_fileLabel = nullptr;
     QLabel *m_nodeLabel = nullptr;
-    QLabel *m_position = nullptr;
+    QLabel *m_positionLabel = nullptr;
     DiffView *m_diff = nullptr;
     int m_nodeIndex = -1;
     int m_fileIndex = -1;

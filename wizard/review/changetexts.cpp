@@ -12,7 +12,7 @@ namespace {
 
 constexpr qsizetype kMaxValueLines = 3;
 
-QList<Change> editsOf(const NodePreview &node)
+QList<Change> allNodeEdits(const NodePreview &node)
 {
     QList<Change> edits;
     for (const FilePreview &file : node.files)
@@ -22,14 +22,14 @@ QList<Change> editsOf(const NodePreview &node)
 
 bool isFirstConfiguration(const NodePreview &node)
 {
-    const QList<Change> edits = editsOf(node);
+    const QList<Change> edits = allNodeEdits(node);
     return node.baseline == Baseline::OriginalFiles ||
            std::ranges::find(edits, u"clustering.enable"_s, &Change::editId) != edits.end();
 }
 
 /// Returns "old → new" with only the part of the values that differs, such as the host of a URL.
 /// Returns an empty string if a value is missing, secret or an XML fragment.
-QString differenceOf(const Change &edit)
+QString valueDifferenceText(const Change &edit)
 {
     const auto isPlain = [](const QString &value) {
         return !value.isEmpty() && !value.contains(u'<') && !value.contains(u'\n');
@@ -63,7 +63,7 @@ QStringList describeChanges(const NodePreview &node)
         }
         for (const Change &edit : file.change.changes) {
             const QString title = editTitle(edit.editId);
-            const QString difference = differenceOf(edit);
+            const QString difference = valueDifferenceText(edit);
             texts.append(difference.isEmpty() ? Text::tr("%1 in %2").arg(title, fileName)
                                               : Text::tr("%1: %2").arg(title, difference));
         }
@@ -72,7 +72,7 @@ QStringList describeChanges(const NodePreview &node)
     return texts;
 }
 
-/// Returns a line for each different move, with the nodes that make it.
+/// Returns a line for each distinct move between installation folders, with the affected nodes.
 QStringList moveLines(const ClusterPreview &preview)
 {
     QMap<QString, QStringList> nodesByMove;
@@ -83,8 +83,9 @@ QStringList moveLines(const ClusterPreview &preview)
     QStringList lines;
     for (const auto &[description, nodes] : nodesByMove.asKeyValueRange())
         lines.append(nodes.join(u", "_s) + u": "_s + description);
-    if (const qsizetype hidden = lines.size() - kMaxValueLines + 1; hidden > 1)
-        return lines.first(kMaxValueLines - 1) << Text::tr("%n more changes", nullptr, int(hidden));
+    if (const qsizetype hiddenCount = lines.size() - kMaxValueLines + 1; hiddenCount > 1)
+        return lines.first(kMaxValueLines - 1)
+               << Text::tr("%n more changes", nullptr, int(hiddenCount));
     return lines;
 }
 

@@ -21,7 +21,8 @@ QStringList changedValueLines(const ClusterPreview &preview);
 /// is already configured changes.
 QString restartSentence(const ClusterPreview &preview);
 
-/// Returns one sentence for each kind of files with which the plan was compared.
+/// Returns one sentence for each kind of baseline with which the plan was compared, such as the
+/// original files.
 QStringList baselineSentences(const ClusterPreview &preview);
 
 } // namespace das

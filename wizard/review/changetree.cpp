@@ -19,50 +19,50 @@ bool isChange(const QModelIndex &index)
     return index.data(Model::KindRole).toInt() == int(Model::Kind::Change);
 }
 
-/// Draws texts into one line from both ends.
+/// Draws several texts into one line, filling it from the left and right ends.
 class LinePainter {
 public:
     LinePainter(QPainter &painter, const QStyleOptionViewItem &option, const QRect &line)
         : m_painter(painter),
           m_option(option),
-          m_free(line)
+          m_freeRect(line)
     {
     }
 
     void drawRight(const QString &text, const QFont &font, const QColor &colour)
     {
         const int width = QFontMetrics(font).horizontalAdvance(text);
-        QRect place = m_free;
-        place.setLeft(m_free.right() + 1 - width);
-        draw(text, place, font, colour);
+        QRect textRect = m_freeRect;
+        textRect.setLeft(m_freeRect.right() + 1 - width);
+        draw(text, textRect, font, colour);
         if (!text.isEmpty())
-            m_free.setRight(place.left() - Grid(m_option.font).lines(1.0 / 2));
+            m_freeRect.setRight(textRect.left() - Grid(m_option.font).lines(1.0 / 2));
     }
-    /// As much of the text as fits; returns what is left for the next one.
+    /// Draws `text`, elided if necessary, at the left end of the remaining free space.
     void drawLeft(const QString &text, const QFont &font, const QColor &colour,
                   Qt::TextElideMode elision = Qt::ElideMiddle)
     {
         const QFontMetrics metrics(font);
-        const QString fitting = metrics.elidedText(text, elision, m_free.width());
-        draw(fitting, m_free, font, colour);
-        m_free.setLeft(m_free.left() + metrics.horizontalAdvance(fitting) +
-                       Grid(m_option.font).lines(1.0 / 2));
+        const QString visibleText = metrics.elidedText(text, elision, m_freeRect.width());
+        draw(visibleText, m_freeRect, font, colour);
+        m_freeRect.setLeft(m_freeRect.left() + metrics.horizontalAdvance(visibleText) +
+                           Grid(m_option.font).lines(1.0 / 2));
     }
 
 private:
-    void draw(const QString &text, const QRect &place, const QFont &font, const QColor &colour)
+    void draw(const QString &text, const QRect &textRect, const QFont &font, const QColor &colour)
     {
         m_painter.setFont(font);
         m_painter.setPen(colour);
         const Qt::Alignment alignment =
             QStyle::visualAlignment(m_option.direction, Qt::AlignLeft) | Qt::AlignVCenter;
-        m_painter.drawText(QStyle::visualRect(m_option.direction, m_option.rect, place),
+        m_painter.drawText(QStyle::visualRect(m_option.direction, m_option.rect, textRect),
                            int(alignment) | Qt::TextSingleLine, withBidiIsolates(text));
     }
 
     QPainter &m_painter;
     const QStyleOptionViewItem &m_option;
-    QRect m_free;
+    QRect m_freeRect;
 };
 
 class ChangeRowDelegate : public QStyledItemDelegate {
@@ -74,7 +74,7 @@ public:
     {
         QStyleOptionViewItem item = option;
         initStyleOption(&item, index);
-        const QIcon picture = item.icon;
+        const QIcon rowIcon = item.icon;
         item.text.clear();
         item.icon = {};
         const QStyle *style = item.widget->style();
@@ -82,27 +82,28 @@ public:
 
         painter->save();
         const Grid grid(item.font);
-        const QColor strong = item.palette.color(QPalette::Active, QPalette::Text);
-        const QColor pale = secondaryTextColour(item.palette, QPalette::Base);
-        const QFont small = scaledFont(item.font, 0.9);
+        const QColor textColour = item.palette.color(QPalette::Active, QPalette::Text);
+        const QColor secondaryColour = secondaryTextColour(item.palette, QPalette::Base);
+        const QFont smallFont = scaledFont(item.font, 0.9);
         QRect line = item.rect.adjusted(grid.lines(1.0 / 6), 0, -grid.lines(1.0 / 3), 0);
         if (isChange(index)) {
             const int gap = grid.lines(1.0 / 8);
             QRect first(line.left(), line.top() + gap, line.width(), line.height() / 2 - gap);
             LinePainter title(*painter, item, first);
-            title.drawRight(index.data(Model::CountRole).toString(), small, pale);
-            title.drawLeft(index.data().toString(), item.font, strong, Qt::ElideRight);
+            title.drawRight(index.data(Model::CountRole).toString(), smallFont, secondaryColour);
+            title.drawLeft(index.data().toString(), item.font, textColour, Qt::ElideRight);
             LinePainter(*painter, item, first.translated(0, first.height()))
-                .drawLeft(index.data(Model::DetailRole).toString(), small, pale, Qt::ElideRight);
+                .drawLeft(index.data(Model::DetailRole).toString(), smallFont, secondaryColour,
+                          Qt::ElideRight);
         } else {
-            const int side = style->pixelMetric(QStyle::PM_SmallIconSize);
-            QRect place(line.left(), line.center().y() - side / 2, side, side);
-            picture.paint(painter, QStyle::visualRect(item.direction, item.rect, place));
-            line.setLeft(place.right() + grid.lines(1.0 / 3));
+            const int iconSize = style->pixelMetric(QStyle::PM_SmallIconSize);
+            QRect textRect(line.left(), line.center().y() - iconSize / 2, iconSize, iconSize);
+            rowIcon.paint(painter, QStyle::visualRect(item.direction, item.rect, textRect));
+            line.setLeft(textRect.right() + grid.lines(1.0 / 3));
             LinePainter texts(*painter, item, line);
-            texts.drawRight(index.data(Model::CountRole).toString(), small, pale);
-            texts.drawLeft(index.data().toString(), item.font, strong);
-            texts.drawLeft(index.data(Model::DetailRole).toString(), small, pale);
+            texts.drawRight(index.data(Model::CountRole).toString(), smallFont, secondaryColour);
+            texts.drawLeft(index.data().toString(), item.font, textColour);
+            texts.drawLeft(index.data(Model::DetailRole).toString(), smallFont, secondaryColour);
         }
         painter->restore();
     }
@@ -131,19 +132,21 @@ ChangeTree::ChangeTree(ChangeTreeModel &changes) : m_changes(changes)
 
 void ChangeTree::search(const QString &text)
 {
-    constexpr int kOpened = 30; // more than a screen shows
+    // Only the first results are expanded. This number of rows is more than fits on a screen.
+    constexpr int kMaxExpandedRows = 30;
     const int node = currentIndex().data(Model::NodeRole).toInt();
     const int file = currentIndex().data(Model::FileRole).toInt();
     m_changes.search(text);
-    for (int row = 0; !text.isEmpty() && row < std::min(kOpened, m_changes.rowCount()); ++row)
+    for (int row = 0; !text.isEmpty() && row < std::min(kMaxExpandedRows, m_changes.rowCount());
+         ++row)
         expandRecursively(m_changes.index(row, 0));
-    if (const QModelIndex same = m_changes.indexOf(node, file); same.isValid())
-        setCurrentIndex(same);
+    if (const QModelIndex currentFile = m_changes.indexOf(node, file); currentFile.isValid())
+        setCurrentIndex(currentFile);
     else
-        goToFirst();
+        goToFirstFile();
 }
 
-void ChangeTree::goToFirst()
+void ChangeTree::goToFirstFile()
 {
     const QModelIndex top = m_changes.index(0, 0);
     expand(top);
@@ -166,8 +169,8 @@ bool ChangeTree::goToNeighbourFile(int node, int file, bool forward)
             index = m_changes.index(m_changes.rowCount(index) - 1, 0, index);
         }
         const int foundFile = index.data(Model::FileRole).toInt();
-        const int nodeSurvey = index.data(Model::NodeRole).toInt();
-        if (index.isValid() && foundFile >= 0 && (foundFile != file || nodeSurvey != node)) {
+        const int foundNode = index.data(Model::NodeRole).toInt();
+        if (index.isValid() && foundFile >= 0 && (foundFile != file || foundNode != node)) {
             setCurrentIndex(index);
             return true;
         }

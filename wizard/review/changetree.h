@@ -6,19 +6,21 @@ namespace das {
 
 class ChangeTreeModel;
 
-/// The planned changes: a node and a file on one line with their count at the right, a change on
-/// two lines; or those of them that hold a text.
+/// Shows the pending changes as a searchable tree. A node or file takes one line, with a count at
+/// the right edge, and a changed value takes two lines.
 class ChangeTree : public QTreeView {
     Q_OBJECT
 
 public:
     explicit ChangeTree(ChangeTreeModel &changes);
 
-    /// Stays at the current file if that is found too, else goes to the first one.
+    /// Filters the tree by `text`. The current file stays selected if it matches; otherwise the
+    /// first file is selected.
     void search(const QString &text);
-    /// Goes to the first file.
-    void goToFirst();
-    /// Goes to the next row of another file than that one; false: there is none.
+    /// Selects the first file in the tree.
+    void goToFirstFile();
+    /// Selects the next or previous row that belongs to a different file than the given one.
+    /// Returns false if there is no such row.
     bool goToNeighbourFile(int node, int file, bool forward);
 
 private:

@@ -29,9 +29,9 @@ void ChangeTreeModel::show(const ClusterPreview &preview, Grouping grouping)
 {
     beginResetModel();
     m_preview = preview;
-    m_all.below = grouping == Grouping::ByNode ? rowsByNode() : rowsByFile();
-    link(m_all);
-    findRows();
+    m_root.children = grouping == Grouping::ByNode ? rowsByNode() : rowsByFile();
+    linkChildren(m_root);
+    applySearch();
     endResetModel();
 }
 
@@ -39,39 +39,39 @@ void ChangeTreeModel::search(const QString &text)
 {
     beginResetModel();
     m_search = text;
-    findRows();
+    applySearch();
     endResetModel();
 }
 
 QModelIndex ChangeTreeModel::indexOf(int node, int file) const
 {
-    const auto isIt = [=](const Row &row) {
+    const auto isWantedFile = [=](const Row &row) {
         return row.kind == Kind::File && row.node == node && row.file == file;
     };
-    for (const Row &top : shown().below) {
-        if (isIt(top))
-            return createIndex(top.place, 0, &top);
-        const auto row = std::ranges::find_if(top.below, isIt);
-        if (row != top.below.end())
-            return createIndex(row->place, 0, &*row);
+    for (const Row &topRow : visibleRoot().children) {
+        if (isWantedFile(topRow))
+            return createIndex(topRow.siblingIndex, 0, &topRow);
+        const auto row = std::ranges::find_if(topRow.children, isWantedFile);
+        if (row != topRow.children.end())
+            return createIndex(row->siblingIndex, 0, &*row);
     }
     return {};
 }
 
-void ChangeTreeModel::findRows()
+void ChangeTreeModel::applySearch()
 {
-    m_found.below.clear();
+    m_filteredRoot.children.clear();
     if (!m_search.isEmpty())
-        m_found.below = found(m_all.below);
-    link(m_found);
+        m_filteredRoot.children = filterRows(m_root.children);
+    linkChildren(m_filteredRoot);
 }
 
-void ChangeTreeModel::link(Row &row)
+void ChangeTreeModel::linkChildren(Row &row)
 {
-    for (int place = 0; Row & below : row.below) {
-        below.above = &row;
-        below.place = place++;
-        link(below);
+    for (int siblingIndex = 0; Row & child : row.children) {
+        child.parentRow = &row;
+        child.siblingIndex = siblingIndex++;
+        linkChildren(child);
     }
 }
 
@@ -79,15 +79,16 @@ std::vector<ChangeTreeModel::Row> ChangeTreeModel::rowsByNode() const
 {
     std::vector<Row> rows;
     for (int node = 0; const NodePreview &preview : m_preview.nodes) {
-        Row &top = rows.emplace_back(Row{.kind = Kind::Node, .node = node});
-        for (int file = 0; const FilePreview &changed : preview.files) {
-            Row &row = top.below.emplace_back(Row{.kind = Kind::File, .node = node, .file = file});
-            for (int change = 0; change < int(changed.change.changes.size()); ++change)
-                row.below.push_back(
+        Row &topRow = rows.emplace_back(Row{.kind = Kind::Node, .node = node});
+        for (int file = 0; const FilePreview &filePreview : preview.files) {
+            Row &row =
+                topRow.children.emplace_back(Row{.kind = Kind::File, .node = node, .file = file});
+            for (int change = 0; change < int(filePreview.change.changes.size()); ++change)
+                row.children.push_back(
                     {.kind = Kind::Change, .node = node, .file = file, .change = change});
             ++file;
         }
-        if (top.below.empty())
+        if (topRow.children.empty())
             rows.pop_back();
         ++node;
     }
@@ -97,28 +98,28 @@ std::vector<ChangeTreeModel::Row> ChangeTreeModel::rowsByNode() const
 std::vector<ChangeTreeModel::Row> ChangeTreeModel::rowsByFile() const
 {
     std::vector<Row> rows;
-    QHash<QString, size_t> places;
-    const auto add = [this](std::vector<Row> &changes, const Row &row) {
+    QHash<QString, size_t> rowIndexByPath;
+    const auto addOrMerge = [this](std::vector<Row> &changes, const Row &row) {
         const Change &change = changeOf(row);
-        const auto same = std::ranges::find_if(changes, [&](const Row &known) {
-            const Change &other = changeOf(known);
+        const auto equalRow = std::ranges::find_if(changes, [&](const Row &existingRow) {
+            const Change &other = changeOf(existingRow);
             return other.editId == change.editId && other.after == change.after &&
                    other.before == change.before;
         });
-        (same == changes.end() ? changes.emplace_back(row) : *same)
+        (equalRow == changes.end() ? changes.emplace_back(row) : *equalRow)
             .nodeIds.append(nodeOf(row).nodeId);
     };
     for (int node = 0; const NodePreview &preview : m_preview.nodes) {
-        for (int file = 0; const FilePreview &changed : preview.files) {
-            if (!places.contains(changed.change.path)) {
-                places.insert(changed.change.path, rows.size());
+        for (int file = 0; const FilePreview &filePreview : preview.files) {
+            if (!rowIndexByPath.contains(filePreview.change.path)) {
+                rowIndexByPath.insert(filePreview.change.path, rows.size());
                 rows.push_back({.kind = Kind::File, .node = node, .file = file});
             }
-            Row &row = rows[places[changed.change.path]];
+            Row &row = rows[rowIndexByPath[filePreview.change.path]];
             row.nodeIds.append(preview.nodeId);
-            for (int change = 0; change < int(changed.change.changes.size()); ++change)
-                add(row.below,
-                    {.kind = Kind::Change, .node = node, .file = file, .change = change});
+            for (int change = 0; change < int(filePreview.change.changes.size()); ++change)
+                addOrMerge(row.children,
+                           {.kind = Kind::Change, .node = node, .file = file, .change = change});
             ++file;
         }
         ++node;
@@ -126,32 +127,33 @@ std::vector<ChangeTreeModel::Row> ChangeTreeModel::rowsByFile() const
     return rows;
 }
 
-std::vector<ChangeTreeModel::Row> ChangeTreeModel::found(const std::vector<Row> &rows) const
+std::vector<ChangeTreeModel::Row> ChangeTreeModel::filterRows(const std::vector<Row> &rows) const
 {
-    std::vector<Row> left;
+    std::vector<Row> matchingRows;
     for (const Row &row : rows) {
-        if (holds(row)) {
-            left.push_back(row);
-        } else if (std::vector<Row> below = found(row.below); !below.empty()) {
-            Row &way = left.emplace_back(row);
-            way.below = std::move(below);
+        if (matchesSearch(row)) {
+            matchingRows.push_back(row);
+        } else if (std::vector<Row> matchingChildren = filterRows(row.children);
+                   !matchingChildren.empty()) {
+            Row &ancestor = matchingRows.emplace_back(row);
+            ancestor.children = std::move(matchingChildren);
         }
     }
-    return left;
+    return matchingRows;
 }
 
-bool ChangeTreeModel::holds(const Row &row) const
+bool ChangeTreeModel::matchesSearch(const Row &row) const
 {
-    const auto isIn = [this](const QString &place) {
-        return place.contains(m_search, Qt::CaseInsensitive);
+    const auto matches = [this](const QString &text) {
+        return text.contains(m_search, Qt::CaseInsensitive);
     };
     if (row.kind == Kind::Node)
-        return isIn(nodeOf(row).nodeId);
+        return matches(nodeOf(row).nodeId);
     if (row.kind == Kind::File)
-        return isIn(fileOf(row).change.path);
+        return matches(fileOf(row).change.path);
     const Change &change = changeOf(row);
-    return isIn(change.after) || isIn(change.before) || isIn(change.reason) || isIn(titleOf(row)) ||
-           std::ranges::any_of(row.nodeIds, isIn);
+    return matches(change.after) || matches(change.before) || matches(change.reason) ||
+           matches(titleText(row)) || std::ranges::any_of(row.nodeIds, matches);
 }
 
 const ChangeTreeModel::Row &ChangeTreeModel::rowOf(const QModelIndex &index)
@@ -163,20 +165,21 @@ QModelIndex ChangeTreeModel::index(int row, int column, const QModelIndex &paren
 {
     if (!hasIndex(row, column, parent))
         return {};
-    const Row &above = parent.isValid() ? rowOf(parent) : shown();
-    return createIndex(row, column, &above.below[size_t(row)]);
+    const Row &parentRow = parent.isValid() ? rowOf(parent) : visibleRoot();
+    return createIndex(row, column, &parentRow.children[size_t(row)]);
 }
 
 QModelIndex ChangeTreeModel::parent(const QModelIndex &index) const
 {
-    const Row *above = index.isValid() ? rowOf(index).above : nullptr;
-    return above == nullptr || above == &shown() ? QModelIndex()
-                                                 : createIndex(above->place, 0, above);
+    const Row *parentRow = index.isValid() ? rowOf(index).parentRow : nullptr;
+    return parentRow == nullptr || parentRow == &visibleRoot()
+               ? QModelIndex()
+               : createIndex(parentRow->siblingIndex, 0, parentRow);
 }
 
 int ChangeTreeModel::rowCount(const QModelIndex &parent) const
 {
-    return int((parent.isValid() ? rowOf(parent) : shown()).below.size());
+    return int((parent.isValid() ? rowOf(parent) : visibleRoot()).children.size());
 }
 
 int ChangeTreeModel::columnCount(const QModelIndex & /*parent*/) const
@@ -191,20 +194,20 @@ QVariant ChangeTreeModel::data(const QModelIndex &index, int role) const
     const Row &row = rowOf(index);
     switch (role) {
     case Qt::DisplayRole:
-        return titleOf(row);
+        return titleText(row);
     case Qt::DecorationRole:
         return row.kind == Kind::Change ? QVariant()
                                         : icon(row.kind == Kind::Node ? u"server"_s : u"file"_s);
     case Qt::ToolTipRole:
-        return toolTipOf(row);
+        return toolTipText(row);
     case Qt::AccessibleTextRole:
-        return QStringList{titleOf(row), detailOf(row), countOf(row)}.join(u", "_s);
+        return QStringList{titleText(row), detailText(row), countText(row)}.join(u", "_s);
     case KindRole:
         return int(row.kind);
     case DetailRole:
-        return detailOf(row);
+        return detailText(row);
     case CountRole:
-        return countOf(row);
+        return countText(row);
     case NodeRole:
         return row.node;
     case FileRole:
@@ -216,7 +219,7 @@ QVariant ChangeTreeModel::data(const QModelIndex &index, int role) const
     }
 }
 
-QString ChangeTreeModel::titleOf(const Row &row) const
+QString ChangeTreeModel::titleText(const Row &row) const
 {
     if (row.kind == Kind::Node)
         return nodeOf(row).nodeId;
@@ -229,7 +232,7 @@ QString ChangeTreeModel::titleOf(const Row &row) const
     return isShown ? name + u": "_s + value : name;
 }
 
-QString ChangeTreeModel::detailOf(const Row &row) const
+QString ChangeTreeModel::detailText(const Row &row) const
 {
     if (row.kind == Kind::Node)
         return {};
@@ -239,7 +242,7 @@ QString ChangeTreeModel::detailOf(const Row &row) const
     return folder.startsWith("repository/"_L1) ? folder.mid(11) : folder;
 }
 
-QString ChangeTreeModel::countOf(const Row &row) const
+QString ChangeTreeModel::countText(const Row &row) const
 {
     if (!row.nodeIds.isEmpty())
         return row.nodeIds.size() == 1 ? row.nodeIds.first()
@@ -249,7 +252,7 @@ QString ChangeTreeModel::countOf(const Row &row) const
     return row.kind == Kind::File ? linesText(fileOf(row)) : QString();
 }
 
-QString ChangeTreeModel::toolTipOf(const Row &row) const
+QString ChangeTreeModel::toolTipText(const Row &row) const
 {
     if (row.kind == Kind::Node)
         return {};

@@ -8,8 +8,9 @@
 
 namespace das {
 
-/// The planned changes as a tree: node, file, change; or file, change, with the equal changes of
-/// several nodes together. Texts are made when they are shown: there may be very many.
+/// The tree model of the pending changes. The levels are either node, file and change, or file and
+/// change with equal changes of several nodes merged. Texts are created on demand, because there
+/// can be very many rows.
 class ChangeTreeModel : public QAbstractItemModel {
     Q_OBJECT
 
@@ -18,19 +19,19 @@ public:
     enum class Kind : quint8 { Node, File, Change };
     enum ItemRole : int {
         KindRole = Qt::UserRole,
-        DetailRole, ///< folder of a file, reason of a change
-        CountRole,  ///< at the right edge: "13 files", "+7 −7"
-        NodeRole,   ///< index of the node; of the first one that has it
-        FileRole,   ///< index of the file in that node; -1 for a node
-        LineRole,   ///< line of the new file that a change is at; 0: none
+        DetailRole, ///< The folder of a file, or the reason for a change.
+        CountRole,  ///< The text at the right edge, such as "13 files" or "+7 −7".
+        NodeRole,   ///< The index of the node. A merged row gives its first node.
+        FileRole,   ///< The index of the file within its node, or -1 for a node row.
+        LineRole,   ///< The line number of a change in the new file, or 0.
     };
 
     using QAbstractItemModel::QAbstractItemModel;
 
     void show(const ClusterPreview &preview, Grouping grouping);
-    /// Leaves only what holds this text, with all that is above and below it.
+    /// Keeps only the rows that contain `text`, together with their ancestors and descendants.
     void search(const QString &text);
-    /// The row of a file; invalid if it is not shown.
+    /// Returns the index of a file's row, or an invalid index if the file is not shown.
     QModelIndex indexOf(int node, int file) const;
 
     QModelIndex index(int row, int column, const QModelIndex &parent = {}) const override;
@@ -42,35 +43,36 @@ public:
 private:
     struct Row {
         Kind kind = Kind::Node;
-        int node = 0; ///< index in the preview; of the first one that has it
+        int node = 0; ///< The index of the node in the preview. A merged row has its first node.
         int file = -1;
         int change = -1;
-        QStringList nodeIds = {}; ///< all that have it, where files are on top
-        std::vector<Row> below = {};
-        const Row *above = nullptr;
-        int place = 0; ///< among those below the same one
+        /// The nodes that share this row when the tree is grouped by file.
+        QStringList nodeIds = {};
+        std::vector<Row> children = {};
+        const Row *parentRow = nullptr;
+        int siblingIndex = 0; ///< The position of the row among its siblings.
     };
 
     std::vector<Row> rowsByNode() const;
     std::vector<Row> rowsByFile() const;
-    void findRows();
-    const Row &shown() const { return m_search.isEmpty() ? m_all : m_found; }
-    std::vector<Row> found(const std::vector<Row> &rows) const;
-    bool holds(const Row &row) const;
-    static void link(Row &row);
+    void applySearch();
+    const Row &visibleRoot() const { return m_search.isEmpty() ? m_root : m_filteredRoot; }
+    std::vector<Row> filterRows(const std::vector<Row> &rows) const;
+    bool matchesSearch(const Row &row) const;
+    static void linkChildren(Row &row);
     static const Row &rowOf(const QModelIndex &index);
 
     const NodePreview &nodeOf(const Row &row) const { return m_preview.nodes[row.node]; }
     const FilePreview &fileOf(const Row &row) const { return nodeOf(row).files[row.file]; }
     const Change &changeOf(const Row &row) const { return fileOf(row).change.changes[row.change]; }
-    QString titleOf(const Row &row) const;
-    QString detailOf(const Row &row) const;
-    QString countOf(const Row &row) const;
-    QString toolTipOf(const Row &row) const;
+    QString titleText(const Row &row) const;
+    QString detailText(const Row &row) const;
+    QString countText(const Row &row) const;
+    QString toolTipText(const Row &row) const;
 
     ClusterPreview m_preview;
-    Row m_all;   ///< above the first ones; no row itself
-    Row m_found; ///< the same, of those that the search leaves
+    Row m_root;         ///< The invisible root of the complete tree.
+    Row m_filteredRoot; ///< The invisible root of the tree that matches the search.
     QString m_search;
 };
 

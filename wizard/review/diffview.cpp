@@ -17,8 +17,8 @@ namespace {
 
 constexpr int kBarWidth = 3;
 
-/// Dots in the place of the asterisks that stand for a password.
-QString withDots(QString text)
+/// Replaces the asterisks of masked passwords in `text` with bullets.
+QString withPasswordBullets(QString text)
 {
     static const QRegularExpression mask(u"(?<!\\*)\\*{8}(?!\\*)"_s);
     return text.replace(mask, QString(kMaskedPassword.size(), u'\u2022'));
@@ -30,7 +30,8 @@ DiffView::DiffView(QWidget *parent) : QPlainTextEdit(parent), m_gutter(new QWidg
 {
     m_gutter->installEventFilter(this);
     setReadOnly(true);
-    setLayoutDirection(Qt::LeftToRight); // code, in every language
+    // Configuration files read from left to right in every language.
+    setLayoutDirection(Qt::LeftToRight);
     setWordWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
     setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     setTabChangesFocus(true);
@@ -68,7 +69,7 @@ void DiffView::setCurrentChange(int change)
     m_current = change >= 0 && change < changeCount() ? change : -1;
     if (m_current >= 0) {
         const Span &span = m_changes[m_current];
-        // the heading and the lines before the change stay in sight
+        // Scroll so that the heading and the context lines above the change stay visible.
         const QTextBlock top = document()->findBlockByNumber(std::max(0, span.first - 4));
         verticalScrollBar()->setValue(top.firstLineNumber());
         setTextCursor(QTextCursor(document()->findBlockByNumber(span.first)));
@@ -120,21 +121,25 @@ void DiffView::setRows(const FileDiff &diff)
         if (line.startsWith(u'@'))
             addHeading(line, next);
         else if (!m_changes.isEmpty() && !line.isEmpty() && !line.startsWith(u'\\'))
-            addLine(line, next); // all else names the files, or is no line of theirs
+            addLine(line, next); // File headers and "No newline" notes are not shown.
     }
 }
 
-/// `place` says where the lines of a hunk stand, the first of which is the `next` one.
-void DiffView::addHeading(QStringView place, Row &next)
+/// Adds the heading row for the "@@" line `hunkHeader`, and sets `next` to the hunk's first line
+/// numbers.
+void DiffView::addHeading(QStringView hunkHeader, Row &next)
 {
     static const QRegularExpression hunk(uR"(^@@ -(\d+)(?:,(\d+))? \+(\d+)(?:,(\d+))? @@)"_s);
-    const QRegularExpressionMatch match = hunk.match(place);
+    const QRegularExpressionMatch match = hunk.match(hunkHeader);
     next.before = match.captured(1).toInt();
     next.after = match.captured(3).toInt();
-    const int first = next.after > 0 ? next.after : next.before; // of a file that goes
-    const int count = next.after > 0 ? 4 : 2;
-    const int more = match.hasCaptured(count) ? match.captured(count).toInt() - 1 : 0;
-    m_rows.append({RowKind::Heading, 0, 0, tr("Lines %1 to %2").arg(first).arg(first + more)});
+    // A deleted file has only old line numbers.
+    const int first = next.after > 0 ? next.after : next.before;
+    const int lengthGroup = next.after > 0 ? 4 : 2;
+    const int extraLineCount =
+        match.hasCaptured(lengthGroup) ? match.captured(lengthGroup).toInt() - 1 : 0;
+    m_rows.append(
+        {RowKind::Heading, 0, 0, tr("Lines %1 to %2").arg(first).arg(first + extraLineCount)});
     m_changes.append({-1, -1});
 }
 
@@ -152,7 +157,7 @@ void DiffView::addLine(QStringView line, Row &next)
         line.chop(1);
     m_rows.append({kind, kind == RowKind::Added ? 0 : next.before++,
                    kind == RowKind::Removed ? 0 : next.after++,
-                   withDots(line.sliced(1).toString())});
+                   withPasswordBullets(line.sliced(1).toString())});
 }
 
 void DiffView::markLines()
@@ -162,7 +167,7 @@ void DiffView::markLines()
         const Row &row = m_rows[i];
         if (row.kind == RowKind::Heading) {
             markRows(i, i, palette().color(QPalette::AlternateBase));
-            mark(i, 0, row.text.size(), palette().color(QPalette::AlternateBase));
+            markRange(i, 0, row.text.size(), palette().color(QPalette::AlternateBase));
             m_selections.last().format.setForeground(
                 secondaryTextColour(palette(), QPalette::Base));
         }
@@ -187,7 +192,7 @@ void DiffView::markLines()
     setExtraSelections(m_selections);
 }
 
-/// Removed lines stand before added ones; the first of each belong together, and so on.
+/// Highlights the changed words by pairing the nth removed line with the nth added line.
 void DiffView::markWords(int first, int end)
 {
     int middle = first;
@@ -195,14 +200,14 @@ void DiffView::markWords(int first, int end)
         ++middle;
     for (int i = 0; first + i < middle && middle + i < end; ++i) {
         const WordMarks marks = wordMarks(m_rows[first + i].text, m_rows[middle + i].text);
-        mark(first + i, marks.before.start, marks.before.length,
-             diffColour(DiffColour::RemovedWords, palette()));
-        mark(middle + i, marks.after.start, marks.after.length,
-             diffColour(DiffColour::AddedWords, palette()));
+        markRange(first + i, marks.before.start, marks.before.length,
+                  diffColour(DiffColour::RemovedWords, palette()));
+        markRange(middle + i, marks.after.start, marks.after.length,
+                  diffColour(DiffColour::AddedWords, palette()));
     }
 }
 
-/// Over the whole width, with all of their lines on the screen.
+/// Colours the rows from `first` to `last` across the full width, including wrapped lines.
 void DiffView::markRows(int first, int last, const QColor &colour)
 {
     QTextEdit::ExtraSelection selection;
@@ -216,7 +221,7 @@ void DiffView::markRows(int first, int last, const QColor &colour)
     m_selections.append(selection);
 }
 
-void DiffView::mark(int row, qsizetype start, qsizetype length, const QColor &colour)
+void DiffView::markRange(int row, qsizetype start, qsizetype length, const QColor &colour)
 {
     if (length == 0)
         return;
@@ -251,8 +256,8 @@ int DiffView::gutterWidth() const
 void DiffView::placeGutter()
 {
     setViewportMargins(gutterWidth(), 0, 0, 0);
-    const QRect inside = contentsRect();
-    m_gutter->setGeometry(inside.left(), inside.top(), gutterWidth(), inside.height());
+    const QRect contents = contentsRect();
+    m_gutter->setGeometry(contents.left(), contents.top(), gutterWidth(), contents.height());
 }
 
 void DiffView::paintGutter(const QRect &dirty) const
@@ -261,15 +266,15 @@ void DiffView::paintGutter(const QRect &dirty) const
     painter.fillRect(dirty, palette().color(QPalette::Base));
     painter.setFont(font());
     QTextBlock block = firstVisibleBlock();
-    QRectF place = blockBoundingGeometry(block).translated(contentOffset());
-    while (block.isValid() && place.top() <= dirty.bottom()) {
-        const int top = qRound(place.top());
-        const QRect row(0, top, m_gutter->width(), qRound(place.bottom()) - top);
+    QRectF blockRect = blockBoundingGeometry(block).translated(contentOffset());
+    while (block.isValid() && blockRect.top() <= dirty.bottom()) {
+        const int top = qRound(blockRect.top());
+        const QRect row(0, top, m_gutter->width(), qRound(blockRect.bottom()) - top);
         if (block.blockNumber() < m_rows.size())
             paintGutterRow(painter, row, block.blockNumber());
         block = block.next();
-        place =
-            QRectF(place.left(), place.bottom(), place.width(), blockBoundingRect(block).height());
+        blockRect = QRectF(blockRect.left(), blockRect.bottom(), blockRect.width(),
+                           blockBoundingRect(block).height());
     }
     painter.setPen(hairlineColour(palette(), QPalette::Base));
     const int edge = kBarWidth + 2 * numberWidth();

@@ -6,8 +6,8 @@
 
 namespace das {
 
-/// The difference of one file: coloured lines with marked words, and a gutter with old and new
-/// line numbers and signs. A bar marks the current change.
+/// Shows the diff of one file, with coloured lines and highlighted words. A gutter has the old and
+/// new line numbers, the plus and minus signs, and a bar beside the current change.
 class DiffView : public QPlainTextEdit {
     Q_OBJECT
 
@@ -15,14 +15,15 @@ public:
     explicit DiffView(QWidget *parent = nullptr);
 
     void show(const FileDiff &diff);
-    /// Instead of a difference: what to know about a file that is not text.
+    /// Shows `text` instead of a diff, for example to describe a binary file.
     void showNote(const QString &text);
 
     int changeCount() const { return int(m_changes.size()); }
-    /// From 0; -1 if there is none.
+    /// Returns the zero-based index of the current change, or -1 if there is none.
     int currentChange() const { return m_current; }
     void setCurrentChange(int change);
-    /// Goes to the change that holds that line of the new file, or the next one behind it.
+    /// Goes to the change that contains line `lineAfter` of the new file, or else to the next
+    /// change.
     void goToLine(int lineAfter);
 
 signals:
@@ -35,14 +36,14 @@ protected:
 
 private:
     enum class RowKind : quint8 { Heading, Context, Removed, Added };
-    /// A line on the screen.
+    /// One displayed line of the diff.
     struct Row {
         RowKind kind = RowKind::Context;
-        int before = 0; ///< line number in the old file; 0 where it has none
-        int after = 0;  ///< line number in the new file; 0 where it has none
+        int before = 0; ///< The line number in the old file, or 0 if there is none.
+        int after = 0;  ///< The line number in the new file, or 0 if there is none.
         QString text;
     };
-    /// First and last row of the changed lines of a hunk.
+    /// The first and last changed row of a hunk.
     struct Span {
         int first = 0;
         int last = 0;
@@ -53,12 +54,12 @@ private:
         return kind == RowKind::Removed || kind == RowKind::Added;
     }
     void setRows(const FileDiff &diff);
-    void addHeading(QStringView place, Row &next);
+    void addHeading(QStringView hunkHeader, Row &next);
     void addLine(QStringView line, Row &next);
     void markLines();
     void markWords(int first, int end);
     void markRows(int first, int last, const QColor &colour);
-    void mark(int row, qsizetype start, qsizetype length, const QColor &colour);
+    void markRange(int row, qsizetype start, qsizetype length, const QColor &colour);
     void applyFont();
     void placeGutter();
     int numberWidth() const;
@@ -69,7 +70,7 @@ private:
     QList<Row> m_rows;
     QList<Span> m_changes;
     QList<QTextEdit::ExtraSelection> m_selections;
-    QWidget *m_gutter; ///< in the viewport margin at the left
+    QWidget *m_gutter; ///< The gutter, which lies in the left viewport margin.
     int m_current = -1;
 };
 

@@ -14,16 +14,16 @@ PlannedChanges &PlannedChanges::of(PlanSession &session)
 
 PlannedChanges::PlannedChanges(PlanSession &session) : QObject(&session), m_session(session)
 {
-    connect(&session, &PlanSession::planChanged, this, &PlannedChanges::outdate);
+    connect(&session, &PlanSession::planChanged, this, &PlannedChanges::invalidate);
     connect(&session, &PlanSession::secretsChanged, this, [this] {
         m_replacements.removeIf([this](Secrets::iterator entry) {
             return m_session.secrets().value(entry.key()) != entry.value();
         });
-        outdate();
+        invalidate();
     });
     connect(&session, &PlanSession::fileStateChanged, this, [this] {
         if (m_planFile != m_session.filePath())
-            outdate();
+            invalidate();
     });
     connect(&m_watcher, &QFutureWatcherBase::finished, this, &PlannedChanges::finish);
 }
@@ -50,23 +50,23 @@ void PlannedChanges::request()
     if (input.plan.nodes.isEmpty())
         return setNotPossible({tr("Add nodes to the plan")}, u"nodes"_s);
     m_state = State::Running;
-    m_watcher.setFuture(previewLater(input, replacedPasswords()));
+    m_watcher.setFuture(computePreviewAsync(input, replacedPasswords()));
     emit changed();
 }
 
 void PlannedChanges::replacePassword(const QString &name)
 {
     m_replacements.insert(name, m_session.secrets().value(name));
-    outdate();
+    invalidate();
 }
 
 void PlannedChanges::keepPasswords()
 {
     m_replacements.clear();
-    outdate();
+    invalidate();
 }
 
-ClusterWork PlannedChanges::bundleWork() const
+ClusterWork PlannedChanges::bundleInput() const
 {
     ClusterWork work = workOf(m_session);
     if (m_state == State::Ready)
@@ -74,7 +74,7 @@ ClusterWork PlannedChanges::bundleWork() const
     return work;
 }
 
-void PlannedChanges::outdate()
+void PlannedChanges::invalidate()
 {
     if (m_state == State::Outdated)
         return;

@@ -22,11 +22,12 @@ public:
     /// Starts computing the changes if they are outdated.
     void request();
     /// Discards the changes. Call this when the files of the nodes may have changed.
-    void outdate();
+    void invalidate();
 
-    /// Lets the entered password `name` replace the one on the nodes, until it is edited again.
+    /// Makes the entered password `name` replace the password on the nodes, until the user edits it
+    /// again.
     void replacePassword(const QString &name);
-    /// Lets the nodes keep their passwords again.
+    /// Cancels all password replacements, so that the nodes keep their passwords.
     void keepPasswords();
     QStringList replacedPasswords() const { return m_replacements.keys(); }
 
@@ -35,7 +36,7 @@ public:
     const ClusterPreview &preview() const { return m_preview; }
     /// Returns the input for bundles or a deployment over SSH. If the state is not Ready, it has
     /// the passwords that the user has entered.
-    ClusterWork bundleWork() const;
+    ClusterWork bundleInput() const;
     /// Returns the reason for the state NotPossible.
     const Error &error() const { return m_error; }
     /// Returns the ID of the step on which the user can correct error(), such as "start".

@@ -30,7 +30,7 @@ ReviewPage::ReviewPage(PlanSession &session)
     setDiffShown(false);
     connect(m_diffButton, &QPushButton::clicked, this,
             [this] { setDiffShown(m_changesView->isHidden()); });
-    connect(&m_changes, &PlannedChanges::changed, this, &ReviewPage::followChanges);
+    connect(&m_changes, &PlannedChanges::changed, this, &ReviewPage::handlePendingChanges);
     connect(&session, &PlanSession::planReplaced, this, [this] { setDiffShown(false); });
 }
 
@@ -91,7 +91,7 @@ void ReviewPage::showEvent(QShowEvent *event)
 {
     PlanPage::showEvent(event);
     if (!event->spontaneous())
-        m_changes.outdate(); // Files may have been edited since the last review.
+        m_changes.invalidate(); // Files may have been edited since the last review.
     m_changes.request();
 }
 
@@ -106,7 +106,7 @@ QWidget *ReviewPage::createDriversRow()
     return row;
 }
 
-void ReviewPage::followChanges()
+void ReviewPage::handlePendingChanges()
 {
     using enum PlannedChanges::State;
     if (isVisible())

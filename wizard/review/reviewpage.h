@@ -30,7 +30,7 @@ protected:
 
 private:
     QWidget *createDriversRow();
-    void followChanges();
+    void handlePendingChanges();
     void setDiffShown(bool isShown);
 
     PlannedChanges &m_changes;

@@ -6,15 +6,15 @@ namespace das {
 
 namespace {
 
-bool isWord(QChar c)
+bool isWordCharacter(QChar c)
 {
     return c.isLetterOrNumber() || c == u'_';
 }
 
-/// Whether a word goes on across `at`.
-bool cutsWord(const QString &line, qsizetype at)
+/// Returns true if the position `at` lies inside a word.
+bool isInsideWord(const QString &line, qsizetype at)
 {
-    return at > 0 && at < line.size() && isWord(line[at - 1]) && isWord(line[at]);
+    return at > 0 && at < line.size() && isWordCharacter(line[at - 1]) && isWordCharacter(line[at]);
 }
 
 WordMark trimmedText(const QString &line)
@@ -30,21 +30,22 @@ WordMarks wordMarks(const QString &before, const QString &after)
 {
     if (before == after)
         return {};
-    const qsizetype shorter = std::min(before.size(), after.size());
+    const qsizetype shorterLength = std::min(before.size(), after.size());
     qsizetype prefix = 0;
-    while (prefix < shorter && before[prefix] == after[prefix])
+    while (prefix < shorterLength && before[prefix] == after[prefix])
         ++prefix;
     qsizetype suffix = 0;
-    while (suffix < shorter - prefix &&
+    while (suffix < shorterLength - prefix &&
            before[before.size() - suffix - 1] == after[after.size() - suffix - 1])
         ++suffix;
-    const qsizetype shared = prefix + suffix - std::min(prefix, trimmedText(before).start);
-    const qsizetype longer = std::max(before.trimmed().size(), after.trimmed().size());
-    if (shared * 3 < longer)
+    const qsizetype commonLength = prefix + suffix - std::min(prefix, trimmedText(before).start);
+    const qsizetype longerLength = std::max(before.trimmed().size(), after.trimmed().size());
+    if (commonLength * 3 < longerLength)
         return {trimmedText(before), trimmedText(after)};
-    while (cutsWord(before, prefix) || cutsWord(after, prefix))
+    while (isInsideWord(before, prefix) || isInsideWord(after, prefix))
         --prefix;
-    while (cutsWord(before, before.size() - suffix) || cutsWord(after, after.size() - suffix))
+    while (isInsideWord(before, before.size() - suffix) ||
+           isInsideWord(after, after.size() - suffix))
         --suffix;
     return {{prefix, before.size() - suffix - prefix}, {prefix, after.size() - suffix - prefix}};
 }

@@ -5,7 +5,7 @@
 
 namespace das {
 
-/// A stretch of a line.
+/// A highlighted range of characters in a line.
 struct WordMark {
     qsizetype start = 0;
     qsizetype length = 0;
@@ -20,8 +20,8 @@ struct WordMarks {
     bool operator==(const WordMarks &) const = default;
 };
 
-/// What differs between two lines, widened to whole words. Lines that share less than a third are
-/// marked as a whole, without the blanks around their text.
+/// Returns the range that differs between two lines, extended to whole words. If the lines have
+/// less than a third in common, their whole text is marked, without leading and trailing spaces.
 WordMarks wordMarks(const QString &before, const QString &after);
 
 } // namespace das
