@@ -40,9 +40,9 @@ ClusterKeys::ClusterKeys(PlanSession &session) : QObject(&session), m_session(se
         m_errorText.clear();
         m_isBusy = false;
     });
-    connect(&session, &PlanSession::planChanged, this, &ClusterKeys::followSession);
-    connect(&session, &PlanSession::secretsChanged, this, &ClusterKeys::followSession);
-    followSession();
+    connect(&session, &PlanSession::planChanged, this, &ClusterKeys::scheduleSurveyIfChanged);
+    connect(&session, &PlanSession::secretsChanged, this, &ClusterKeys::scheduleSurveyIfChanged);
+    scheduleSurveyIfChanged();
 }
 
 void ClusterKeys::createIfPending()
@@ -57,12 +57,13 @@ void ClusterKeys::createIfPending()
     const QString password = m_session.secrets().value(kKeystorePasswordName);
     if (!m_createdKeystore.isEmpty() &&
         hasJksPassword(readRegularFile(m_createdKeystore).value_or(QByteArray()), password))
-        enterInPlan(m_createdKeystore); // The user has undone the step that entered it.
+        // The keystore already exists, but the user has undone the edit that added it to the plan.
+        storeKeystoreInPlan(m_createdKeystore);
     else if (!m_session.filePath().isEmpty() && std::ranges::none_of(issues, isErrorOfNode))
-        provide(CertificateRenewal::Keep);
+        provideKeystore(CertificateRenewal::Keep);
 }
 
-void ClusterKeys::provide(CertificateRenewal renewal)
+void ClusterKeys::provideKeystore(CertificateRenewal renewal)
 {
     if (m_isBusy)
         return;
@@ -103,8 +104,8 @@ ClusterPlan ClusterKeys::resolvedPlan() const
     return plan;
 }
 
-/// Schedules a new survey if the keystore or its password has changed.
-void ClusterKeys::followSession()
+/// Schedules a new inspection if the keystore or its password has changed.
+void ClusterKeys::scheduleSurveyIfChanged()
 {
     const QString keystore = resolvedPlan().security.keystore;
     const QString password = m_session.secrets().value(kKeystorePasswordName);
@@ -142,21 +143,22 @@ void ClusterKeys::finish(const Result<KeyPair> &pair)
     } else if (m_session.plan().security.keystore == m_keystoreBeforeRun) {
         if (m_keystoreBeforeRun == kNewKeystore)
             m_createdKeystore = pair->keystore;
-        enterInPlan(pair->keystore);
+        storeKeystoreInPlan(pair->keystore);
         startSurvey();
     }
     emit changed();
 }
 
-/// Also saves the plan if it had no other changes, so that its file does not lose the keystore.
-void ClusterKeys::enterInPlan(const QString &keystore)
+/// Stores the path `keystore` in the plan. Also saves the plan if it had no other changes, so that
+/// the plan file does not lose the keystore.
+void ClusterKeys::storeKeystoreInPlan(const QString &keystore)
 {
     if (keystore == resolvedPlan().security.keystore)
         return;
     const bool wasSaved = !m_session.isModified() && !m_session.hasFileChangedOnDisk();
     m_session.update(tr("change of the keystore"),
                      [&keystore](ClusterPlan &plan) { plan.security.keystore = keystore; });
-    if (wasSaved) // After a failure, the window shows that the plan has unsaved changes.
+    if (wasSaved) // If saving fails, the window shows that the plan has unsaved changes.
         std::ignore = m_session.save(m_session.filePath());
 }
 

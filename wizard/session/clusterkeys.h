@@ -21,13 +21,15 @@ public:
     /// Returns the instance for `session`, creating it on first use. The session owns it.
     static ClusterKeys &of(PlanSession &session);
 
-    /// Starts provide() if the key pair is still to be created and the nodes have no errors.
+    /// Calls provideKeystore() if the key pair has not been created yet and the nodes have no
+    /// errors.
     void createIfPending();
-    /// Saves the password, starts provideKeyPair(), and enters the resulting keystore in the plan.
-    void provide(CertificateRenewal renewal);
+    /// Saves the keystore password, runs provideKeyPair() in a worker thread, and stores the path
+    /// of the resulting keystore in the plan.
+    void provideKeystore(CertificateRenewal renewal);
 
     bool isBusy() const { return m_isBusy; }
-    /// Returns why the last call of provide() has failed, or an empty string.
+    /// Returns why the last call of provideKeystore() has failed, or an empty string.
     const QString &errorText() const { return m_errorText; }
     /// Returns why the plan cannot be deployed yet, or an empty string.
     QString reasonNotReady() const;
@@ -39,17 +41,17 @@ private:
     explicit ClusterKeys(PlanSession &session);
     /// Returns the plan with the absolute path of its keystore.
     ClusterPlan resolvedPlan() const;
-    void followSession();
+    void scheduleSurveyIfChanged();
     void startSurvey();
     void startKeytool(CertificateRenewal renewal);
     void finish(const Result<KeyPair> &pair);
-    void enterInPlan(const QString &keystore);
+    void storeKeystoreInPlan(const QString &keystore);
 
     PlanSession &m_session;
     QString m_createdKeystore; ///< The keystore that was created for the open plan, if any.
     QString m_surveyedKeystore;
     QString m_surveyedPassword;
-    QString m_keystoreBeforeRun; ///< The plan's value when provide() was called.
+    QString m_keystoreBeforeRun; ///< The plan's keystore setting when provideKeystore() was called.
     QString m_errorText;
     bool m_isBusy = false;
     QTimer m_surveyTimer;

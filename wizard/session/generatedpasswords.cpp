@@ -34,16 +34,17 @@ GeneratedPasswords &GeneratedPasswords::of(PlanSession &session)
 
 GeneratedPasswords::GeneratedPasswords(PlanSession &session) : QObject(&session), m_session(session)
 {
-    connect(&session, &PlanSession::planChanged, this, &GeneratedPasswords::followPlan);
-    connect(&session, &PlanSession::fileStateChanged, this, &GeneratedPasswords::followFile);
+    connect(&session, &PlanSession::planChanged, this, &GeneratedPasswords::loadRequiredPasswords);
+    connect(&session, &PlanSession::fileStateChanged, this,
+            &GeneratedPasswords::saveAfterPlanSaved);
     connect(&session, &PlanSession::secretsChanged, this, &GeneratedPasswords::changed);
-    followPlan();
+    loadRequiredPasswords();
 }
 
 void GeneratedPasswords::setKeyring(Keyring &keyring)
 {
     m_keyring = &keyring;
-    for (const QString &name : std::as_const(m_names))
+    for (const QString &name : std::as_const(m_requiredNames))
         load(name, false);
 }
 
@@ -55,7 +56,8 @@ void GeneratedPasswords::generate(const QString &name)
 
 void GeneratedPasswords::save()
 {
-    saveThenCall([](const Result<> & /*result*/) {}); // storageText() reports a failure.
+    // The result is ignored here, because storageText() reports a failure.
+    saveThenCall([](const Result<> & /*result*/) {});
 }
 
 void GeneratedPasswords::saveThenCall(const std::function<void(const Result<> &)> &onDone)
@@ -72,7 +74,7 @@ void GeneratedPasswords::saveThenCall(const std::function<void(const Result<> &)
         const Result<> result =
             isInKeyring ? Result<>() : saveSecretBeside(m_planFile, name, password);
         if (result)
-            m_saved.insert(name, {password, isInKeyring});
+            m_savedPasswords.insert(name, {password, isInKeyring});
         m_errorText = result ? QString() : result.error().text();
         emit changed();
         if (result)
@@ -80,10 +82,12 @@ void GeneratedPasswords::saveThenCall(const std::function<void(const Result<> &)
         else
             onDone(result);
     };
-    // The file takes precedence over the keyring, so a password that it contains must stay there.
+    // The secrets file takes precedence over the keyring, so a password that the file contains must
+    // be updated there.
     if (m_keyring == nullptr || readSecretsBeside(m_planFile).value_or(Secrets()).contains(name))
         return finish({});
-    m_keyring->write(generatedPasswordKey(m_planFile, name), password, forThisPlan(finish));
+    m_keyring->write(generatedPasswordKey(m_planFile, name), password,
+                     guardedByCurrentPlan(finish));
 }
 
 QString GeneratedPasswords::storageText(const QString &name) const
@@ -93,7 +97,7 @@ QString GeneratedPasswords::storageText(const QString &name) const
         isWrongForKeystore(m_session, m_session.secrets().value(name)))
         return tr("This password does not open the keystore, so it is not saved.");
     if (hasPassword && !unsavedNames().contains(name))
-        return m_saved.value(name).isInKeyring
+        return m_savedPasswords.value(name).isInKeyring
                    ? tr("The password is saved in the keyring, not in the plan.")
                    : tr("The password is saved in %1, which only you can read.")
                          .arg(secretsFileBeside(m_planFile));
@@ -105,21 +109,21 @@ QString GeneratedPasswords::storageText(const QString &name) const
                             "has, or generate one for a new cluster.");
 }
 
-/// Loads the passwords that the plan has begun to need. The administrator's password is generated
-/// for a new plan and when the user turns it on, but not for a plan that was opened or imported,
-/// whose cluster may already have one.
-void GeneratedPasswords::followPlan()
+/// Loads the passwords that the plan newly requires. The administrator password is generated for a
+/// new plan, or when the user enables that option. It is not generated for an opened or imported
+/// plan, whose cluster may already have one.
+void GeneratedPasswords::loadRequiredPasswords()
 {
     const bool isOtherPlan =
         std::exchange(m_planId, m_session.openPlanId()) != m_session.openPlanId();
     if (isOtherPlan) {
         m_planFile = m_session.filePath();
-        m_names.clear();
-        m_saved.clear();
+        m_requiredNames.clear();
+        m_savedPasswords.clear();
         m_errorText.clear();
     }
     const QStringList names = generatedPasswordNames(m_session.plan());
-    const QStringList previousNames = std::exchange(m_names, names);
+    const QStringList previousNames = std::exchange(m_requiredNames, names);
     if (previousNames.contains(kAdminPasswordName) && !names.contains(kAdminPasswordName))
         m_session.setSecret(kAdminPasswordName, std::nullopt);
     for (const QString &name : names) {
@@ -128,57 +132,58 @@ void GeneratedPasswords::followPlan()
     }
 }
 
-void GeneratedPasswords::followFile()
+void GeneratedPasswords::saveAfterPlanSaved()
 {
     if (m_planId != m_session.openPlanId() || m_session.isModified())
         return;
     if (std::exchange(m_planFile, m_session.filePath()) != m_session.filePath())
-        m_saved.clear();
+        m_savedPasswords.clear();
     save();
 }
 
 void GeneratedPasswords::load(const QString &name, bool generatesIfAbsent)
 {
-    const Result<Secrets> inFile = readSecretsBeside(m_planFile);
-    if (!inFile) {
-        m_errorText = inFile.error().text();
+    const Result<Secrets> fileSecrets = readSecretsBeside(m_planFile);
+    if (!fileSecrets) {
+        m_errorText = fileSecrets.error().text();
         emit changed();
         return;
     }
-    if (inFile->contains(name))
-        return useSaved(name, {inFile->value(name), false});
+    if (fileSecrets->contains(name))
+        return applySavedPassword(name, {fileSecrets->value(name), false});
     const auto finish = [this, name, generatesIfAbsent](const KeyringReply &reply) {
         if (reply.kind == KeyringReply::Done)
-            useSaved(name, {reply.password, true});
+            applySavedPassword(name, {reply.password, true});
         else if (generatesIfAbsent && reply.kind != KeyringReply::Denied &&
-                 m_names.contains(name) && !m_session.secrets().contains(name))
+                 m_requiredNames.contains(name) && !m_session.secrets().contains(name))
             generate(name);
     };
     if (m_keyring == nullptr || m_planFile.isEmpty())
         return finish({});
-    m_keyring->read(generatedPasswordKey(m_planFile, name), forThisPlan(finish));
+    m_keyring->read(generatedPasswordKey(m_planFile, name), guardedByCurrentPlan(finish));
 }
 
-void GeneratedPasswords::useSaved(const QString &name, const SavedPassword &saved)
+void GeneratedPasswords::applySavedPassword(const QString &name, const SavedPassword &saved)
 {
-    m_saved.insert(name, saved);
-    if (m_names.contains(name) && !m_session.secrets().contains(name))
+    m_savedPasswords.insert(name, saved);
+    if (m_requiredNames.contains(name) && !m_session.secrets().contains(name))
         m_session.setSecret(name, saved.password);
     emit changed();
 }
 
 QStringList GeneratedPasswords::unsavedNames() const
 {
-    QStringList names = m_names;
+    QStringList names = m_requiredNames;
     names.removeIf([this](const QString &name) {
         const QString password = m_session.secrets().value(name);
-        return password.isEmpty() || password == m_saved.value(name).password ||
+        return password.isEmpty() || password == m_savedPasswords.value(name).password ||
                (name == kKeystorePasswordName && isWrongForKeystore(m_session, password));
     });
     return names;
 }
 
-Keyring::ReplyCallback GeneratedPasswords::forThisPlan(const Keyring::ReplyCallback &onReply)
+Keyring::ReplyCallback
+GeneratedPasswords::guardedByCurrentPlan(const Keyring::ReplyCallback &onReply)
 {
     return [self = QPointer(this), planId = m_planId, planFile = m_planFile,
             onReply](const KeyringReply &reply) {

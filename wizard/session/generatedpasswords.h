@@ -46,21 +46,22 @@ private:
     };
 
     explicit GeneratedPasswords(PlanSession &session);
-    void followPlan();
-    void followFile();
+    void loadRequiredPasswords();
+    void saveAfterPlanSaved();
     void load(const QString &name, bool generatesIfAbsent);
-    void useSaved(const QString &name, const SavedPassword &saved);
+    void applySavedPassword(const QString &name, const SavedPassword &saved);
     QStringList unsavedNames() const;
     /// Returns a callback that calls `onReply` unless another plan file has been opened since.
-    Keyring::ReplyCallback forThisPlan(const Keyring::ReplyCallback &onReply);
+    Keyring::ReplyCallback guardedByCurrentPlan(const Keyring::ReplyCallback &onReply);
 
     PlanSession &m_session;
     Keyring *m_keyring = nullptr;
-    QString m_planId;    ///< The plan to which the following members refer.
-    QString m_planFile;  ///< The plan file for which the passwords in m_saved were saved.
-    QStringList m_names; ///< The names of the passwords that the plan needs.
-    QMap<QString, SavedPassword> m_saved;
-    QString m_errorText; ///< Why the secrets file could not be read or written, or empty.
+    QString m_planId;            ///< The ID of the open plan, to which the following members refer.
+    QString m_planFile;          ///< The plan file for which the passwords in m_saved were saved.
+    QStringList m_requiredNames; ///< The names of the passwords that the plan needs.
+    QMap<QString, SavedPassword> m_savedPasswords;
+    /// The reason why the secrets file could not be read or written. Empty if there is no error.
+    QString m_errorText;
 };
 
 } // namespace das

@@ -59,8 +59,8 @@ Secrets updateDatabasePasswordKeys(Secrets secrets, const ClusterPlan &before,
     return secrets;
 }
 
-/// Returns a cluster domain for a cluster name, because clusters in one network need different
-/// ones.
+/// Returns a cluster domain that is derived from `clusterName`. Clusters in the same network need
+/// different domains.
 QString domainForName(const QString &clusterName)
 {
     static const QRegularExpression invalidCharacters(u"[^a-z0-9.]+"_s);
@@ -81,7 +81,7 @@ qsizetype indexOfNodeWithFile(const ClusterPlan &plan, const QString &file)
     return node == plan.nodes.end() ? -1 : node - plan.nodes.begin();
 }
 
-/// Replaces the advice to run a command by the way in which the window does the same.
+/// Replaces a fix that tells the user to run a command with the equivalent action in the window.
 Fix fixForWindow(const Fix &fix)
 {
     if (fix.label.contains("--fetch-jars"_L1))
@@ -170,7 +170,7 @@ const QList<Issue> &PlanSession::issues() const
 {
     if (!m_isIssueCacheValid && !m_isValidationDeferred) {
         m_issues = validate(m_plan, profile(), m_packSurveys);
-        // ClusterKeys creates a pending key pair without the user's help.
+        // A pending key pair is not reported, because ClusterKeys creates it automatically.
         m_issues.removeIf([](const Issue &issue) { return issue.id == "keystore.pending"_L1; });
         for (Issue &issue : m_issues)
             issue.fix = fixForWindow(issue.fix);
@@ -187,10 +187,10 @@ const QList<Issue> &PlanSession::issues() const
 
 QList<Issue> PlanSession::allIssues() const
 {
-    QList<Issue> all = issues() + importIssues() + m_testIssues;
-    std::stable_sort(all.begin(), all.end(),
+    QList<Issue> combinedIssues = issues() + importIssues() + m_testIssues;
+    std::stable_sort(combinedIssues.begin(), combinedIssues.end(),
                      [](const Issue &a, const Issue &b) { return a.severity > b.severity; });
-    return all;
+    return combinedIssues;
 }
 
 QList<Issue> PlanSession::importIssues() const
@@ -198,11 +198,11 @@ QList<Issue> PlanSession::importIssues() const
     const auto valueIn = [](const ClusterPlan &plan, const Issue &issue) {
         return valueAt(plan, issue.where).value_or(PlanValue()).value;
     };
-    QList<Issue> current;
+    QList<Issue> remainingIssues;
     for (Issue issue : m_importIssues) {
         if (valueIn(m_plan, issue) != valueIn(m_importedPlan, issue))
             continue;
-        // The issue is about the files of one node, even if all nodes share the setting.
+        // Show the issue at the node whose files it concerns, even if all nodes share the setting.
         if (const qsizetype index = indexOfNodeWithFile(m_importedPlan, issue.place.file);
             index >= 0) {
             const NodePlan *node = m_plan.node(m_importedPlan.nodes[index].id);
@@ -210,9 +210,9 @@ QList<Issue> PlanSession::importIssues() const
                 continue;
             issue.where = u"nodes/%1/id"_s.arg(node - m_plan.nodes.constData());
         }
-        current.append(issue);
+        remainingIssues.append(issue);
     }
-    return current;
+    return remainingIssues;
 }
 
 void PlanSession::setImportIssues(const QList<Issue> &issues)
@@ -254,12 +254,12 @@ void PlanSession::resumeValidation()
 
 QList<Issue> PlanSession::issuesForSettings(const QStringList &settingPrefixes) const
 {
-    QList<Issue> found;
+    QList<Issue> matchingIssues;
     for (const Issue &issue : issues()) {
         if (matchesAnySettingPrefix(issue.where, settingPrefixes))
-            found.append(issue);
+            matchingIssues.append(issue);
     }
-    return found;
+    return matchingIssues;
 }
 
 void PlanSession::applyFix(const Issue &issue)
@@ -318,9 +318,9 @@ QString PlanSession::name() const
 
 void PlanSession::rename(const QString &clusterName)
 {
-    const auto change = [&, namesDomain = canNameDomain()](ClusterPlan &plan) {
+    const auto change = [&, derivesDomain = canDeriveDomain()](ClusterPlan &plan) {
         plan.name = clusterName;
-        if (namesDomain)
+        if (derivesDomain)
             plan.cluster.domain = domainForName(clusterName);
     };
     update(tr("change of the cluster name"), change, u"name"_s);
@@ -402,7 +402,7 @@ Result<> PlanSession::open(const QString &path)
 Result<> PlanSession::save(const QString &path)
 {
     const QString absolutePath = QFileInfo(path).absoluteFilePath();
-    if (m_filePath.isEmpty() && m_plan.name.isEmpty() && canNameDomain())
+    if (m_filePath.isEmpty() && m_plan.name.isEmpty() && canDeriveDomain())
         update(tr("domain named after the plan"), [&path](ClusterPlan &plan) {
             plan.cluster.domain = domainForName(QFileInfo(path).completeBaseName());
         });
@@ -430,9 +430,9 @@ Result<> PlanSession::save(const QString &path)
     return {};
 }
 
-/// Returns false if the user has changed the cluster domain, or has visited the Deploy page and so
-/// may have deployed it.
-bool PlanSession::canNameDomain() const
+/// Returns true if the cluster domain may still be derived from the name. This is false once the
+/// user has edited the domain, or has visited the Deploy page and so may have deployed it.
+bool PlanSession::canDeriveDomain() const
 {
     return !isVisited(u"write"_s) && m_plan.cluster.domain == domainForName(m_plan.name);
 }
@@ -492,8 +492,8 @@ void PlanSession::fillInDiscoveredJars()
     if (!isNew() || m_packSurveys.jars.discoveredJars.isEmpty())
         return;
     const QStringList previouslyEmptyJarKeys = emptyJarSettingKeys(m_plan);
-    const QList<Issue> found = issues() + missingValueIssues();
-    for (const Issue &issue : found) {
+    const QList<Issue> currentIssues = issues() + missingValueIssues();
+    for (const Issue &issue : currentIssues) {
         if (!issue.fix.apply || !previouslyEmptyJarKeys.contains(issue.where) ||
             m_clearedJarKeys.contains(issue.where))
             continue;

@@ -49,17 +49,18 @@ public:
     /// Returns the validation issues, errors first. In a new plan, issues about fields that the
     /// user has not filled in yet are left out; missingValueIssues() returns those.
     const QList<Issue> &issues() const;
-    /// Returns the list from which every count and icon is made: issues(), importIssues() and the
+    /// Returns all issues that the window counts and marks: issues(), importIssues() and the
     /// results of the connection tests, with errors first. Only errors in issues() block a
     /// deployment, because the others describe the nodes or the view from this computer.
     QList<Issue> allIssues() const;
     /// Returns the issues that the import has found in the files of the nodes, except for those
     /// whose setting has been edited since.
     QList<Issue> importIssues() const;
-    /// Stores the import's own issues from `issues`. A deployment passes an empty list.
+    /// Stores those `issues` that the import itself has reported. A deployment clears them by
+    /// passing an empty list.
     void setImportIssues(const QList<Issue> &issues);
-    /// Stores the failures and warnings of the connection tests. ConnectionTests announces the
-    /// change.
+    /// Stores the failures and warnings of the connection tests. No signal is emitted;
+    /// ConnectionTests::changed() reports the change.
     void setTestIssues(const QList<Issue> &issues) { m_testIssues = issues; }
     /// Returns the issues about required fields of a new plan that are still empty. They are kept
     /// apart from the other issues, so that a new plan does not start out full of errors.
@@ -156,7 +157,7 @@ private:
     void setPlan(const ClusterPlan &plan);
     void recordNonEmptySettings();
     void fillInDiscoveredJars();
-    bool canNameDomain() const;
+    bool canDeriveDomain() const;
     bool isMissingValueIssue(const Issue &issue) const;
     void setPackSurveys(const PackSurveys &packs);
 
@@ -166,8 +167,8 @@ private:
     QUndoStack m_undoStack;
     QString m_filePath;
     QString m_openPlanId;
-    QByteArray
-        m_savedFileContent; ///< The content of the plan file when it was last read or written.
+    /// The content of the plan file when it was last read or written.
+    QByteArray m_savedFileContent;
     QDateTime m_savedAt;
     QSet<QString> m_visitedStepIds;
     bool m_areAllStepsVisited = false;

@@ -68,8 +68,8 @@ private:
     PlanSession &m_session;
     Keyring *m_keyring = nullptr;
     bool m_isKeyringAvailable = false;
-    QMap<QString, KeyringEntry>
-        m_entriesByPasswordName; ///< The keyring state of each password, by password name.
+    /// The keyring state of each password, by password name.
+    QMap<QString, KeyringEntry> m_entriesByPasswordName;
     QTimer m_lookupTimer;
 };
 

@@ -63,19 +63,20 @@ void SandboxRun::stop()
 void SandboxRun::runInThread(QPromise<void> &promise, int runNumber, const QString &folder,
                              const QString &pack)
 {
-    const auto post = [this, runNumber](const std::function<void()> &report) {
+    const auto postToGuiThread = [this, runNumber](const std::function<void()> &report) {
         QMetaObject::invokeMethod(this, [this, runNumber, report] {
             if (runNumber == m_runNumber)
                 report();
         });
     };
-    const auto reportStep = [this, &post](const QString &step) {
-        post([this, step] { setState(State::Starting, step); });
+    const auto reportStep = [this, &postToGuiThread](const QString &step) {
+        postToGuiThread([this, step] { setState(State::Starting, step); });
     };
     Sandbox sandbox({folder, pack, reportStep, [&promise] { return promise.isCanceled(); }});
     if (const Result<> started = sandbox.start(); !started)
-        return post([this, reason = started.error().text()] { setState(State::Failed, reason); });
-    post([this, work = sandbox.work(), containsServer = sandbox.packContainsServer()] {
+        return postToGuiThread(
+            [this, reason = started.error().text()] { setState(State::Failed, reason); });
+    postToGuiThread([this, work = sandbox.work(), containsServer = sandbox.packContainsServer()] {
         m_planFile = work.planFile;
         m_secrets = work.secrets;
         m_packContainsServer = containsServer;
@@ -84,7 +85,7 @@ void SandboxRun::runInThread(QPromise<void> &promise, int runNumber, const QStri
     });
     while (!promise.isCanceled()) {
         if (const Result<> running = sandbox.checkServers(); !running)
-            return post(
+            return postToGuiThread(
                 [this, reason = running.error().text()] { setState(State::Failed, reason); });
         QThread::msleep(100);
     }

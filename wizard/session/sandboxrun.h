@@ -21,8 +21,8 @@ public:
         Stopped,
         Starting,
         Failed,
-        Ready, ///< The servers run, but the session still has another plan.
-        Open,  ///< The servers run, and the session has the sandbox's plan.
+        Ready, ///< The servers are running, but the session still has another plan.
+        Open,  ///< The servers are running, and the session has the sandbox's plan.
     };
 
     /// Returns the session's object, which is created on first use.
@@ -58,9 +58,11 @@ private:
     QString m_planFile;
     Secrets m_secrets;
     bool m_packContainsServer = false;
-    int m_runNumber = 0; ///< Increases with each stop, so that late reports can be ignored.
+    /// The number of the current run. Each stop increments it, so that late reports can be ignored.
+    int m_runNumber = 0;
     QFuture<void> m_run;
-    QThreadPool m_threadPool; ///< Has one thread, so a start waits until the last run has stopped.
+    /// The pool has one thread, so a start waits until the previous run has stopped.
+    QThreadPool m_threadPool;
 };
 
 } // namespace das
