@@ -17,13 +17,13 @@ namespace das {
 
 namespace {
 
-constexpr qreal kTableWidth = 120; // x
-constexpr qreal kTableHeight = 9;  // G
+constexpr qreal kImportIssuesWidthChars = 120; // The width is in average characters.
+constexpr qreal kImportIssuesHeightLines = 9;  // The height is in text lines.
 constexpr int kMaxTableRows = 6;
 
 } // namespace
 
-QString countsOf(const QList<Issue> &issues)
+QString importIssueCountsText(const QList<Issue> &issues)
 {
     const IssueCounts counts = countIssues(issues);
     QStringList parts{countsText(counts)};
@@ -38,22 +38,22 @@ ImportIssues::ImportIssues(QWidget *host)
       m_title(newHeading({})),
       m_counts(new SecondaryLabel),
       m_list(new IssuesView(u"readingList"_s, tr("Import results"))),
-      m_fix(newButton({}, u"readingFixButton"_s)),
+      m_fixButton(newButton({}, u"readingFixButton"_s)),
       m_unmanagedPart(createUnmanagedPart())
 {
     setObjectName(u"readingFindings"_s);
     setAccessibleName(m_list->accessibleName());
     m_title->setObjectName(u"readingTitle"_s);
-    m_list->setMinimumHeight(Grid(this).lines(kTableHeight));
+    m_list->setMinimumHeight(Grid(this).lines(kImportIssuesHeightLines));
     auto *layout = newLayout<QVBoxLayout>(content());
     layout->addWidget(m_title);
     layout->addWidget(m_counts);
     layout->addWidget(m_list, 1);
-    layout->addWidget(m_fix, 0, Qt::AlignLeading);
+    layout->addWidget(m_fixButton, 0, Qt::AlignLeading);
     layout->addWidget(m_unmanagedPart, 1);
     connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this,
-            &ImportIssues::showFix);
-    connect(m_fix, &QPushButton::clicked, this,
+            &ImportIssues::updateFixButton);
+    connect(m_fixButton, &QPushButton::clicked, this,
             [this] { emit fixRequested(Issue(m_issues[m_list->currentIndex().row()])); });
     layout->addLayout(buildFooter());
     connect(m_list, &IssuesView::chosen, this, [this](const QString &where) {
@@ -84,54 +84,57 @@ QWidget *ImportIssues::createUnmanagedPart()
 
 QLayout *ImportIssues::buildFooter()
 {
-    QPushButton *copy = newButton(tr("C&opy all"), u"copyReadingButton"_s, u"copy"_s);
-    connect(copy, &QPushButton::clicked, this, &ImportIssues::copyAll);
-    QPushButton *close = newButton(tr("Close"), u"closeReadingButton"_s);
-    connect(close, &QPushButton::clicked, this, &ImportIssues::closeAndReturnFocus);
-    QPushButton *review = newButton(tr("&Review"), u"readingReviewButton"_s);
-    connect(review, &QPushButton::clicked, this, [this] {
+    QPushButton *copyButton = newButton(tr("C&opy all"), u"copyReadingButton"_s, u"copy"_s);
+    connect(copyButton, &QPushButton::clicked, this, &ImportIssues::copyAll);
+    QPushButton *closeButton = newButton(tr("Close"), u"closeReadingButton"_s);
+    connect(closeButton, &QPushButton::clicked, this, &ImportIssues::closeAndReturnFocus);
+    QPushButton *reviewButton = newButton(tr("&Review"), u"readingReviewButton"_s);
+    connect(reviewButton, &QPushButton::clicked, this, [this] {
         closeAndReturnFocus();
         emit reviewRequested();
     });
     auto *footer = newLayout<QHBoxLayout>();
-    footer->addWidget(copy);
+    footer->addWidget(copyButton);
     footer->addStretch(1);
-    footer->addWidget(close);
-    footer->addWidget(review);
+    footer->addWidget(closeButton);
+    footer->addWidget(reviewButton);
     return footer;
 }
 
 void ImportIssues::openFor(const ImportedCluster &cluster, QWidget *anchor)
 {
     m_title->setText(tr("%n nodes imported", nullptr, static_cast<int>(cluster.plan.nodes.size())));
-    m_counts->setText(tr("%1. Check the plan, then save it.").arg(countsOf(cluster.issues)));
+    m_counts->setText(
+        tr("%1. Check the plan, then save it.").arg(importIssueCountsText(cluster.issues)));
     QList<IssueRow> rows;
     for (Issue issue : cluster.issues) {
-        issue.message = namingPages(issue.message);
-        issue.fix.label = namingPages(issue.fix.label);
+        issue.message = replaceCommandsWithPageNames(issue.message);
+        issue.fix.label = replaceCommandsWithPageNames(issue.fix.label);
         rows.append(toIssueRow(issue));
     }
     m_issues = cluster.issues;
-    QSizePolicy policy = m_fix->sizePolicy(); // the list must not jump from row to row
+    // The hidden fix button keeps its space, so that the list does not resize when the selection
+    // changes.
+    QSizePolicy policy = m_fixButton->sizePolicy();
     policy.setRetainSizeWhenHidden(
         std::ranges::any_of(m_issues, [](const Issue &issue) { return bool(issue.fix.apply); }));
-    m_fix->setSizePolicy(policy);
+    m_fixButton->setSizePolicy(policy);
     m_list->setRows(rows);
     m_list->selectFirstIssue();
-    showFix();
+    updateFixButton();
     m_list->setVisible(!rows.isEmpty());
     QList<ImportSummaryRow> unmanaged = cluster.settings;
     unmanaged.removeIf([](const ImportSummaryRow &row) { return row.isPlanned; });
     m_unmanagedSettings->setRows(unmanaged);
     m_unmanagedPart->setVisible(!unmanaged.isEmpty());
-    openAt(anchor, Grid(this).chars(kTableWidth));
+    openAt(anchor, Grid(this).chars(kImportIssuesWidthChars));
 }
 
-void ImportIssues::showFix()
+void ImportIssues::updateFixButton()
 {
     const Fix fix = m_issues.value(m_list->currentIndex().row()).fix;
-    setFixButtonText(*m_fix, fix.label);
-    m_fix->setVisible(bool(fix.apply));
+    setFixButtonText(*m_fixButton, fix.label);
+    m_fixButton->setVisible(bool(fix.apply));
 }
 
 void ImportIssues::copyAll() const

@@ -12,8 +12,8 @@ class IssuesView;
 template <typename Row>
 class RowsModel;
 
-/// "2 errors, 1 warning, 1 hint", or that nothing was found.
-QString countsOf(const QList<Issue> &issues);
+/// Returns a text such as "2 errors, 1 warning, 1 hint", or "no issues".
+QString importIssueCountsText(const QList<Issue> &issues);
 
 /// Shows the issues of an import, and the settings that it has found but that a plan does not
 /// manage.
@@ -26,7 +26,7 @@ public:
     void openFor(const ImportedCluster &cluster, QWidget *anchor);
 
 signals:
-    /// The user wants to see the field of that key of the plan.
+    /// Emitted when the user wants to go to the field of the plan key `where`.
     void activated(const QString &where);
     void fixRequested(const das::Issue &issue);
     void reviewRequested();
@@ -35,13 +35,13 @@ private:
     QWidget *createUnmanagedPart();
     QLayout *buildFooter();
     void copyAll() const;
-    void showFix();
+    void updateFixButton();
 
     QLabel *m_title;
     QLabel *m_counts;
     IssuesView *m_list;
-    QList<Issue> m_issues; ///< one for each of its rows
-    QPushButton *m_fix;
+    QList<Issue> m_issues; ///< The issue of each row in m_list.
+    QPushButton *m_fixButton;
     RowsModel<ImportSummaryRow> *m_unmanagedSettings = nullptr;
     QWidget *m_unmanagedPart;
 };

@@ -11,43 +11,43 @@ namespace das {
 
 namespace {
 
-/// One box: where it stands and whose colours its stripe has.
+/// A node in the miniature: its grid position, and the roles that colour its stripe.
 struct Box {
     int column;
     int row;
     Roles roles;
 };
 
-QList<Box> boxesOf(Pattern pattern)
+QList<Box> patternBoxes(Pattern pattern)
 {
-    const Roles all = Role::Receiver | Role::Indexer | Role::Analyzer | Role::Dashboard;
+    const Roles everyRole = Role::Receiver | Role::Indexer | Role::Analyzer | Role::Dashboard;
     switch (pattern) {
     case Pattern::FullyDistributed:
         return {{0, 0, Role::Receiver}, {0, 1, Role::Receiver}, {1, 0, Role::Analyzer},
                 {1, 1, Role::Analyzer}, {2, 0, Role::Indexer},  {2, 1, Role::Indexer},
                 {3, 0, Role::Dashboard}};
     case Pattern::MinimumHa:
-        return {{0, 0, all}, {1, 0, all}};
+        return {{0, 0, everyRole}, {1, 0, everyRole}};
     case Pattern::Custom:
         break;
     }
     return {{0, 0, {}}, {1, 0, {}}, {1, 1, {}}, {2, 0, {}}};
 }
 
-// In G.
+// The following sizes are in text lines; see Grid::lines().
 constexpr qreal kBoxWidth = 2.15;
 constexpr qreal kColumnPitch = 2.74;
 constexpr qreal kTopGap = 0.4;
 constexpr qreal kBoxRadius = 1.0 / 6;
 
-QRectF rectOf(const Box &box, const Grid &grid)
+QRectF patternBoxRect(const Box &box, const Grid &grid)
 {
     const QPointF corner(box.column * grid.lines(kColumnPitch) + 0.5,
                          grid.lines(kTopGap) + box.row * grid.lines(1.52) + 0.5);
     return {corner, QSizeF(grid.lines(kBoxWidth), grid.lines(1.1))};
 }
 
-/// The stripe of a node with several roles has one band for each of them.
+/// Paints the stripe of a node's box, with one coloured band for each role.
 void paintStripe(QPainter &painter, const QRectF &box, const Grid &grid, Roles roles,
                  const QPalette &palette)
 {
@@ -87,26 +87,26 @@ void PatternPicture::paintEvent(QPaintEvent * /*event*/)
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     const Grid grid(this);
-    const QList<Box> boxes = boxesOf(m_pattern);
+    const QList<Box> boxes = patternBoxes(m_pattern);
     const QColor line = mixColours(palette().color(QPalette::Active, QPalette::Base),
                                    palette().color(QPalette::Active, QPalette::Text), 0.27);
     painter.setPen(line);
-    const qreal bus = height() - 0.5;
+    const qreal networkLineY = height() - 0.5;
     qreal first = width();
     qreal last = 0;
     for (const Box &box : boxes) {
-        const qreal x = qRound(rectOf(box, grid).center().x()) + 0.5;
-        painter.drawLine(QPointF(x, rectOf(box, grid).bottom()), QPointF(x, bus));
+        const qreal x = qRound(patternBoxRect(box, grid).center().x()) + 0.5;
+        painter.drawLine(QPointF(x, patternBoxRect(box, grid).bottom()), QPointF(x, networkLineY));
         first = std::min(first, x);
         last = std::max(last, x);
     }
-    painter.drawLine(QPointF(first, bus), QPointF(last, bus));
+    painter.drawLine(QPointF(first, networkLineY), QPointF(last, networkLineY));
     const qreal radius = grid.lines(kBoxRadius);
     QPen edge(checkBoxBorderColour(palette()));
     if (m_pattern == Pattern::Custom)
         edge.setStyle(Qt::DashLine);
     for (const Box &box : boxes) {
-        const QRectF rect = rectOf(box, grid);
+        const QRectF rect = patternBoxRect(box, grid);
         painter.setPen(Qt::NoPen);
         painter.setBrush(palette().color(QPalette::Active, QPalette::Base));
         painter.drawRoundedRect(rect, radius, radius);

@@ -20,7 +20,7 @@ namespace das {
 
 namespace {
 
-/// Versions of one product, and under which heading people look for it.
+/// A product with all its versions, and the heading under which the combo box lists it.
 struct ProductFamily {
     QLatin1StringView idPrefix;
     const char *name;
@@ -41,8 +41,8 @@ constexpr std::array kFamilies{
                   QT_TRANSLATE_NOOP("das::ProductChoice", "Enterprise Integrator Analytics"),
                   QT_TRANSLATE_NOOP("das::ProductChoice", "Part of Enterprise Integrator")}};
 
-/// The ids of a family's versions, newest first.
-QStringList versionsOf(const QString &idPrefix)
+/// Returns the profile IDs that start with `idPrefix`, newest version first.
+QStringList profileIdsWithPrefix(const QString &idPrefix)
 {
     QStringList ids;
     for (const ProductProfile &profile : builtInProfiles()) {
@@ -52,7 +52,7 @@ QStringList versionsOf(const QString &idPrefix)
     return ids;
 }
 
-/// What can be chosen stands a little behind its heading.
+/// Indents the products below their headings in the combo box.
 class FamilyDelegate : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
@@ -94,12 +94,13 @@ QStandardItemModel *newFamilyModel(QObject *parent)
 
 ProductChoice::ProductChoice(PlanSession &session)
     : m_session(session),
-      m_family(new QComboBox),
-      m_version(new QComboBox)
+      m_productCombo(new QComboBox),
+      m_versionCombo(new QComboBox)
 {
     const Grid grid(this);
     auto *row = newLayout<QHBoxLayout>(this, 2.0 / 3);
-    const auto add = [&](const QString &text, QComboBox *combo, const QString &name, int width) {
+    const auto addComboBox = [&](const QString &text, QComboBox *combo, const QString &name,
+                                 int width) {
         auto *label = new QLabel(text);
         label->setBuddy(combo);
         combo->setObjectName(name);
@@ -107,18 +108,19 @@ ProductChoice::ProductChoice(PlanSession &session)
         row->addWidget(label);
         row->addWidget(combo);
     };
-    add(tr("Pro&duct"), m_family, u"productCombo"_s, 40);
-    add(tr("&Version"), m_version, u"versionCombo"_s, 16);
-    m_family->setModel(newFamilyModel(m_family));
-    m_family->setItemDelegate(new FamilyDelegate(m_family));
-    m_family->setMaxVisibleItems(m_family->count());
-    setHelp(*m_family, tr("The product on the nodes. It determines which files change and which "
-                          "deployment patterns are available."));
-    setHelp(*m_version, tr("The version that is installed on the nodes."));
+    addComboBox(tr("Pro&duct"), m_productCombo, u"productCombo"_s, 40);
+    addComboBox(tr("&Version"), m_versionCombo, u"versionCombo"_s, 16);
+    m_productCombo->setModel(newFamilyModel(m_productCombo));
+    m_productCombo->setItemDelegate(new FamilyDelegate(m_productCombo));
+    m_productCombo->setMaxVisibleItems(m_productCombo->count());
+    setHelp(*m_productCombo,
+            tr("The product on the nodes. It determines which files change and which "
+               "deployment patterns are available."));
+    setHelp(*m_versionCombo, tr("The version that is installed on the nodes."));
     row->addStretch();
-    connect(m_family, &QComboBox::activated, this, &ProductChoice::chooseFamily);
-    connect(m_version, &QComboBox::activated, this,
-            [this](int index) { choose(m_version->itemData(index).toString()); });
+    connect(m_productCombo, &QComboBox::activated, this, &ProductChoice::chooseFamily);
+    connect(m_versionCombo, &QComboBox::activated, this,
+            [this](int index) { choose(m_versionCombo->itemData(index).toString()); });
 }
 
 void ProductChoice::load(const ClusterPlan &plan)
@@ -127,18 +129,19 @@ void ProductChoice::load(const ClusterPlan &plan)
         return plan.product.startsWith(candidate.idPrefix);
     });
     const bool isKnown = family != kFamilies.end();
-    m_family->setCurrentIndex(isKnown ? m_family->findData(QString(family->idPrefix)) : -1);
-    m_version->clear();
-    for (const QString &id : isKnown ? versionsOf(family->idPrefix) : QStringList())
-        m_version->addItem(productVersion(*profileById(id)), id);
-    m_version->setCurrentIndex(m_version->findData(plan.product));
+    m_productCombo->setCurrentIndex(isKnown ? m_productCombo->findData(QString(family->idPrefix))
+                                            : -1);
+    m_versionCombo->clear();
+    for (const QString &id : isKnown ? profileIdsWithPrefix(family->idPrefix) : QStringList())
+        m_versionCombo->addItem(productVersion(*profileById(id)), id);
+    m_versionCombo->setCurrentIndex(m_versionCombo->findData(plan.product));
 }
 
 void ProductChoice::chooseFamily(int index)
 {
-    const QString idPrefix = m_family->itemData(index).toString();
+    const QString idPrefix = m_productCombo->itemData(index).toString();
     if (!m_session.plan().product.startsWith(idPrefix))
-        choose(versionsOf(idPrefix).first());
+        choose(profileIdsWithPrefix(idPrefix).first());
 }
 
 void ProductChoice::choose(const QString &productId)

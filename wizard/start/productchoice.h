@@ -10,7 +10,7 @@ namespace das {
 
 class PlanSession;
 
-/// Product and version of the plan, by the names that people have for them.
+/// The two combo boxes with which the user chooses the product and its version.
 class ProductChoice : public QWidget {
     Q_OBJECT
 
@@ -24,8 +24,8 @@ private:
     void choose(const QString &productId);
 
     PlanSession &m_session;
-    QComboBox *m_family;
-    QComboBox *m_version;
+    QComboBox *m_productCombo;
+    QComboBox *m_versionCombo;
 };
 
 } // namespace das

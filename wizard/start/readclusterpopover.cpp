@@ -20,10 +20,11 @@ namespace das {
 
 namespace {
 
-constexpr qreal kReadWidth = 84; // x
-constexpr int kMaxHomeRows = 7;  ///< as many as the guide's cluster has; more scroll
+constexpr qreal kImportPopoverWidthChars = 84; // The width is in average characters.
+/// The cluster in WSO2's guide has seven nodes. A longer list scrolls.
+constexpr int kMaxHomeRows = 7;
 
-Result<ImportedCluster> readCluster(const QStringList &homes)
+Result<ImportedCluster> importFromFolders(const QStringList &homes)
 {
     const auto opened = openHomes(homes);
     return opened ? importHomes(*opened) : tl::unexpected(opened.error().error);
@@ -44,16 +45,17 @@ ReadClusterPopover::ReadClusterPopover(QWidget *host)
     layout->addWidget(new SecondaryLabel(
         tr("DAS Setup changes nothing on the nodes and does not import passwords.")));
     layout->addLayout(buildAddress());
-    m_homesText = new SecondaryLabel(tr("Or add the installation folder of each node. You can also "
-                                        "drop folders or snapshots here."));
-    layout->addWidget(m_homesText);
+    m_foldersHint =
+        new SecondaryLabel(tr("Or add the installation folder of each node. You can also "
+                              "drop folders or snapshots here."));
+    layout->addWidget(m_foldersHint);
     layout->addWidget(m_homes);
     layout->addLayout(buildFooter(), 1);
     connect(m_homes, &PathList::addPathRequested, this, &ReadClusterPopover::addFolderRequested);
-    connect(m_homes, &PathList::pathsRemoved, this, &ReadClusterPopover::stop);
-    connect(&m_watcher, &QFutureWatcherBase::finished, this, &ReadClusterPopover::endReading);
-    connect(this, &Popover::closed, this, &ReadClusterPopover::stop);
-    stop();
+    connect(m_homes, &PathList::pathsRemoved, this, &ReadClusterPopover::resetImport);
+    connect(&m_watcher, &QFutureWatcherBase::finished, this, &ReadClusterPopover::finishImport);
+    connect(this, &Popover::closed, this, &ReadClusterPopover::resetImport);
+    resetImport();
 }
 
 ReadClusterPopover::~ReadClusterPopover()
@@ -65,7 +67,7 @@ void ReadClusterPopover::openWith(const QStringList &homes, QWidget *anchor)
 {
     addHomes(homes);
     if (isHidden())
-        openAt(anchor, Grid(this).chars(kReadWidth));
+        openAt(anchor, Grid(this).chars(kImportPopoverWidthChars));
     if (!homes.isEmpty())
         m_homes->setFocus();
 }
@@ -79,7 +81,7 @@ void ReadClusterPopover::addHomes(const QStringList &homes)
         paths += installationFoldersIn(QDir::cleanPath(QFileInfo(home).absoluteFilePath()));
     paths.removeDuplicates();
     m_homes->setPaths(paths);
-    stop();
+    resetImport();
 }
 
 void ReadClusterPopover::dragEnterEvent(QDragEnterEvent *event)
@@ -102,7 +104,7 @@ QLayout *ReadClusterPopover::buildAddress()
     m_address->setLayoutDirection(Qt::LeftToRight);
     setHelp(*m_address, tr("The SSH user and the address of one node. DAS Setup finds the others. "
                            "If its server is stopped, add the folder: admin@192.0.2.11:/opt/das"));
-    connect(m_address, &QLineEdit::textChanged, this, &ReadClusterPopover::stop);
+    connect(m_address, &QLineEdit::textChanged, this, &ReadClusterPopover::resetImport);
     m_password = new QLineEdit;
     m_password->setObjectName(u"readSudoEdit"_s);
     m_password->setEchoMode(QLineEdit::Password);
@@ -132,24 +134,25 @@ QLayout *ReadClusterPopover::buildFooter()
     auto *state = newLayout<QHBoxLayout>();
     m_stateIcon = new StateIcon;
     state->addWidget(m_stateIcon, 0, Qt::AlignTop);
-    m_state = new SecondaryLabel;
-    m_state->setObjectName(u"readStateLabel"_s);
-    m_state->setAlignment(Qt::AlignTop);
-    m_state->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_state->setMinimumHeight(grid.lines(2)); // an error has two lines: nothing jumps
-    state->addWidget(m_state, 1);
+    m_statusLabel = new SecondaryLabel;
+    m_statusLabel->setObjectName(u"readStateLabel"_s);
+    m_statusLabel->setAlignment(Qt::AlignTop);
+    m_statusLabel->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    // Reserve two lines for an error message, so that the layout does not jump.
+    m_statusLabel->setMinimumHeight(grid.lines(2));
+    state->addWidget(m_statusLabel, 1);
     QPushButton *cancel = newButton(tr("Cancel"), u"readCancelButton"_s);
     connect(cancel, &QPushButton::clicked, this, &ReadClusterPopover::closeAndReturnFocus);
-    m_read = newButton({}, u"readHomesButton"_s);
-    connect(m_read, &QPushButton::clicked, this, &ReadClusterPopover::accept);
-    m_skip = newButton(tr("&Skip"), u"readSkipButton"_s);
-    connect(m_skip, &QPushButton::clicked, this, [this] {
+    m_importButton = newButton({}, u"readHomesButton"_s);
+    connect(m_importButton, &QPushButton::clicked, this, &ReadClusterPopover::accept);
+    m_skipButton = newButton(tr("&Skip"), u"readSkipButton"_s);
+    connect(m_skipButton, &QPushButton::clicked, this, [this] {
         m_remote.decline();
-        continueWith(m_remote);
+        runImport(m_remote);
     });
     auto *buttons = newLayout<QHBoxLayout>();
     buttons->addStretch();
-    for (QPushButton *button : {cancel, m_skip, m_read})
+    for (QPushButton *button : {cancel, m_skipButton, m_importButton})
         buttons->addWidget(button);
     auto *footer = newLayout<QVBoxLayout>();
     footer->addLayout(state, 1);
@@ -164,47 +167,49 @@ QStringList ReadClusterPopover::addresses() const
 
 void ReadClusterPopover::accept()
 {
-    if (!m_read->isEnabled())
+    if (!m_importButton->isEnabled())
         return;
     if (m_remote.asksForPassword())
         m_remote.setPassword(m_password->text());
-    continueWith(m_remote.question() == RemoteImport::Question::None ? RemoteImport(addresses())
-                                                                     : m_remote);
+    runImport(m_remote.question() == RemoteImport::Question::None ? RemoteImport(addresses())
+                                                                  : m_remote);
 }
 
-void ReadClusterPopover::continueWith(const RemoteImport &remote)
+void ReadClusterPopover::runImport(const RemoteImport &remote)
 {
-    m_watcher.setFuture(QtConcurrent::run([remote, isRemote = !addresses().isEmpty(),
-                                           paths = m_homes->paths()](QPromise<Reading> &promise) {
-        Reading reading{remote, {}};
-        if (!isRemote)
-            reading.cluster = readCluster(paths);
-        else if (const Result<> ran = reading.remote.run([&] { return promise.isCanceled(); });
-                 !ran)
-            reading.cluster = tl::unexpected(ran.error());
-        else if (reading.remote.question() == RemoteImport::Question::None)
-            reading.cluster = reading.remote.import(newSnapshotFolder(), {}, paths);
-        promise.addResult(reading);
-    }));
+    m_watcher.setFuture(
+        QtConcurrent::run([remote, isRemote = !addresses().isEmpty(),
+                           paths = m_homes->paths()](QPromise<ImportAttempt> &promise) {
+            ImportAttempt attempt{remote, {}};
+            if (!isRemote)
+                attempt.cluster = importFromFolders(paths);
+            else if (const Result<> runResult =
+                         attempt.remote.run([&] { return promise.isCanceled(); });
+                     !runResult)
+                attempt.cluster = tl::unexpected(runResult.error());
+            else if (attempt.remote.question() == RemoteImport::Question::None)
+                attempt.cluster = attempt.remote.import(newSnapshotFolder(), {}, paths);
+            promise.addResult(attempt);
+        }));
     m_remote = RemoteImport();
-    say(u"running"_s, tr("Importing. You can keep working."));
+    showStatus(u"running"_s, tr("Importing. You can keep working."));
     refresh();
 }
 
-void ReadClusterPopover::endReading()
+void ReadClusterPopover::finishImport()
 {
     if (m_watcher.future().resultCount() == 0)
-        return; // what was stopped
-    const Reading reading = m_watcher.result();
-    stop();
-    if (!reading.cluster) {
-        m_remote = reading.remote;
+        return; // A cancelled import has no result.
+    const ImportAttempt attempt = m_watcher.result();
+    resetImport();
+    if (!attempt.cluster) {
+        m_remote = attempt.remote;
         showQuestion();
-    } else if (!*reading.cluster) {
-        say(u"error"_s, reading.cluster->error().text());
+    } else if (!*attempt.cluster) {
+        showStatus(u"error"_s, attempt.cluster->error().text());
     } else {
         closeAndReturnFocus();
-        emit clusterRead(**reading.cluster);
+        emit clusterImported(**attempt.cluster);
     }
 }
 
@@ -212,33 +217,34 @@ void ReadClusterPopover::showQuestion()
 {
     const QStringList &hosts = m_remote.subjects();
     const auto count = static_cast<int>(hosts.size());
-    const bool isOfPassword = m_remote.asksForPassword();
+    const bool needsPassword = m_remote.asksForPassword();
     const QString passwordRequest = m_remote.question() == RemoteImport::Question::SshPassword
                                         ? tr("Enter the SSH password for %1.")
                                         : tr("Enter the password for sudo on %1.");
     describePasswordField();
     refresh();
-    say(u"hint"_s,
-        isOfPassword ? passwordRequest.arg(hosts.first())
-        : m_remote.question() == RemoteImport::Question::HostKeys
-            ? tr("%n unknown host keys. Trust them?", nullptr, count) + u'\n' + hosts.join(u'\n')
-            : tr("Sign in to %n more hosts of the cluster?", nullptr, count) + u'\n' +
-                  hosts.join(u", "_s));
-    (isOfPassword ? static_cast<QWidget *>(m_password) : m_read)->setFocus();
+    showStatus(u"hint"_s, needsPassword ? passwordRequest.arg(hosts.first())
+                          : m_remote.question() == RemoteImport::Question::HostKeys
+                              ? tr("%n unknown host keys. Trust them?", nullptr, count) + u'\n' +
+                                    hosts.join(u'\n')
+                              : tr("Sign in to %n more hosts of the cluster?", nullptr, count) +
+                                    u'\n' + hosts.join(u", "_s));
+    (needsPassword ? static_cast<QWidget *>(m_password) : m_importButton)->setFocus();
 }
 
-/// What is read of other folders or hosts is dropped.
-void ReadClusterPopover::stop()
+/// Cancels a running import and discards its state, because the folders or hosts may have changed.
+void ReadClusterPopover::resetImport()
 {
     m_watcher.cancel();
     m_watcher.setFuture({});
     m_remote = RemoteImport();
     m_password->clear();
     const bool isAddress = std::ranges::all_of(addresses(), isSshAddress);
-    say({}, !isAddress || (addresses().isEmpty() && m_homes->paths().isEmpty())
-                ? tr("Enter USER@HOST, or add one installation folder per node.")
-                : tr("The plan takes the value that most nodes have. Differences are listed for "
-                     "review."));
+    showStatus({},
+               !isAddress || (addresses().isEmpty() && m_homes->paths().isEmpty())
+                   ? tr("Enter USER@HOST, or add one installation folder per node.")
+                   : tr("The plan takes the value that most nodes have. Differences are listed for "
+                        "review."));
     refresh();
 }
 
@@ -248,27 +254,28 @@ void ReadClusterPopover::refresh()
     const RemoteImport::Question question = m_remote.question();
     const auto count = static_cast<int>(m_homes->paths().size());
     const bool isRemote = !addresses().isEmpty();
-    m_read->setText(question == HostKeys     ? tr("Trust")
-                    : question != None       ? tr("Sign in")
-                    : isRemote || count == 0 ? tr("Import")
-                                             : tr("Import %n nodes", nullptr, count));
-    m_read->setEnabled((isRemote ? std::ranges::all_of(addresses(), isSshAddress) : count > 0) &&
-                       !m_watcher.isRunning() &&
-                       (!m_remote.asksForPassword() || !m_password->text().isEmpty()));
-    m_homesText->setVisible(question == None); // a question takes their room
+    m_importButton->setText(question == HostKeys     ? tr("Trust")
+                            : question != None       ? tr("Sign in")
+                            : isRemote || count == 0 ? tr("Import")
+                                                     : tr("Import %n nodes", nullptr, count));
+    m_importButton->setEnabled(
+        (isRemote ? std::ranges::all_of(addresses(), isSshAddress) : count > 0) &&
+        !m_watcher.isRunning() && (!m_remote.asksForPassword() || !m_password->text().isEmpty()));
+    // The folder list is hidden during a question, which needs the space.
+    m_foldersHint->setVisible(question == None);
     m_homes->setVisible(question == None);
-    m_skip->setVisible(question != None);
+    m_skipButton->setVisible(question != None);
     m_password->setVisible(m_remote.asksForPassword());
 }
 
-void ReadClusterPopover::say(const QString &iconName, const QString &text)
+void ReadClusterPopover::showStatus(const QString &iconName, const QString &text)
 {
     m_stateIcon->setVisible(!iconName.isEmpty());
     m_stateIcon->setIcon(iconName);
-    m_state->setText(text);
+    m_statusLabel->setText(text);
     growToFitContent();
     if (!iconName.isEmpty())
-        announce(*m_state, text);
+        announce(*m_statusLabel, text);
 }
 
 QStringList draggedFolders(const QMimeData &data)

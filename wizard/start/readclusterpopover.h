@@ -15,8 +15,8 @@ namespace das {
 class PathList;
 class StateIcon;
 
-/// "Import existing cluster": the address of a node, or the homes of all. A worker thread reads
-/// them.
+/// The "Import existing cluster" popover. The user enters the SSH address of one node, or adds the
+/// installation folders of all nodes. The import runs in a worker thread.
 class ReadClusterPopover : public Popover {
     Q_OBJECT
 
@@ -24,13 +24,13 @@ public:
     explicit ReadClusterPopover(QWidget *host);
     ~ReadClusterPopover() override;
 
-    /// Opens with the folders of last time, and these.
+    /// Opens the popover and adds `homes` to the folders that it already lists.
     void openWith(const QStringList &homes, QWidget *anchor);
     void addHomes(const QStringList &homes);
 
 signals:
     void addFolderRequested();
-    void clusterRead(const das::ImportedCluster &cluster);
+    void clusterImported(const das::ImportedCluster &cluster);
 
 protected:
     void accept() override;
@@ -38,8 +38,9 @@ protected:
     void dropEvent(QDropEvent *event) override;
 
 private:
-    /// How far the worker came: to a cluster, to an error, or to a question of `remote`.
-    struct Reading {
+    /// The result of the worker thread. If `cluster` is not set, `remote` has a question for the
+    /// user.
+    struct ImportAttempt {
         RemoteImport remote;
         std::optional<Result<ImportedCluster>> cluster;
     };
@@ -48,26 +49,26 @@ private:
     QLayout *buildFooter();
     void describePasswordField();
     QStringList addresses() const;
-    void continueWith(const RemoteImport &remote);
+    void runImport(const RemoteImport &remote);
     void showQuestion();
-    void endReading();
-    void stop();
+    void finishImport();
+    void resetImport();
     void refresh();
-    void say(const QString &iconName, const QString &text);
+    void showStatus(const QString &iconName, const QString &text);
 
     QLineEdit *m_address = nullptr;
     QLineEdit *m_password = nullptr;
-    QLabel *m_homesText = nullptr;
+    QLabel *m_foldersHint = nullptr;
     PathList *m_homes;
     StateIcon *m_stateIcon = nullptr;
-    QLabel *m_state = nullptr;
-    QPushButton *m_read = nullptr;
-    QPushButton *m_skip = nullptr;
-    RemoteImport m_remote; ///< while it has a question
-    QFutureWatcher<Reading> m_watcher;
+    QLabel *m_statusLabel = nullptr;
+    QPushButton *m_importButton = nullptr;
+    QPushButton *m_skipButton = nullptr;
+    RemoteImport m_remote; ///< The import over SSH that is waiting for the user's answer, if any.
+    QFutureWatcher<ImportAttempt> m_watcher;
 };
 
-/// The folders and snapshots of this computer that are dragged.
+/// Returns the local folders and snapshot files among the dragged `data`.
 QStringList draggedFolders(const QMimeData &data);
 
 } // namespace das

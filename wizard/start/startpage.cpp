@@ -40,11 +40,12 @@ namespace das {
 
 namespace {
 
-/// The name becomes a file name, which has at most 255 bytes.
+/// The cluster name is limited because it becomes a file name, which has at most 255 bytes.
 constexpr int kMaxClusterNameLength = 60;
 constexpr qreal kClusterNameWidthChars = 36;
 
-/// The one file that is dragged, unless it is a plan, which the window opens.
+/// Returns the path of a single dragged file. Returns an empty string for a plan file, which the
+/// window opens itself.
 QString draggedZip(const QMimeData &data)
 {
     const QString path =
@@ -59,12 +60,13 @@ StartPage::StartPage(PlanSession &session)
                tr("Name the cluster and choose its product, or open an existing plan."))
 {
     const Grid grid(this);
-    body()->addSpacing(grid.lines(6.4)); // addRest() replaces this space with the fields.
+    body()->addSpacing(
+        grid.lines(6.4)); // addDeferredWidgets() replaces this space with the fields.
     body()->addSpacing(grid.lines(1.0 / 2));
     addCards();
     body()->addStretch(1);
-    connect(&session, &PlanSession::issuesChanged, this, &StartPage::addRest);
-    addRest();
+    connect(&session, &PlanSession::issuesChanged, this, &StartPage::addDeferredWidgets);
+    addDeferredWidgets();
 }
 
 StepStatus StartPage::status() const
@@ -117,16 +119,17 @@ void StartPage::load(const ClusterPlan &plan)
         m_product->load(plan);
     }
     if (m_recentList == nullptr && m_pack != nullptr)
-        loadRecentPlans(); // whose products are in the profiles
+        // The list of recent plans needs the product profiles, which are loaded by now.
+        loadRecentPlans();
     const ProductProfile *profile =
         session().isValidationDeferred() ? nullptr : session().profile();
     for (const auto &[pattern, card] : m_cards.asKeyValueRange()) {
         card->setChosen(pattern == plan.pattern);
-        const bool isThere = profile == nullptr || profile->patterns.contains(pattern);
-        card->setEnabled(pattern == plan.pattern || isThere);
+        const bool isSupported = profile == nullptr || profile->patterns.contains(pattern);
+        card->setEnabled(pattern == plan.pattern || isSupported);
         card->setToolTip(
-            isThere ? QString()
-                    : tr("%1 does not support this deployment pattern.").arg(profile->title));
+            isSupported ? QString()
+                        : tr("%1 does not support this deployment pattern.").arg(profile->title));
     }
 }
 
@@ -142,7 +145,7 @@ void StartPage::dragEnterEvent(QDragEnterEvent *event)
     if (!draggedFolders(*event->mimeData()).isEmpty() || !draggedZip(*event->mimeData()).isEmpty())
         event->acceptProposedAction();
     else
-        event->ignore(); // the window opens plans
+        event->ignore(); // The main window handles dropped plan files.
 }
 
 void StartPage::dropEvent(QDropEvent *event)
@@ -157,11 +160,12 @@ void StartPage::dropEvent(QDropEvent *event)
         return;
     }
     event->acceptProposedAction();
-    readCluster(folders);
+    openImportPopover(folders);
 }
 
-/// All but the cards, once the window is there: the profiles take long to read.
-void StartPage::addRest()
+/// Adds all widgets except the pattern cards. This is deferred until the window is visible, because
+/// the product profiles take long to load.
+void StartPage::addDeferredWidgets()
 {
     if (m_product != nullptr || session().isValidationDeferred())
         return;
@@ -169,16 +173,16 @@ void StartPage::addRest()
     body()->addWidget(newIssueStrip({u"product"_s, u"pattern"_s}, u"startFindings"_s));
     body()->addSpacing(Grid(this).lines(1.0 / 2));
     addTrialButtons();
-    addReading();
+    addImportPanel();
     addRecentPlans();
     body()->addStretch(1);
     setAcceptDrops(true);
     connect(&session(), &PlanSession::planReplaced, this, [this] {
-        m_cluster.reset();
-        showReading();
+        m_importedCluster.reset();
+        updateImportPanel();
     });
-    showReading();
-    const QList<QWidget *> later = tabStops();
+    updateImportPanel();
+    const QList<QWidget *> existingTabStops = tabStops();
     QWidget *nameRow = createNameRow();
     m_product = new ProductChoice(session());
     m_pack = new PackChoice(*this, session());
@@ -192,8 +196,9 @@ void StartPage::addRest()
     for (QWidget *row : rows)
         row->findChild<QLabel *>()->setMinimumWidth(labelWidth);
     QList<QWidget *> stops = tabStops();
-    stops.removeIf([&later](const QWidget *stop) { return later.contains(stop); });
-    stops += later;
+    stops.removeIf(
+        [&existingTabStops](const QWidget *stop) { return existingTabStops.contains(stop); });
+    stops += existingTabStops;
     for (qsizetype i = 1; i < stops.size(); ++i)
         setTabOrder(stops[i - 1], stops[i]);
     if (!isVisible())
@@ -227,18 +232,18 @@ QWidget *StartPage::createNameRow()
 
 void StartPage::addCards()
 {
-    const auto add = [this](Pattern pattern, const QString &title, const QString &explanation) {
+    const auto addCard = [this](Pattern pattern, const QString &title, const QString &explanation) {
         auto *card = new ChoiceCard(title, explanation, patternName(pattern) + u"Radio"_s,
                                     new PatternPicture(pattern));
         card->setMinimumHeight(Grid(this).lines(12.65));
         connect(card, &ChoiceCard::chosen, this, [this, pattern] { choosePattern(pattern); });
         m_cards.insert(pattern, card);
     };
-    add(Pattern::FullyDistributed, tr("&Fully distributed"),
-        tr("Separate nodes for receiving, analysis, indexing and dashboards."));
-    add(Pattern::MinimumHa, tr("&Minimum high availability"),
-        tr("Two identical nodes. If one fails, the other takes over."));
-    add(Pattern::Custom, tr("&Custom"), tr("Any number of nodes with any mix of roles."));
+    addCard(Pattern::FullyDistributed, tr("&Fully distributed"),
+            tr("Separate nodes for receiving, analysis, indexing and dashboards."));
+    addCard(Pattern::MinimumHa, tr("&Minimum high availability"),
+            tr("Two identical nodes. If one fails, the other takes over."));
+    addCard(Pattern::Custom, tr("&Custom"), tr("Any number of nodes with any mix of roles."));
     body()->addLayout(ChoiceCard::createRow(m_cards.values()));
 }
 
@@ -270,40 +275,40 @@ void StartPage::addButtonRow(const QString &title, const QList<QPushButton *> &b
     body()->addLayout(row);
 }
 
-void StartPage::addReading()
+void StartPage::addImportPanel()
 {
     const Grid grid(this);
-    m_reading = new QWidget;
-    m_reading->setObjectName(u"reading"_s);
-    auto *layout = new QVBoxLayout(m_reading);
+    m_importPanel = new QWidget;
+    m_importPanel->setObjectName(u"reading"_s);
+    auto *layout = new QVBoxLayout(m_importPanel);
     layout->setContentsMargins(0, 0, 0, grid.lines());
     auto *panel = new Panel;
     layout->addWidget(panel);
     auto *row = newLayout<QHBoxLayout>(panel);
-    m_readingText = new SecondaryLabel;
-    m_readingText->setObjectName(u"readingText"_s);
+    m_importLabel = new SecondaryLabel;
+    m_importLabel->setObjectName(u"readingText"_s);
     m_issuesButton = newButton(tr("S&how issues"), u"showReadingButton"_s);
     connect(m_issuesButton, &QPushButton::clicked, this, &StartPage::showIssues);
-    row->addWidget(m_readingText, 1);
+    row->addWidget(m_importLabel, 1);
     row->addWidget(m_issuesButton);
-    body()->addWidget(m_reading);
+    body()->addWidget(m_importPanel);
 }
 
 void StartPage::addRecentPlans()
 {
     QPushButton *open = newButton(tr("&Open plan..."), u"openPlanButton"_s, u"folder"_s);
     connect(open, &QPushButton::clicked, this, [this] { emit openPlanRequested({}); });
-    m_readButton =
+    m_importButton =
         newButton(tr("&Import existing cluster..."), u"readClusterButton"_s, u"server"_s);
-    connect(m_readButton, &QPushButton::clicked, this, [this] { readCluster({}); });
-    addButtonRow(tr("Existing plan or cluster"), {m_readButton, open});
+    connect(m_importButton, &QPushButton::clicked, this, [this] { openImportPopover({}); });
+    addButtonRow(tr("Existing plan or cluster"), {m_importButton, open});
 }
 
 void StartPage::choosePattern(Pattern pattern)
 {
-    const bool isOpen = isUneditedInitialPlan(plan());
+    const bool isUnedited = isUneditedInitialPlan(plan());
     session().update(tr("choice of the pattern"), [&](ClusterPlan &changed) {
-        if (isOpen)
+        if (isUnedited)
             changed = recreatePlanForPattern(changed, pattern);
         else
             changed.pattern = pattern;
@@ -334,70 +339,74 @@ void StartPage::openExample()
     emit newPlanRequested(example, [this] { emit stepRequested(u"review"_s); });
 }
 
-void StartPage::readCluster(const QStringList &homes)
+void StartPage::openImportPopover(const QStringList &homes)
 {
-    if (m_reader == nullptr) {
-        m_reader = new ReadClusterPopover(window());
-        connect(m_reader, &ReadClusterPopover::clusterRead, this, &StartPage::begin);
-        connect(m_reader, &ReadClusterPopover::addFolderRequested, this, [this] {
-            dialogs().chooseFolder(tr("Add the installation folder of a node"), u"homes"_s,
-                                   [this](const QString &path) { m_reader->addHomes({path}); });
+    if (m_importPopover == nullptr) {
+        m_importPopover = new ReadClusterPopover(window());
+        connect(m_importPopover, &ReadClusterPopover::clusterImported, this,
+                &StartPage::openImportedCluster);
+        connect(m_importPopover, &ReadClusterPopover::addFolderRequested, this, [this] {
+            dialogs().chooseFolder(
+                tr("Add the installation folder of a node"), u"homes"_s,
+                [this](const QString &path) { m_importPopover->addHomes({path}); });
         });
     }
-    m_reader->openWith(homes, m_readButton);
+    m_importPopover->openWith(homes, m_importButton);
 }
 
-void StartPage::begin(const ImportedCluster &cluster)
+void StartPage::openImportedCluster(const ImportedCluster &cluster)
 {
     emit newPlanRequested(cluster.plan, [this, cluster] {
-        m_cluster = cluster;
+        m_importedCluster = cluster;
         session().setImportIssues(cluster.issues);
-        showReading();
+        updateImportPanel();
         showIssues();
     });
 }
 
-void StartPage::showReading()
+void StartPage::updateImportPanel()
 {
-    m_reading->setVisible(m_cluster.has_value());
-    if (!m_cluster)
+    m_importPanel->setVisible(m_importedCluster.has_value());
+    if (!m_importedCluster)
         return;
-    const auto homes = static_cast<int>(m_cluster->plan.nodes.size());
-    m_readingText->setText(
+    const auto homes = static_cast<int>(m_importedCluster->plan.nodes.size());
+    m_importLabel->setText(
         tr("This plan was imported from %n installation folders: %1.", nullptr, homes)
-            .arg(countsOf(m_cluster->issues)));
+            .arg(importIssueCountsText(m_importedCluster->issues)));
 }
 
 void StartPage::showIssues()
 {
-    if (m_issues == nullptr) {
-        m_issues = new ImportIssues(window());
-        connect(m_issues, &ImportIssues::activated, this, &StartPage::goToFieldRequested);
-        connect(m_issues, &ImportIssues::fixRequested, this, &StartPage::fix);
-        connect(m_issues, &ImportIssues::reviewRequested, this,
+    if (m_issuesPopover == nullptr) {
+        m_issuesPopover = new ImportIssues(window());
+        connect(m_issuesPopover, &ImportIssues::activated, this, &StartPage::goToFieldRequested);
+        connect(m_issuesPopover, &ImportIssues::fixRequested, this, &StartPage::applyImportFix);
+        connect(m_issuesPopover, &ImportIssues::reviewRequested, this,
                 [this] { emit stepRequested(u"review"_s); });
     }
-    m_issues->openFor(*m_cluster, m_issuesButton);
+    m_issuesPopover->openFor(*m_importedCluster, m_issuesButton);
 }
 
-/// As the plan has that issue now: it may have changed since the import.
-void StartPage::fix(const Issue &issue)
+/// Applies the current fix for an import issue. The issue is looked up again because the plan may
+/// have changed since the import.
+void StartPage::applyImportFix(const Issue &issue)
 {
     const auto isSame = [&issue](const Issue &other) {
         return other.id == issue.id && other.where == issue.where;
     };
     const QList<Issue> issues = session().issues();
-    if (const auto present = std::ranges::find_if(issues, isSame); present != issues.end())
-        session().applyFix(*present);
-    m_cluster->issues.removeIf(isSame);
-    m_issues->closeAndReturnFocus();
-    showReading();
+    if (const auto currentIssue = std::ranges::find_if(issues, isSame);
+        currentIssue != issues.end())
+        session().applyFix(*currentIssue);
+    m_importedCluster->issues.removeIf(isSame);
+    m_issuesPopover->closeAndReturnFocus();
+    updateImportPanel();
     showIssues();
 }
 
 void StartPage::loadRecentPlans()
 {
-    constexpr int kMaxShown = 4; // more do not fit beside the cards
+    constexpr int kMaxShown = 4; // More rows do not fit on the page with the cards.
     QList<RecentPlan> plans;
     for (const QString &path : recentPlanPaths().mid(0, kMaxShown))
         plans.append(describeRecentPlan(path, QDateTime::currentDateTime()));
@@ -407,20 +416,22 @@ void StartPage::loadRecentPlans()
         const auto nameOf = [](const RecentPlan &plan) {
             return QFileInfo(plan.path).completeBaseName();
         };
-        m_recent = new RowsModel<RecentPlan>(
+        m_recentPlansModel = new RowsModel<RecentPlan>(
             {{.title = tr("Recent plan"), .text = nameOf, .toolTip = &RecentPlan::path},
              {tr("Product"), &RecentPlan::product},
              {tr("Nodes"), &RecentPlan::nodes},
              {tr("Saved"), &RecentPlan::saved}},
             this);
-        m_recentList = newReadOnlyTable(m_recent, u"recentPlansList"_s, tr("Recent plans"), {}, 0);
+        m_recentList =
+            newReadOnlyTable(m_recentPlansModel, u"recentPlansList"_s, tr("Recent plans"), {}, 0);
         m_recentList->setSelectionMode(QAbstractItemView::SingleSelection);
         connect(m_recentList, &PlanTable::activated, this, [this](const QModelIndex &index) {
-            emit openPlanRequested(QString(m_recent->rows()[index.row()].path));
+            emit openPlanRequested(QString(m_recentPlansModel->rows()[index.row()].path));
         });
-        body()->insertWidget(body()->count() - 1, m_recentList); // the last one is the stretch
+        // Insert the list before the final stretch.
+        body()->insertWidget(body()->count() - 1, m_recentList);
     }
-    m_recent->setRows(plans);
+    m_recentPlansModel->setRows(plans);
     m_recentList->setVisibleRowRange(1, kMaxShown);
     m_recentList->setVisible(!plans.isEmpty());
 }

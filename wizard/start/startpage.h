@@ -23,8 +23,8 @@ template <typename Row>
 class RowsModel;
 class SecondaryLabel;
 
-/// Where a plan begins: with a product and how its nodes share the work, with the homes of a
-/// cluster that is there, or with a plan that was saved.
+/// The first page. The user starts a plan by choosing a product and a deployment pattern, by
+/// importing an existing cluster, or by opening a saved plan.
 class StartPage : public PlanPage {
     Q_OBJECT
 
@@ -43,36 +43,40 @@ protected:
     void dropEvent(QDropEvent *event) override;
 
 private:
-    void addRest();
+    void addDeferredWidgets();
     QWidget *createNameRow();
     void addCards();
     void addTrialButtons();
     void addButtonRow(const QString &title, const QList<QPushButton *> &buttons);
-    void addReading();
+    void addImportPanel();
     void addRecentPlans();
     void choosePattern(Pattern pattern);
     void startSandbox();
     void openExample();
     void loadRecentPlans();
-    void readCluster(const QStringList &homes);
-    void begin(const ImportedCluster &cluster);
-    void showReading();
+    void openImportPopover(const QStringList &homes);
+    void openImportedCluster(const ImportedCluster &cluster);
+    void updateImportPanel();
     void showIssues();
-    void fix(const Issue &issue);
+    void applyImportFix(const Issue &issue);
 
     QLineEdit *m_name = nullptr;
     PackChoice *m_pack = nullptr;
     ProductChoice *m_product = nullptr;
     QMap<Pattern, ChoiceCard *> m_cards;
-    QPushButton *m_readButton = nullptr;
-    ReadClusterPopover *m_reader = nullptr;   ///< made when it is first asked for
-    ImportIssues *m_issues = nullptr;         ///< the same
-    std::optional<ImportedCluster> m_cluster; ///< that the plan was read from
-    QWidget *m_reading = nullptr;             ///< what the plan was read from
-    SecondaryLabel *m_readingText = nullptr;
+    QPushButton *m_importButton = nullptr;
+    ReadClusterPopover *m_importPopover = nullptr; ///< The import popover is created on first use.
+    /// The popover with the import issues is created on first use.
+    ImportIssues *m_issuesPopover = nullptr;
+    /// The imported cluster, if the plan comes from an import.
+    std::optional<ImportedCluster> m_importedCluster;
+    /// The panel that says from how many folders the plan was imported.
+    QWidget *m_importPanel = nullptr;
+    SecondaryLabel *m_importLabel = nullptr;
     QPushButton *m_issuesButton = nullptr;
-    RowsModel<RecentPlan> *m_recent = nullptr;
-    PlanTable *m_recentList = nullptr; ///< made when there is something to show
+    RowsModel<RecentPlan> *m_recentPlansModel = nullptr;
+    /// The table is created once there is a recent plan to show.
+    PlanTable *m_recentList = nullptr;
 };
 
 } // namespace das
