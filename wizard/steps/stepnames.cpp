@@ -63,12 +63,13 @@ QStringList stepKeys(const QString &id)
 QString stepOfKey(const QString &where)
 {
     const QString key = where.section(u'/', 0, 0);
-    const auto *step = std::ranges::find_if(
-        kStepNames, [&key](const StepName &each) { return stepKeys(each.id).contains(key); });
+    const auto *step = std::ranges::find_if(kStepNames, [&key](const StepName &candidate) {
+        return stepKeys(candidate.id).contains(key);
+    });
     return step == kStepNames.end() ? QString() : step->id;
 }
 
-QString namingPages(QString text, QString *step)
+QString replaceCommandsWithPageNames(QString text, QString *step)
 {
     static const QList<std::pair<QString, QString>> verbs{
         {u"das-setup diff"_s, u"review"_s},

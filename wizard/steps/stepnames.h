@@ -19,8 +19,9 @@ QStringList stepKeys(const QString &id);
 /// string if there is none.
 QString stepOfKey(const QString &where);
 
-/// Replaces the commands in a text of the model, such as "das-setup diff", by the pages that do the
-/// same. If `step` is not null, it receives the ID of the page that the text then names.
-QString namingPages(QString text, QString *step = nullptr);
+/// Replaces command names in a message from the model, such as "das-setup diff", with the names of
+/// the equivalent pages. If `step` is not null, it receives the ID of the page that the text then
+/// names.
+QString replaceCommandsWithPageNames(QString text, QString *step = nullptr);
 
 } // namespace das

@@ -36,27 +36,30 @@ QString countsText(const IssueCounts &counts)
     return parts.join(u", "_s);
 }
 
-StepStatus shownStatus(const StepStatus &own, bool visited, const QList<Issue> &issues)
+StepStatus shownStatus(const StepStatus &pageStatus, bool visited, const QList<Issue> &issues)
 {
-    const bool staysOwn = own.state == StepState::Running || own.state == StepState::Locked ||
-                          own.state == StepState::NotNeeded;
-    if (staysOwn)
-        return own;
+    const bool ignoresIssues = pageStatus.state == StepState::Running ||
+                               pageStatus.state == StepState::Locked ||
+                               pageStatus.state == StepState::NotNeeded;
+    if (ignoresIssues)
+        return pageStatus;
     if (!visited)
         return {.summary = {}, .state = StepState::NotVisited};
     const IssueCounts counts = countIssues(issues);
-    const QString found = countsText(counts);
-    if (found.isEmpty())
-        return own;
-    StepStatus shown = own;
+    const QString issueCountsText = countsText(counts);
+    if (issueCountsText.isEmpty())
+        return pageStatus;
+    StepStatus combinedStatus = pageStatus;
     if (counts.errors > 0)
-        shown.state = StepState::Error;
-    else if (own.state != StepState::Error)
-        shown.state = StepState::Warning;
-    const bool isTrouble = own.state == StepState::Warning || own.state == StepState::Error;
-    const QString before = isTrouble ? own.summary : own.subject;
-    shown.summary = before.isEmpty() ? found : before + u", "_s + found;
-    return shown;
+        combinedStatus.state = StepState::Error;
+    else if (pageStatus.state != StepState::Error)
+        combinedStatus.state = StepState::Warning;
+    const bool hasPageProblem =
+        pageStatus.state == StepState::Warning || pageStatus.state == StepState::Error;
+    const QString summaryPrefix = hasPageProblem ? pageStatus.summary : pageStatus.subject;
+    combinedStatus.summary =
+        summaryPrefix.isEmpty() ? issueCountsText : summaryPrefix + u", "_s + issueCountsText;
+    return combinedStatus;
 }
 
 QString stepIconName(StepState state)

@@ -14,8 +14,8 @@ enum class StepState : quint8 { NotVisited, Complete, Warning, Error, Running, L
 struct StepStatus {
     QString summary = {}; ///< A few words about the page's values, such as "2 Spark masters".
     StepState state = StepState::Complete;
-    QString subject =
-        {}; ///< The text before the issue counts, such as "7 nodes" in "7 nodes, 1 error".
+    /// The text before the issue counts, such as "7 nodes" in "7 nodes, 1 error".
+    QString subject = {};
 
     bool operator==(const StepStatus &) const = default;
 };
@@ -43,7 +43,7 @@ IssueCounts countIssues(const QList<Issue> &issues);
 QString countsText(const IssueCounts &counts);
 
 /// Combines the status that a page reports with the issues of its settings.
-StepStatus shownStatus(const StepStatus &own, bool visited, const QList<Issue> &issues);
+StepStatus shownStatus(const StepStatus &pageStatus, bool visited, const QList<Issue> &issues);
 
 /// Returns the name of the state's icon in resources/icons.
 QString stepIconName(StepState state);
