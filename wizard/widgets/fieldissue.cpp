@@ -43,7 +43,7 @@ FieldIssue::FieldIssue(QWidget *parent)
 void FieldIssue::showIssue(const Issue &issue)
 {
     const bool isNew = std::exchange(m_ruleId, issue.id) != issue.id;
-    m_icon->setIcon(iconNameOf(issue.severity));
+    m_icon->setIcon(severityIconName(issue.severity));
     m_message = issue.message;
     m_text->setText(withAdvice(issue.message, issue.fix));
     m_text->setToolTip(issue.detail);

@@ -71,7 +71,8 @@ FormRow *Form::addAdvancedRow()
     return row;
 }
 
-/// Returns whether `field` is visible while the Advanced section is open, and only then.
+/// Returns true if `field` is in the Advanced section and would be visible once that section is
+/// open.
 bool Form::isInAdvancedSection(const QWidget *field) const
 {
     return m_advancedRows != nullptr && m_advancedRows->isAncestorOf(field) &&

@@ -142,9 +142,9 @@ QCheckBox *FormRow::addCheckBox(const QString &fieldKey, const QString &objectNa
                     [this, box, fieldKey](const ClusterPlan &plan) {
                         box->setChecked(settingValue(plan, fieldKey).toBool());
                     });
-    connect(box, &QCheckBox::clicked, this, [this, fieldKey](bool on) {
+    connect(box, &QCheckBox::clicked, this, [this, fieldKey](bool isChecked) {
         m_form.session().update(undoTextForSetting(fieldKey),
-                                [&](ClusterPlan &plan) { setValueAt(plan, fieldKey, on); });
+                                [&](ClusterPlan &plan) { setValueAt(plan, fieldKey, isChecked); });
         m_form.showIssues();
     });
     return box;
@@ -321,7 +321,7 @@ void FormRow::showIssue(FieldBinding &binding, const Issue *issue)
         updateAccessibleDescription(*binding.field, binding.description);
         return;
     }
-    const QIcon severityIcon = icon(iconNameOf(issue->severity));
+    const QIcon severityIcon = icon(severityIconName(issue->severity));
     auto *edit = qobject_cast<QLineEdit *>(binding.field);
     if (edit != nullptr && binding.severityIconAction == nullptr)
         binding.severityIconAction = edit->addAction(severityIcon, QLineEdit::TrailingPosition);

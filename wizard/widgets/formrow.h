@@ -31,7 +31,8 @@ inline constexpr qreal kPortFieldChars = 11;
 inline constexpr qreal kUserNameFieldChars = 32;
 inline constexpr qreal kNameFieldChars = 36;
 inline constexpr qreal kHostFieldChars = 45;
-inline constexpr qreal kNoWidthLimit = 0; ///< No width limit. Use it for paths and URLs.
+/// The width of a field that may grow without limit, such as a path or a URL.
+inline constexpr qreal kNoWidthLimit = 0;
 
 // Each field edits one plan setting, identified by a path such as "cluster/domain". The field's
 // label, help text and value range are defined for that setting in model/plan/settings.cpp.

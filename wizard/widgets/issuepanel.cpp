@@ -42,7 +42,7 @@ IssuePanel::IssuePanel(const Issue &issue, Shape shape) : m_severity(issue.sever
 void IssuePanel::buildMultiLineContent(const Issue &issue, const QString &detail)
 {
     auto *row = static_cast<QHBoxLayout *>(layout());
-    row->addWidget(new StateIcon(iconNameOf(issue.severity)), 0, Qt::AlignTop);
+    row->addWidget(new StateIcon(severityIconName(issue.severity)), 0, Qt::AlignTop);
     auto *textLayout = newLayout<QVBoxLayout>(nullptr, 1.0 / 20);
     QLabel *title = newHeading(issue.message);
     title->setObjectName(u"noticeTitle"_s);
@@ -58,7 +58,7 @@ void IssuePanel::buildMultiLineContent(const Issue &issue, const QString &detail
 void IssuePanel::buildSingleLineContent(const Issue &issue, const QString &detail)
 {
     auto *row = static_cast<QHBoxLayout *>(layout());
-    auto *severityIcon = new StateIcon(iconNameOf(issue.severity));
+    auto *severityIcon = new StateIcon(severityIconName(issue.severity));
     severityIcon->setAlignedToFirstLine(false);
     row->addWidget(severityIcon, 0, Qt::AlignVCenter);
     auto *title = new ElidedLabel(1, ElidedLabel::TextColour::Text, QFont::DemiBold);

@@ -219,7 +219,7 @@ void IssueStrip::rebuildRows()
     }
     m_scrollArea->setVerticalScrollBarPolicy(m_showsAllIssues ? Qt::ScrollBarAsNeeded
                                                               : Qt::ScrollBarAlwaysOff);
-    m_scrollArea->setWidget(m_rowsWidget); // This deletes the previous rows.
+    m_scrollArea->setWidget(m_rowsWidget); // QScrollArea::setWidget() deletes the previous rows.
     buildCollapsedRow(issues);
     setVisible(!issues.isEmpty());
     updateGeometry();

@@ -174,7 +174,7 @@ IssueRow toIssueRow(const Issue &issue)
     textParts.prepend(withFullStop(issue.message));
     const Error clipboardText{severityName(issue.severity) + u": "_s + textParts.join(u' '),
                               issue.place.file, static_cast<int>(issue.place.line)};
-    return {.icon = iconNameOf(issue.severity),
+    return {.icon = severityIconName(issue.severity),
             .severity = issue.severity,
             .title = issue.message,
             .detail = textParts.mid(1).join(u' '),

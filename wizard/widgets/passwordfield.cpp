@@ -37,7 +37,8 @@ void copyPasswordToClipboard(const QString &password)
 {
     auto *data = new QMimeData;
     data->setText(password);
-    data->setData(u"x-kde-passwordManagerHint"_s, "secret"); // Keeps it out of clipboard histories.
+    // This hint keeps the password out of clipboard histories.
+    data->setData(u"x-kde-passwordManagerHint"_s, "secret");
     QGuiApplication::clipboard()->setMimeData(data);
 }
 

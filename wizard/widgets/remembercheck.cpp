@@ -13,8 +13,8 @@ RememberCheck::RememberCheck(PlanSession &session, const QString &passwordName,
 {
     setObjectName(objectName);
     setHelp(*this, tr("Saved for this user and server."));
-    connect(this, &QCheckBox::clicked, this, [this](bool on) {
-        if (on)
+    connect(this, &QCheckBox::clicked, this, [this](bool shouldRemember) {
+        if (shouldRemember)
             m_rememberedPasswords.storeInKeyring(m_passwordName);
         else
             m_rememberedPasswords.removeFromKeyring(m_passwordName);

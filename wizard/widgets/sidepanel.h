@@ -53,8 +53,8 @@ private:
     SecondaryLabel *m_saveStateLabel = nullptr;
     StepList *m_stepList;
     QList<QWidget *> m_issueCountIcons;
-    QList<SecondaryLabel *>
-        m_issueCountLabels; ///< The error, warning and hint counts, in this order.
+    /// The error, warning and hint counts, in this order.
+    QList<SecondaryLabel *> m_issueCountLabels;
     QWidget *m_footer = nullptr;
     int m_stepListWidth = 0; ///< The width in pixels that the longest step title needs.
     QToolButton *m_issuesButton = nullptr;
