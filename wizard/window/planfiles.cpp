@@ -18,8 +18,8 @@ QString planFileDialogFilter()
     return PlanFiles::tr("Plans (*.dasplan)");
 }
 
-/// Returns FOLDER/NAME.dasplan, where NAME is that of the folder. If the folder exists, it belongs
-/// to another cluster, so a number is appended to both names.
+/// Returns an unused path of the form FOLDER/NAME.dasplan, where NAME is the folder's name. If the
+/// folder exists, it belongs to another cluster, so a number is appended to both names.
 QString unusedPlanPath(const QString &folder)
 {
     QString unusedFolder = folder;
@@ -84,7 +84,8 @@ void PlanFiles::saveAutomatically()
     if (hasFile && (folder != m_session.defaultFolder() || m_session.hasFileChangedOnDisk()))
         return;
     if (!hasFile && !m_session.plan().source.isEmpty()) {
-        // A relative path would start at the plan file from now on, instead of the working folder.
+        // Make the pack's path absolute, because after saving, a relative path is resolved against
+        // the plan file instead of the working folder.
         const QString pack =
             QFileInfo(m_session.resolvePath(m_session.plan().source)).absoluteFilePath();
         m_session.update(tr("full path of the product pack"),

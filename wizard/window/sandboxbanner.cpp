@@ -16,7 +16,7 @@ namespace das {
 
 SandboxBanner::SandboxBanner(SetupWizard &wizard, PlanSession &session)
     : m_wizard(wizard),
-      m_run(SandboxRun::of(session)),
+      m_sandbox(SandboxRun::of(session)),
       m_text(new QLabel),
       m_button(newButton({}, u"sandboxBannerButton"_s))
 {
@@ -24,7 +24,8 @@ SandboxBanner::SandboxBanner(SetupWizard &wizard, PlanSession &session)
     m_text->setObjectName(u"sandboxBannerText"_s);
     m_text->setTextFormat(Qt::PlainText);
     m_text->setWordWrap(true);
-    m_text->setTextInteractionFlags(Qt::TextSelectableByMouse); // An error can contain a command.
+    // The text is selectable, because an error message can contain a command to copy.
+    m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
     auto *panel = new Panel(this, Panel::Background::ThemeDependent);
     panel->setHighlighted(true);
     auto *row = newLayout<QHBoxLayout>(panel);
@@ -40,8 +41,8 @@ SandboxBanner::SandboxBanner(SetupWizard &wizard, PlanSession &session)
     static_cast<QBoxLayout *>(pageFrame->layout())->insertWidget(0, this);
 
     connect(m_button, &QPushButton::clicked, this, &SandboxBanner::onButtonClicked);
-    connect(&m_run, &SandboxRun::changed, this, &SandboxBanner::refresh);
-    connect(&m_run, &SandboxRun::ready, this, &SandboxBanner::openSandboxPlan);
+    connect(&m_sandbox, &SandboxRun::changed, this, &SandboxBanner::refresh);
+    connect(&m_sandbox, &SandboxRun::ready, this, &SandboxBanner::openSandboxPlan);
     refresh();
 }
 
@@ -50,17 +51,17 @@ void SandboxBanner::openSandboxPlan()
     if (m_wizard.isNavigationBlocked())
         return;
     m_wizard.files().offerToSave([this] {
-        m_run.openPlan();
+        m_sandbox.openPlan();
         m_wizard.showOpenedPlan();
     });
 }
 
 void SandboxBanner::onButtonClicked()
 {
-    if (m_run.state() == SandboxRun::State::Ready)
+    if (m_sandbox.state() == SandboxRun::State::Ready)
         openSandboxPlan();
-    else if (m_run.state() != SandboxRun::State::Open)
-        m_run.stop();
+    else if (m_sandbox.state() != SandboxRun::State::Open)
+        m_sandbox.stop();
     else if (!m_wizard.isNavigationBlocked())
         m_wizard.newPlan();
 }
@@ -73,21 +74,21 @@ void SandboxBanner::refresh()
         m_button->setAccessibleDescription(text);
         setAccessibleName(text);
     };
-    setVisible(m_run.state() != SandboxRun::State::Stopped);
-    switch (m_run.state()) {
+    setVisible(m_sandbox.state() != SandboxRun::State::Stopped);
+    switch (m_sandbox.state()) {
     case SandboxRun::State::Stopped:
         return;
     case SandboxRun::State::Starting:
-        setTexts(m_run.message(), tr("Cancel"));
+        setTexts(m_sandbox.message(), tr("Cancel"));
         return;
     case SandboxRun::State::Failed:
-        setTexts(m_run.message(), tr("Close"));
+        setTexts(m_sandbox.message(), tr("Close"));
         break;
     case SandboxRun::State::Ready:
         setTexts(tr("The sandbox is ready."), tr("Open the sandbox"));
         break;
     case SandboxRun::State::Open:
-        setTexts(m_run.packContainsServer()
+        setTexts(m_sandbox.packContainsServer()
                      ? tr("This sandbox runs on this computer. Deploy the plan, then start the "
                           "nodes on the last page.")
                      : tr("This sandbox runs MariaDB and Subversion on this computer. Its sample "

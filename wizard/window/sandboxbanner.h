@@ -11,8 +11,8 @@ class PlanSession;
 class SandboxRun;
 class SetupWizard;
 
-/// Shows the state of the session's sandbox above every page, and offers a way out of it. The
-/// banner is hidden while there is no sandbox.
+/// Shows the state of the session's sandbox above every page, with a button that opens or ends the
+/// sandbox. The banner is hidden while there is no sandbox.
 class SandboxBanner : public QWidget {
     Q_OBJECT
 
@@ -26,7 +26,7 @@ private:
     void refresh();
 
     SetupWizard &m_wizard;
-    SandboxRun &m_run;
+    SandboxRun &m_sandbox;
     QLabel *m_text;
     QPushButton *m_button;
 };

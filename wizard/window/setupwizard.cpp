@@ -103,7 +103,7 @@ bool SetupWizard::goToStep(const QString &stepId)
         return true;
     if (!isReachable(stepId))
         return false;
-    page(stepId); // Creates the page, so that QWizard can show it.
+    page(stepId); // Create the page, so that QWizard can show it.
     // Jump to the page by restarting the wizard there. QWizard::setCurrentId() would leave the
     // skipped pages in QWizard's history, and the Next button would then stop working.
     setStartId(m_pages->pageIdForStep(stepId));
@@ -139,7 +139,7 @@ void SetupWizard::offerRecovery()
 {
     // Open the dialogs about interrupted deployments first. The dialog about an unsaved plan then
     // opens on top of them, so the user answers it first.
-    RolloutMarker::tellLeftBehind(*m_dialogs, [this](const QString &planFile) {
+    RolloutMarker::reportInterruptedDeployment(*m_dialogs, [this](const QString &planFile) {
         if (m_session.filePath() != planFile)
             m_planFiles->open(planFile);
         // `planFile` is not open yet if open() first asks the user to save the current plan.
@@ -274,7 +274,8 @@ void SetupWizard::onPageEntered(int id)
     m_session.endUndoMerging();
     m_planFiles->saveAutomatically();
     if (m_pages->entries()[id].section != StepSection::Plan)
-        m_session.revealMissingValueIssues(); // All data entry pages precede this page.
+        // The user has passed all data entry pages, so empty required fields now count as issues.
+        m_session.revealMissingValueIssues();
     refresh();
     updateTabOrder();
     removeWizardDecorations(*this);
@@ -300,7 +301,7 @@ void SetupWizard::refreshFooter()
 {
     m_footer->setNextOpensReview(m_pages->skipToReviewPageId(currentId()) >= 0);
     if (const PlanPage *page = currentPlanPage())
-        m_footer->showPage(*page, m_pages->issuesOfStep(currentId()), currentId() > 0);
+        m_footer->showPage(*page, m_pages->issuesForStep(currentId()), currentId() > 0);
 }
 
 void SetupWizard::refreshTitle()
@@ -347,11 +348,12 @@ int SetupWizard::nextId() const
 
 bool SetupWizard::validateCurrentPage()
 {
-    m_planFiles->saveAutomatically(); // Next may start a deployment without leaving the page.
+    // Save here too, because Next may start a deployment without leaving the page.
+    m_planFiles->saveAutomatically();
     for (int id = currentId() + 1; id < m_pages->skipToReviewPageId(currentId()); ++id)
         m_session.markVisited(stepIds()[id]);
     if (nextId() >= 0)
-        m_pages->ensurePage(nextId()); // Creates the next page, which QWizard is about to show.
+        m_pages->ensurePage(nextId()); // Create the next page, which QWizard is about to show.
     return QWizard::validateCurrentPage();
 }
 

@@ -42,8 +42,8 @@ public:
     /// Shows the page for the setting `settingPath`, such as "cluster/domain", and focuses its
     /// field.
     void goToField(const QString &settingPath);
-    /// Goes to the Cluster page if the opened plan was deployed over SSH, and otherwise to its
-    /// drawing. Does nothing if the plan has no nodes or if a node has no address.
+    /// Goes to the Cluster page if the opened plan was deployed over SSH, and otherwise to the
+    /// Review page. Does nothing if the plan has no nodes or if a node has no address.
     void showOpenedPlan();
 
     /// Replaces the object that shows message boxes and file dialogs, for example with a fake in

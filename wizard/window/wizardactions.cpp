@@ -61,13 +61,13 @@ void focusNextWindowArea(const SetupWizard &wizard, bool forward)
 /// Adds an action for each language, labelled in that language so that its speakers can find it.
 void addLanguageActions(QMenu &menu, SetupWizard &wizard)
 {
-    auto *choices = new QActionGroup(&menu); // The group makes the actions mutually exclusive.
-    const QString chosen = savedLanguageCode();
-    const auto addLanguageAction = [&menu, &wizard, &chosen, choices](const QString &text,
-                                                                      const QString &code) {
-        QAction *action = choices->addAction(menu.addAction(text));
+    auto *actionGroup = new QActionGroup(&menu); // The group makes the actions mutually exclusive.
+    const QString savedCode = savedLanguageCode();
+    const auto addLanguageAction = [&menu, &wizard, &savedCode, actionGroup](const QString &text,
+                                                                             const QString &code) {
+        QAction *action = actionGroup->addAction(menu.addAction(text));
         action->setCheckable(true);
-        action->setChecked(code == chosen);
+        action->setChecked(code == savedCode);
         QObject::connect(action, &QAction::triggered, &wizard,
                          [&wizard, code] { emit wizard.languageChosen(code); });
     };
@@ -79,9 +79,9 @@ void addLanguageActions(QMenu &menu, SetupWizard &wizard)
 
 void addColourSchemeActions(QMenu &menu, SetupWizard &wizard)
 {
-    auto *choices = new QActionGroup(&menu);
+    auto *actionGroup = new QActionGroup(&menu);
     const auto addSchemeAction = [&](const QString &text, const QString &schemeName) {
-        QAction *action = choices->addAction(menu.addAction(text));
+        QAction *action = actionGroup->addAction(menu.addAction(text));
         action->setCheckable(true);
         action->setChecked(schemeName == savedColourScheme());
         QObject::connect(action, &QAction::triggered, &wizard,
@@ -128,31 +128,31 @@ void addWizardActions(SetupWizard &wizard, PlanSession &session)
 QMenu *createPlanMenu(SetupWizard &wizard, PlanFiles &files)
 {
     auto *menu = new QMenu(&wizard);
-    const auto addSchemeAction = [menu, &wizard](const QString &text, const QKeySequence &keys,
-                                                 auto function) {
+    const auto addMenuAction = [menu, &wizard](const QString &text, const QKeySequence &keys,
+                                               auto function) {
         // Add the action to the wizard too, so that its shortcut works while the menu is closed.
         wizard.addAction(menu->addAction(text, keys, &wizard, function));
     };
-    addSchemeAction(SetupWizard::tr("&New plan"), QKeyCombination(Qt::CTRL, Qt::Key_N),
-                    [&wizard] { wizard.newPlan(); });
-    addSchemeAction(SetupWizard::tr("&Open plan..."), QKeyCombination(Qt::CTRL, Qt::Key_O),
-                    [&files] { files.open(); });
+    addMenuAction(SetupWizard::tr("&New plan"), QKeyCombination(Qt::CTRL, Qt::Key_N),
+                  [&wizard] { wizard.newPlan(); });
+    addMenuAction(SetupWizard::tr("&Open plan..."), QKeyCombination(Qt::CTRL, Qt::Key_O),
+                  [&files] { files.open(); });
     QMenu *recentMenu = menu->addMenu(SetupWizard::tr("Open &recent plan"));
     menu->addSeparator();
-    addSchemeAction(SetupWizard::tr("&Save plan"), QKeyCombination(Qt::CTRL, Qt::Key_S),
-                    [&files] { files.save(); });
-    addSchemeAction(SetupWizard::tr("Save plan &as..."),
-                    QKeyCombination(Qt::ControlModifier | Qt::ShiftModifier, Qt::Key_S),
-                    [&files] { files.saveAs(); });
+    addMenuAction(SetupWizard::tr("&Save plan"), QKeyCombination(Qt::CTRL, Qt::Key_S),
+                  [&files] { files.save(); });
+    addMenuAction(SetupWizard::tr("Save plan &as..."),
+                  QKeyCombination(Qt::ControlModifier | Qt::ShiftModifier, Qt::Key_S),
+                  [&files] { files.saveAs(); });
     menu->addSeparator();
     QMenu *languageMenu = menu->addMenu(SetupWizard::tr("&Language"));
     addLanguageActions(*languageMenu, wizard);
     addColourSchemeActions(*menu->addMenu(SetupWizard::tr("A&ppearance")), wizard);
-    addSchemeAction(SetupWizard::tr("&Help"), Qt::Key_F1, [&wizard] { wizard.showHelp(); });
-    addSchemeAction(SetupWizard::tr("A&bout DAS Setup"), {}, [&wizard] { wizard.showAbout(); });
+    addMenuAction(SetupWizard::tr("&Help"), Qt::Key_F1, [&wizard] { wizard.showHelp(); });
+    addMenuAction(SetupWizard::tr("A&bout DAS Setup"), {}, [&wizard] { wizard.showAbout(); });
     menu->addSeparator();
-    addSchemeAction(SetupWizard::tr("&Close"), QKeyCombination(Qt::CTRL, Qt::Key_W),
-                    [&wizard] { wizard.close(); });
+    addMenuAction(SetupWizard::tr("&Close"), QKeyCombination(Qt::CTRL, Qt::Key_W),
+                  [&wizard] { wizard.close(); });
     QObject::connect(menu, &QMenu::aboutToShow, languageMenu, [languageMenu, &wizard] {
         languageMenu->setEnabled(!wizard.isNavigationBlocked());
     });

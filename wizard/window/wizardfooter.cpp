@@ -87,7 +87,8 @@ void WizardFooter::showPage(const PlanPage &page, const QList<Issue> &issues, bo
 void WizardFooter::showIssue(const QString &text, const QString &iconName)
 {
     m_issueButton->setText(text);
-    m_issueButton->setToolTip(text); // The button's text may be truncated.
+    // The tool tip repeats the text, because the button may truncate it.
+    m_issueButton->setToolTip(text);
     m_issueButton->setIcon(iconName.isEmpty() ? QIcon() : icon(iconName));
     // The button is a custom button of QWizard, which stays visible even without a text.
     m_issueButton->setVisible(!text.isEmpty());

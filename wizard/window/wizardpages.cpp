@@ -55,7 +55,7 @@ QList<Step> WizardPages::steps()
                   .isCurrent = id == m_wizard.currentId()};
         if (const PlanPage *page = m_pages[id]) {
             const StepStatus status = page->status();
-            step.status = shownStatus(status, m_session.isVisited(entry.id), issuesOfStep(id));
+            step.status = shownStatus(status, m_session.isVisited(entry.id), issuesForStep(id));
             const QList<Issue> missingValueIssues = page->missingValueIssues();
             if (step.status.state == StepState::Complete &&
                 countIssues(missingValueIssues).errors > 0)
@@ -67,7 +67,7 @@ QList<Step> WizardPages::steps()
     return steps;
 }
 
-QList<Issue> WizardPages::issuesOfStep(int id)
+QList<Issue> WizardPages::issuesForStep(int id)
 {
     return m_entries[id].section == StepSection::Review ? m_session.allIssues()
                                                         : ensurePage(id)->pageIssues();

@@ -35,8 +35,9 @@ public:
     bool isPageNeeded(int id) { return ensurePage(id)->status().state != StepState::NotNeeded; }
     /// Returns the title and status of every step, for the step list in the side panel.
     QList<Step> steps();
-    /// Returns the issues that a step counts: those of its settings, or all for the review.
-    QList<Issue> issuesOfStep(int id);
+    /// Returns the issues that count towards the status of page `id`: those of its settings, or all
+    /// issues for the Review page.
+    QList<Issue> issuesForStep(int id);
     /// Returns the ID of the page for the setting `settingPath`, such as "cluster/domain", or -1 if
     /// no page edits that setting.
     int pageIdForSetting(const QString &settingPath);

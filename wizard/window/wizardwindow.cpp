@@ -23,20 +23,20 @@ QString savedLanguageCode()
 
 void applySavedLanguage()
 {
-    const QString chosen = savedLanguageCode();
+    const QString savedCode = savedLanguageCode();
     // Fall back to a supported language if this version of the program has no translation for the
     // saved language or the system language.
-    useLanguage(bestSupportedLanguage(chosen.isEmpty() ? QLocale::system().uiLanguages()
-                                                       : QStringList(chosen)),
+    useLanguage(bestSupportedLanguage(savedCode.isEmpty() ? QLocale::system().uiLanguages()
+                                                          : QStringList(savedCode)),
                 BidiIsolation::On);
     QApplication::setLayoutDirection(QLocale().textDirection());
 }
 
-WizardWindow::WizardWindow(PlanSession &session) : m_session(session), m_wizard(makeWizard()) {}
+WizardWindow::WizardWindow(PlanSession &session) : m_session(session), m_wizard(createWizard()) {}
 
 WizardWindow::~WizardWindow() = default;
 
-std::unique_ptr<SetupWizard> WizardWindow::makeWizard()
+std::unique_ptr<SetupWizard> WizardWindow::createWizard()
 {
     auto wizard = std::make_unique<SetupWizard>(m_session);
     // The connection is queued because setLanguage() destroys the menu that emits the signal.
@@ -54,7 +54,7 @@ void WizardWindow::setLanguage(const QString &code)
     m_session.translateIssues();
     const QString step = m_wizard->currentStepId();
     const QByteArray geometry = m_wizard->saveGeometry();
-    std::unique_ptr<SetupWizard> oldWizard = std::exchange(m_wizard, makeWizard());
+    std::unique_ptr<SetupWizard> oldWizard = std::exchange(m_wizard, createWizard());
     m_wizard->restoreGeometry(geometry);
     m_wizard->goToStep(step);
     // Show the new window before the old one is destroyed, because Qt quits with its last window.

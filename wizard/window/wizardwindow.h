@@ -31,7 +31,7 @@ public:
     void setLanguage(const QString &code);
 
 private:
-    std::unique_ptr<SetupWizard> makeWizard();
+    std::unique_ptr<SetupWizard> createWizard();
 
     PlanSession &m_session;
     std::unique_ptr<SetupWizard> m_wizard;
