@@ -25,7 +25,7 @@ constexpr qreal kCardRightMargin = 7;
 constexpr qreal kCardLineHeight = 16;
 constexpr TextStyle kCardDetailStyle{12, false, ColourRole::Secondary};
 
-const CardMetrics &metricsOf(CardStyle style)
+const CardMetrics &cardMetrics(CardStyle style)
 {
     return style == CardStyle::Full ? kFullCard : kCompactCard;
 }
@@ -78,9 +78,9 @@ void addBadges(TopologyDiagram &diagram, const Card &card, const QRectF &cardRec
     constexpr qreal kFontSize = 11;
     qreal right = cardRect.right() - kCardRightMargin;
     for (const Badge &badge : card.state.badges) {
-        const qreal room = right - cardRect.left() - 3 * kPadding;
-        const qreal width = std::min(textWidth(drawable(badge.text), kFontSize), room);
-        if (room < 3 * kFontSize)
+        const qreal availableWidth = right - cardRect.left() - 3 * kPadding;
+        const qreal width = std::min(textWidth(drawable(badge.text), kFontSize), availableWidth);
+        if (availableWidth < 3 * kFontSize)
             return;
         const QRectF rect(right - width - 2 * kPadding, cardRect.top() - kHeight / 2 - 3,
                           width + 2 * kPadding, kHeight);
@@ -102,7 +102,7 @@ struct CardLine {
 
 QList<CardLine> cardLines(const Card &card, CardStyle style)
 {
-    QList<CardLine> lines{{card.name, metricsOf(style).name}};
+    QList<CardLine> lines{{card.name, cardMetrics(style).name}};
     if (style == CardStyle::Compact)
         return lines;
     lines.append({card.address, kCardDetailStyle});
@@ -117,7 +117,7 @@ QList<CardLine> cardLines(const Card &card, CardStyle style)
 
 QSizeF cardSize(const QList<Card> &cards, CardStyle style)
 {
-    const CardMetrics &metrics = metricsOf(style);
+    const CardMetrics &metrics = cardMetrics(style);
     qreal widestText = 0;
     bool hasRolesLine = false;
     for (Card card : cards) {
@@ -134,7 +134,7 @@ QSizeF cardSize(const QList<Card> &cards, CardStyle style)
 
 void addCard(TopologyDiagram &diagram, const Card &card, CardStyle style, const QRectF &rect)
 {
-    const CardMetrics &metrics = metricsOf(style);
+    const CardMetrics &metrics = cardMetrics(style);
     diagram.boxes.append(cardBox(card, rect));
     const Mark mark = card.state.mark;
     addIcon(diagram, card.boxId, mark == Mark::None ? card.icon : markIcon(mark),

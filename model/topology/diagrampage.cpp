@@ -27,12 +27,13 @@ QString patternTitle(Pattern pattern)
 }
 
 /// Appends a text such as "1 node" or "7 nodes", unless `count` is 0.
-void appendCount(QStringList &parts, qsizetype count, const QString &one, const QString &many)
+void appendCount(QStringList &parts, qsizetype count, const QString &singular,
+                 const QString &plural)
 {
     if (count == 1)
-        parts.append(one);
+        parts.append(singular);
     else if (count > 1)
-        parts.append(many.arg(QString::number(count)));
+        parts.append(plural.arg(QString::number(count)));
 }
 
 } // namespace
@@ -52,24 +53,26 @@ SvgTitle svgTitle(const QString &planName, const ClusterPlan &plan, const Produc
 
 DiagramPage diagramPage(const TopologyDiagram &diagram, const SvgTitle &title)
 {
-    const QSizeF room(kDiagramPageSize.width() - 2 * kMargin,
-                      kDiagramPageSize.height() - 2 * kMargin - kTitleHeight);
-    const QString origin = elidedMiddle(drawable(title.origin), room.width() / 2, 12);
-    const qreal nameWidth = room.width() - textWidth(origin, 12) - kMargin;
+    const QSizeF availableSize(kDiagramPageSize.width() - 2 * kMargin,
+                               kDiagramPageSize.height() - 2 * kMargin - kTitleHeight);
+    const QString origin = elidedMiddle(drawable(title.origin), availableSize.width() / 2, 12);
+    const qreal nameWidth = availableSize.width() - textWidth(origin, 12) - kMargin;
     DiagramPage page;
-    page.scale = std::min({kMaxScale, room.width() / diagram.bounds.width(),
-                           room.height() / diagram.bounds.height()});
+    page.scale = std::min({kMaxScale, availableSize.width() / diagram.bounds.width(),
+                           availableSize.height() / diagram.bounds.height()});
     page.origin =
-        QPointF(kDiagramPageSize.width() / 2, kMargin + kTitleHeight + room.height() / 2) -
+        QPointF(kDiagramPageSize.width() / 2, kMargin + kTitleHeight + availableSize.height() / 2) -
         diagram.bounds.center() * page.scale;
-    constexpr TextStyle kName{20, true};
-    constexpr TextStyle kAbout{12, false, ColourRole::Secondary};
+    constexpr TextStyle kNameStyle{20, true};
+    constexpr TextStyle kSubtitleStyle{12, false, ColourRole::Secondary};
     const QString name = elidedMiddle(drawable(title.name), nameWidth, 20, true);
-    const QString summary = elidedMiddle(drawable(title.summary), room.width(), 12);
-    page.title = {
-        {name, {kMargin, kMargin + 20}, TextAnchor::Left, kName},
-        {summary, {kMargin, kMargin + 41}, TextAnchor::Left, kAbout},
-        {origin, {kDiagramPageSize.width() - kMargin, kMargin + 17}, TextAnchor::Right, kAbout}};
+    const QString summary = elidedMiddle(drawable(title.summary), availableSize.width(), 12);
+    page.title = {{name, {kMargin, kMargin + 20}, TextAnchor::Left, kNameStyle},
+                  {summary, {kMargin, kMargin + 41}, TextAnchor::Left, kSubtitleStyle},
+                  {origin,
+                   {kDiagramPageSize.width() - kMargin, kMargin + 17},
+                   TextAnchor::Right,
+                   kSubtitleStyle}};
     return page;
 }
 

@@ -12,7 +12,8 @@ namespace das {
 struct SvgTitle {
     QString name;    ///< The name of the plan.
     QString summary; ///< The product, the pattern, and the numbers of nodes and issues.
-    /// The program and the date. It is empty where the same plan must give the same bytes.
+    /// The program name and the date of the export. It is empty in exports that must be
+    /// reproducible.
     QString origin = {};
 };
 

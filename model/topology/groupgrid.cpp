@@ -17,17 +17,19 @@ constexpr qreal kGroupTitleSize = 13;
 constexpr TextStyle kGroupCaptionStyle{11, false, ColourRole::Secondary};
 
 /// Joins the two cards of a pair, of which `first` is the left one, and explains the pair.
-void addFailover(TopologyDiagram &diagram, const QString &groupId, const QRectF &first, qreal gap)
+void addFailover(TopologyDiagram &diagram, const QString &groupId, const QRectF &firstCard,
+                 qreal gap)
 {
-    const qreal y = first.center().y();
-    const qreal right = first.right() + gap;
-    addArrow(diagram, u"pair:forth"_s, {first.right(), y - 7, right, y - 7});
-    addArrow(diagram, u"pair:back"_s, {right, y + 7, first.right(), y + 7});
-    addText(diagram, groupId, Text::tr("If the active node fails, the standby node takes over."),
-            {{first.right() + gap / 2, first.bottom() + (kPairNoteHeight + kGroupPadding) / 2},
-             2 * first.width() + gap,
-             TextAnchor::Middle},
-            kGroupCaptionStyle);
+    const qreal y = firstCard.center().y();
+    const qreal right = firstCard.right() + gap;
+    addArrow(diagram, u"pair:forth"_s, {firstCard.right(), y - 7, right, y - 7});
+    addArrow(diagram, u"pair:back"_s, {right, y + 7, firstCard.right(), y + 7});
+    addText(
+        diagram, groupId, Text::tr("If the active node fails, the standby node takes over."),
+        {{firstCard.right() + gap / 2, firstCard.bottom() + (kPairNoteHeight + kGroupPadding) / 2},
+         2 * firstCard.width() + gap,
+         TextAnchor::Middle},
+        kGroupCaptionStyle);
 }
 
 } // namespace
@@ -44,10 +46,11 @@ GroupGrid::GroupGrid(const CardGroup &group, qsizetype maxColumns)
 
 GroupGrid GroupGrid::band(const CardGroup &group, qreal titleWidth, qreal width)
 {
-    const GroupGrid single(group, 1);
-    const qreal gap = single.gap().width();
-    const qreal room = width - titleWidth - 2 * kGroupPadding + gap;
-    GroupGrid grid(group, static_cast<qsizetype>(room / (single.m_cardSize.width() + gap)));
+    const GroupGrid singleColumnGrid(group, 1);
+    const qreal gap = singleColumnGrid.gap().width();
+    const qreal availableWidth = width - titleWidth - 2 * kGroupPadding + gap;
+    GroupGrid grid(group, static_cast<qsizetype>(availableWidth /
+                                                 (singleColumnGrid.m_cardSize.width() + gap)));
     grid.m_sideTitleWidth = titleWidth;
     return grid;
 }
@@ -73,17 +76,18 @@ void GroupGrid::draw(TopologyDiagram &diagram, const QRectF &rect) const
     diagram.boxes.append({m_group->boxId, BoxKind::Group, rect, 10, m_group->fill});
     drawTitle(diagram, rect);
     const QRectF area = rect.marginsRemoved(margins());
-    QRectF first(area.topLeft(), m_cardSize);
+    QRectF firstCard(area.topLeft(), m_cardSize);
     if (m_sideTitleWidth == 0)
-        first.setWidth((area.width() + gap().width()) / qreal(m_columns) - gap().width());
-    const QSizeF step = first.size() + gap();
+        firstCard.setWidth((area.width() + gap().width()) / qreal(m_columns) - gap().width());
+    const QSizeF step = firstCard.size() + gap();
     for (qsizetype i = 0; i < m_group->cards.size(); ++i) {
         const qsizetype row = i / m_columns;
-        addCard(diagram, m_group->cards[i], m_group->style,
-                first.translated(step.width() * qreal(i % m_columns), step.height() * qreal(row)));
+        addCard(
+            diagram, m_group->cards[i], m_group->style,
+            firstCard.translated(step.width() * qreal(i % m_columns), step.height() * qreal(row)));
     }
     if (m_group->isPair)
-        addFailover(diagram, m_group->boxId, first, gap().width());
+        addFailover(diagram, m_group->boxId, firstCard, gap().width());
 }
 
 QSizeF GroupGrid::gap() const

@@ -10,7 +10,7 @@ namespace das {
 
 namespace {
 
-constexpr qsizetype kMostNodesWithFullCards = 12;
+constexpr qsizetype kMaxNodesWithFullCards = 12;
 constexpr Roles kAllRoles = Role::Receiver | Role::Indexer | Role::Analyzer | Role::Dashboard;
 
 QString rolesText(Roles roles)
@@ -73,7 +73,7 @@ void addNodeCards(ClusterGroups &groups, const ClusterPlan &plan, const ProductP
         group.thriftPort = group.cards.isEmpty() || group.thriftPort == thrift ? thrift : 0;
         group.httpsPort = group.cards.isEmpty() || group.httpsPort == https ? https : 0;
         group.roles |= node.roles;
-        if (plan.nodes.size() > kMostNodesWithFullCards)
+        if (plan.nodes.size() > kMaxNodesWithFullCards)
             group.style = CardStyle::Compact;
         group.cards.append({.boxId = boxIds[i],
                             .where = u"nodes/%1"_s.arg(i),
@@ -87,7 +87,7 @@ void addNodeCards(ClusterGroups &groups, const ClusterPlan &plan, const ProductP
 }
 
 /// Gives the receivers' group a title of its own if each of its nodes has all roles.
-void nameAllInOneGroup(CardGroup &group, const ClusterPlan &plan)
+void retitleGroupWithAllRoles(CardGroup &group, const ClusterPlan &plan)
 {
     const auto hasAllRoles = [](const NodePlan &node) { return node.roles == kAllRoles; };
     if (!std::ranges::all_of(plan.nodesWith(Role::Receiver), hasAllRoles))
@@ -154,7 +154,7 @@ ClusterGroups clusterGroups(const ClusterPlan &plan, const ProductProfile *profi
         .eventStore = {.boxId = u"group:event-store"_s, .title = Text::tr("Event store")},
         .sharedServices = {.boxId = u"group:shared"_s, .title = Text::tr("Used by all nodes")}};
     addNodeCards(groups, plan, profile, state);
-    nameAllInOneGroup(groups.receivers, plan);
+    retitleGroupWithAllRoles(groups.receivers, plan);
     addServiceCards(groups, plan, profile, state);
     if (!plan.cluster.publicName.isEmpty())
         groups.loadBalancer = Card{.boxId = kBalancerBox,

@@ -15,7 +15,7 @@ struct CardGroup {
     ColourRole fill = ColourRole::NeutralGroup;
     ColourRole titleColour = ColourRole::Text;
     QString title = {};
-    QString caption = {}; ///< A short remark opposite the title.
+    QString caption = {}; ///< A short remark at the right end of the title line.
     QList<Card> cards = {};
     CardStyle style = CardStyle::Full;
     Roles roles = {}; ///< The roles that at least one node of the group has.
@@ -26,7 +26,8 @@ struct CardGroup {
     int httpsPort = 0;
 };
 
-/// Each node is in exactly one group: the first of these four for which it has the role.
+/// The groups of the drawing. Each node is in exactly one group: the first of receivers, analyzers,
+/// indexers and dashboards whose role it has.
 struct ClusterGroups {
     CardGroup receivers;
     CardGroup analyzers;

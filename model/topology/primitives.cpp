@@ -8,11 +8,12 @@ void addText(TopologyDiagram &diagram, const QString &boxId, const QString &text
              const TextPlace &place, const TextStyle &style)
 {
     constexpr qreal kHalfCapitalHeight = 0.36;
-    const QString shown = elidedMiddle(drawable(text), place.width, style.pixelSize, style.bold);
-    if (shown.isEmpty())
+    const QString elidedText =
+        elidedMiddle(drawable(text), place.width, style.pixelSize, style.bold);
+    if (elidedText.isEmpty())
         return;
     const QPointF baseline = place.middle + QPointF(0, style.pixelSize * kHalfCapitalHeight);
-    diagram.texts.append({shown, baseline, place.anchor, style, boxId});
+    diagram.texts.append({elidedText, baseline, place.anchor, style, boxId});
 }
 
 void addIcon(TopologyDiagram &diagram, const QString &boxId, const QString &name, QPointF centre,
@@ -27,18 +28,18 @@ void addArrow(TopologyDiagram &diagram, const QString &id, const QLineF &line, M
     constexpr qreal kClearance = 2;
     const bool isMarked = mark != Mark::None;
     const qreal headLength = isMarked ? 10 : 8;
-    const QPointF along = (line.p2() - line.p1()) / line.length();
-    const QPointF across(-along.y(), along.x());
-    const QPointF tip = line.p2() - along * kClearance;
-    const QPointF base = tip - along * headLength;
-    const QPointF halfBase = across * headLength * 0.55;
+    const QPointF direction = (line.p2() - line.p1()) / line.length();
+    const QPointF normal(-direction.y(), direction.x());
+    const QPointF tip = line.p2() - direction * kClearance;
+    const QPointF base = tip - direction * headLength;
+    const QPointF halfBase = normal * headLength * 0.55;
     diagram.arrows.append({.id = id,
-                           .start = line.p1() + along * kClearance,
+                           .start = line.p1() + direction * kClearance,
                            .head = {tip, base + halfBase, base - halfBase},
                            .colour = isMarked ? markColour(mark) : ColourRole::Link,
                            .width = isMarked ? 2.6 : 1.6});
     if (isMarked)
-        addIcon(diagram, {}, markIcon(mark), line.center() + across * 15, 14, markColour(mark));
+        addIcon(diagram, {}, markIcon(mark), line.center() + normal * 15, 14, markColour(mark));
 }
 
 QString markIcon(Mark mark)

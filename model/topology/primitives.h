@@ -28,7 +28,7 @@ void addArrow(TopologyDiagram &diagram, const QString &id, const QLineF &line,
 
 /// Returns the name of the icon of `mark`, or an empty string for Mark::None.
 QString markIcon(Mark mark);
-/// Returns the colour of `mark`. It is grey unless something was observed.
+/// Returns the colour of `mark`. Mark::None and Mark::Unknown are grey.
 ColourRole markColour(Mark mark);
 
 } // namespace das

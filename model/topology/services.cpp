@@ -43,8 +43,8 @@ int databaseCount(const ClusterPlan &plan)
 }
 
 /// Describes the server of the only connection of `plan`; see planReducedToConnection().
-TopologyService databaseServer(const ClusterPlan &plan, const QString &boxId,
-                               const TopologyState &state)
+TopologyService databaseService(const ClusterPlan &plan, const QString &boxId,
+                                const TopologyState &state)
 {
     const QString product = state.element(boxId).product;
     const QString name = product.isEmpty() ? serverTitle(plan, plan.connection()) : product;
@@ -57,7 +57,7 @@ TopologyService databaseServer(const ClusterPlan &plan, const QString &boxId,
     return service;
 }
 
-TopologyService hBase(const ClusterPlan &plan, const TopologyState &state)
+TopologyService hBaseService(const ClusterPlan &plan, const TopologyState &state)
 {
     TopologyService service =
         newService(kHBaseBox, u"eventStore"_s, u"quorum"_s, u"HBase"_s, state);
@@ -66,7 +66,7 @@ TopologyService hBase(const ClusterPlan &plan, const TopologyState &state)
     return service;
 }
 
-TopologyService hdfs(const ClusterPlan &plan, const TopologyState &state)
+TopologyService hdfsService(const ClusterPlan &plan, const TopologyState &state)
 {
     const QUrl url(plan.eventStore.hdfs);
     TopologyService service =
@@ -87,7 +87,7 @@ QString subversionLink(const QUrl &url)
                      url.port(ports.value(scheme)));
 }
 
-TopologyService subversion(const ClusterPlan &plan, const TopologyState &state)
+TopologyService subversionService(const ClusterPlan &plan, const TopologyState &state)
 {
     const QUrl url(plan.deploymentSync.url);
     TopologyService service =
@@ -105,17 +105,17 @@ QList<TopologyService> topologyServices(const ClusterPlan &plan, const ProductPr
                                         const TopologyState &state)
 {
     QList<TopologyService> services;
-    const ClusterPlan all = withConnectionsForUrls(plan);
-    for (const DatabaseConnection &connection : all.connections)
-        services.append(databaseServer(planReducedToConnection(all, connection),
-                                       databaseBox(all, connection.name), state));
+    const ClusterPlan expandedPlan = withConnectionsForUrls(plan);
+    for (const DatabaseConnection &connection : expandedPlan.connections)
+        services.append(databaseService(planReducedToConnection(expandedPlan, connection),
+                                        databaseBox(expandedPlan, connection.name), state));
     if (plan.eventStore.kind == EventStoreKind::HBase) {
-        services.append(hBase(plan, state));
+        services.append(hBaseService(plan, state));
         if (profile != nullptr && profile->traits.hasAnalyticsFileSystem)
-            services.append(hdfs(plan, state));
+            services.append(hdfsService(plan, state));
     }
     if (plan.deploymentSync.kind == SyncKind::Svn)
-        services.append(subversion(plan, state));
+        services.append(subversionService(plan, state));
     return services;
 }
 

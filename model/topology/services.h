@@ -12,7 +12,7 @@ struct TopologyService {
     QString icon;
     QString title; ///< The name, and the version if a connection test has reported it.
     QString host;
-    QString detail; ///< A short fact, such as "11 databases". It may be empty.
+    QString detail; ///< A short text for the card's badge, such as "11 databases". It may be empty.
     QString link;   ///< The protocol and the port, such as "JDBC 3306".
 };
 

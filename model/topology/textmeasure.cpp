@@ -12,30 +12,31 @@ namespace das {
 namespace {
 
 constexpr qreal kBoldFactor = 1.12;
-constexpr char16_t kFirstCombining = 0x0300;
-constexpr char16_t kFirstWide = 0x1100; // Hangul, then the other scripts of full width
+constexpr char16_t kFirstCombiningMark = 0x0300;
+constexpr char16_t kFirstWideCharacter = 0x1100; // Full-width scripts begin here, with Hangul.
 
-/// The characters as a reader counts them: a letter with its accents is one.
+/// Splits `text` into grapheme clusters, so that a letter and its accents stay together.
 QList<QStringView> graphemes(const QString &text)
 {
-    QList<QStringView> found;
+    QList<QStringView> clusters;
     QTextBoundaryFinder finder(QTextBoundaryFinder::Grapheme, text);
     qsizetype start = 0;
     for (qsizetype end = finder.toNextBoundary(); end > 0; end = finder.toNextBoundary()) {
-        found.append(QStringView(text).sliced(start, end - start));
+        clusters.append(QStringView(text).sliced(start, end - start));
         start = end;
     }
-    return found;
+    return clusters;
 }
 
-/// A mark that only keeps the direction of a value from what stands round it (languages.h).
-bool isIsolate(QChar character)
+/// Returns true for the invisible Unicode marks that isolate the writing direction of a value from
+/// the surrounding text (see languages.h).
+bool isBidiIsolate(QChar character)
 {
     return character.unicode() == 0x2068 || character.unicode() == 0x2069;
 }
 
-/// Returns the width of a character of an alphabet in the regular weight of DejaVu Sans.
-qreal emsOfLetter(QChar character)
+/// Returns the width of an alphabetic character in em, for the regular weight of DejaVu Sans.
+qreal letterWidthInEms(QChar character)
 {
     if ("ijlI .,:;'/"_L1.contains(character))
         return 0.31;
@@ -46,21 +47,21 @@ qreal emsOfLetter(QChar character)
     return character.isUpper() ? 0.71 : 0.62;
 }
 
-qreal emsOf(QStringView grapheme, bool bold)
+qreal graphemeWidthInEms(QStringView grapheme, bool bold)
 {
-    if (isIsolate(grapheme.front()))
+    if (isBidiIsolate(grapheme.front()))
         return 0;
     const char16_t first = grapheme.front().unicode();
     const bool isPunctuation = first >= 0x2000 && first < 0x2100;
     const bool isIndic = first >= 0x0900 && first < 0x0e00;
-    if ((first >= kFirstWide && !isPunctuation) || isIndic)
+    if ((first >= kFirstWideCharacter && !isPunctuation) || isIndic)
         return 1;
-    return emsOfLetter(grapheme.front()) * (bold ? kBoldFactor : 1);
+    return letterWidthInEms(grapheme.front()) * (bold ? kBoldFactor : 1);
 }
 
 bool isUndrawable(QChar character)
 {
-    return (isControlOrBidiCharacter(character) && !isIsolate(character)) ||
+    return (isControlOrBidiCharacter(character) && !isBidiIsolate(character)) ||
            character.unicode() >= 0xfffe;
 }
 
@@ -70,12 +71,12 @@ qreal textWidth(const QString &text, qreal pixelSize, bool bold)
 {
     qreal ems = 0;
     // Nearly all texts have no combining marks, and do not need the slow search for graphemes.
-    if (std::ranges::all_of(text, [](QChar c) { return c.unicode() < kFirstCombining; })) {
+    if (std::ranges::all_of(text, [](QChar c) { return c.unicode() < kFirstCombiningMark; })) {
         for (const QChar &character : text)
-            ems += emsOf({&character, 1}, bold);
+            ems += graphemeWidthInEms({&character, 1}, bold);
     } else {
         for (const QStringView grapheme : graphemes(text))
-            ems += emsOf(grapheme, bold);
+            ems += graphemeWidthInEms(grapheme, bold);
     }
     return ems * pixelSize;
 }
@@ -85,18 +86,18 @@ QString elidedMiddle(const QString &text, qreal width, qreal pixelSize, bool bol
     if (textWidth(text, pixelSize, bold) <= width)
         return text;
     const QList<QStringView> parts = graphemes(text);
-    qreal left = width / pixelSize - emsOf(u"…", bold);
-    if (left < 0)
+    qreal remainingEms = width / pixelSize - graphemeWidthInEms(u"…", bold);
+    if (remainingEms < 0)
         return {};
     QString head;
     QString tail;
     qsizetype first = 0;
     qsizetype last = parts.size() - 1;
-    // Beginning and end in turn, the beginning first.
+    // Keep characters from the beginning and the end alternately, until the width is used up.
     for (bool atStart = true; first <= last; atStart = !atStart) {
         const QStringView part = parts[atStart ? first : last];
-        left -= emsOf(part, bold);
-        if (left < 0)
+        remainingEms -= graphemeWidthInEms(part, bold);
+        if (remainingEms < 0)
             break;
         if (atStart) {
             head += part;
@@ -111,11 +112,12 @@ QString elidedMiddle(const QString &text, qreal width, qreal pixelSize, bool bol
 
 QString drawable(const QString &text)
 {
-    QString clean = QString::fromUtf8(text.simplified().toUtf8()); // half a pair becomes U+FFFD
-    for (QChar &character : clean)
+    // The conversion to UTF-8 and back replaces unpaired surrogates with U+FFFD.
+    QString sanitized = QString::fromUtf8(text.simplified().toUtf8());
+    for (QChar &character : sanitized)
         if (isUndrawable(character))
             character = QChar::ReplacementCharacter;
-    return clean;
+    return sanitized;
 }
 
 } // namespace das

@@ -11,7 +11,7 @@ struct Shade {
     Rgb light;
     Rgb dark;
 
-    Rgb in(bool isDarkPalette) const { return isDarkPalette ? dark : light; }
+    Rgb forPalette(bool isDarkPalette) const { return isDarkPalette ? dark : light; }
 };
 
 // Severity and role colours, each for light and dark desktops.
@@ -25,7 +25,7 @@ constexpr Shade kIndexer{0x0f7b83, 0x4fc1c9};
 constexpr Shade kDashboard{0xa8487e, 0xe38bbb};
 
 /// Interpolates from `a` at `t` = 0 to `b` at `t` = 1.
-Rgb mixed(Rgb a, Rgb b, qreal t)
+Rgb mixColours(Rgb a, Rgb b, qreal t)
 {
     Rgb result = 0;
     for (const int shift : {16, 8, 0}) {
@@ -38,9 +38,9 @@ Rgb mixed(Rgb a, Rgb b, qreal t)
 
 bool isDark(const DiagramPalette &palette)
 {
-    const auto [least, most] = std::minmax(
+    const auto [darkestChannel, brightestChannel] = std::minmax(
         {(palette.window >> 16) & 0xffU, (palette.window >> 8) & 0xffU, palette.window & 0xffU});
-    return (least + most) / 2 < 128;
+    return (darkestChannel + brightestChannel) / 2 < 128;
 }
 
 } // namespace
@@ -49,7 +49,7 @@ Rgb diagramColour(ColourRole role, const DiagramPalette &palette)
 {
     const bool dark = isDark(palette);
     const auto tint = [&](Shade shade) {
-        return mixed(palette.base, shade.in(dark), dark ? 0.15 : 0.10);
+        return mixColours(palette.base, shade.forPalette(dark), dark ? 0.15 : 0.10);
     };
     switch (role) {
     case ColourRole::None:
@@ -58,31 +58,32 @@ Rgb diagramColour(ColourRole role, const DiagramPalette &palette)
     case ColourRole::Text:
         return palette.text;
     case ColourRole::Secondary:
-        return mixed(palette.text, palette.base, 0.27);
+        return mixColours(palette.text, palette.base, 0.27);
     case ColourRole::Edge:
-        return mixed(palette.base, palette.text, 0.24);
+        return mixColours(palette.base, palette.text, 0.24);
     case ColourRole::Link:
-        return mixed(palette.window, palette.text, dark ? 0.45 : 0.50);
+        return mixColours(palette.window, palette.text, dark ? 0.45 : 0.50);
     case ColourRole::Busy:
-        return kBusy.in(dark);
+        return kBusy.forPalette(dark);
     case ColourRole::Passed:
-        return kPassed.in(dark);
+        return kPassed.forPalette(dark);
     case ColourRole::Warning:
-        return kWarning.in(dark);
+        return kWarning.forPalette(dark);
     case ColourRole::Error:
-        return kError.in(dark);
+        return kError.forPalette(dark);
     case ColourRole::WarningTint:
-        return mixed(palette.base, kWarning.dark, dark ? 0.15 : 0.18); // Amber, not brown.
+        // The tint is always mixed from the amber shade, because the other shade would look brown.
+        return mixColours(palette.base, kWarning.dark, dark ? 0.15 : 0.18);
     case ColourRole::ErrorTint:
         return tint(kError);
     case ColourRole::Receiver:
-        return kReceiver.in(dark);
+        return kReceiver.forPalette(dark);
     case ColourRole::Analyzer:
-        return kAnalyzer.in(dark);
+        return kAnalyzer.forPalette(dark);
     case ColourRole::Indexer:
-        return kIndexer.in(dark);
+        return kIndexer.forPalette(dark);
     case ColourRole::Dashboard:
-        return kDashboard.in(dark);
+        return kDashboard.forPalette(dark);
     case ColourRole::ReceiverGroup:
         return tint(kReceiver);
     case ColourRole::AnalyzerGroup:
@@ -92,7 +93,7 @@ Rgb diagramColour(ColourRole role, const DiagramPalette &palette)
     case ColourRole::DashboardGroup:
         return tint(kDashboard);
     case ColourRole::NeutralGroup:
-        return mixed(palette.base, palette.text, dark ? 0.07 : 0.05);
+        return mixColours(palette.base, palette.text, dark ? 0.07 : 0.05);
     }
     return palette.text;
 }

@@ -21,10 +21,10 @@ constexpr qreal kClientHeight = 32;
 constexpr qreal kClientArrowLength = 38;
 /// The distance of two opposite arrows from the line between them.
 constexpr qreal kArrowOffset = 9;
-/// The ratio of width to height of the room that the window has for the drawing.
+/// The aspect ratio (width to height) of the window's area for the drawing.
 constexpr qreal kPreferredRatio = 1.75;
 
-/// The five groups that events pass through. The event store is centred on the line y = 0.
+/// The positions of the five groups that events pass through. The event store is centred on y = 0.
 struct Arrangement {
     Arrangement(const ClusterGroups &groups, qsizetype sideColumns, qsizetype centreColumns)
         : receivers(groups.receivers, sideColumns),
@@ -33,30 +33,32 @@ struct Arrangement {
           indexers(groups.indexers, centreColumns),
           dashboards(groups.dashboards, (sideColumns + 1) / 2)
     {
-        const auto centred = [](qreal x, qreal width, const GroupGrid &grid) {
+        const auto centredRect = [](qreal x, qreal width, const GroupGrid &grid) {
             return QRectF(x, -grid.size().height() / 2, width, grid.size().height());
         };
         const qreal centreWidth =
             std::max({analyzers.size().width(), store.size().width(), indexers.size().width()});
-        receiversRect = centred(0, receivers.size().width(), receivers);
-        storeRect = centred(receiversRect.right() + kColumnGap, centreWidth, store);
+        receiversRect = centredRect(0, receivers.size().width(), receivers);
+        storeRect = centredRect(receiversRect.right() + kColumnGap, centreWidth, store);
         dashboardsRect =
-            centred(storeRect.right() + kColumnGap, dashboards.size().width(), dashboards);
-        analyzersRect = centred(storeRect.left(), analyzers.isEmpty() ? 0 : centreWidth, analyzers);
+            centredRect(storeRect.right() + kColumnGap, dashboards.size().width(), dashboards);
+        analyzersRect =
+            centredRect(storeRect.left(), analyzers.isEmpty() ? 0 : centreWidth, analyzers);
         analyzersRect.moveBottom(storeRect.top() - kRowGap);
-        indexersRect = centred(storeRect.left(), indexers.isEmpty() ? 0 : centreWidth, indexers);
+        indexersRect =
+            centredRect(storeRect.left(), indexers.isEmpty() ? 0 : centreWidth, indexers);
         indexersRect.moveTop(storeRect.bottom() + kRowGap);
     }
 
-    /// Returns a measure of how far the drawing has to shrink to fit in the window.
-    qreal extent() const
+    /// Returns the width of the smallest area with kPreferredRatio that contains the drawing.
+    qreal requiredWidth() const
     {
-        constexpr qreal kClientRoom = kClientHeight + kClientArrowLength;
-        constexpr qreal kBandRoom = 100;
-        const QRectF bounds = receiversRect.adjusted(0, -kClientRoom, 0, 0) | analyzersRect |
+        constexpr qreal kClientAreaHeight = kClientHeight + kClientArrowLength;
+        constexpr qreal kBandAreaHeight = 100;
+        const QRectF bounds = receiversRect.adjusted(0, -kClientAreaHeight, 0, 0) | analyzersRect |
                               storeRect | indexersRect |
-                              dashboardsRect.adjusted(0, 0, 0, kClientRoom);
-        return std::max(bounds.width(), (bounds.height() + kBandRoom) * kPreferredRatio);
+                              dashboardsRect.adjusted(0, 0, 0, kClientAreaHeight);
+        return std::max(bounds.width(), (bounds.height() + kBandAreaHeight) * kPreferredRatio);
     }
 
     GroupGrid receivers;
@@ -74,12 +76,13 @@ struct Arrangement {
 /// Chooses the numbers of columns with which the drawing appears largest.
 Arrangement bestArrangement(const ClusterGroups &groups, qsizetype nodeCount)
 {
-    const auto mostColumns = static_cast<qsizetype>(std::sqrt(nodeCount)) + 2;
+    const auto maxColumns = static_cast<qsizetype>(std::sqrt(nodeCount)) + 2;
     Arrangement best(groups, 1, 2);
-    for (qsizetype side = 1; side <= mostColumns; ++side) {
-        for (qsizetype centre = 2; centre <= mostColumns; ++centre) {
-            if (const Arrangement other(groups, side, centre); other.extent() < best.extent())
-                best = other;
+    for (qsizetype side = 1; side <= maxColumns; ++side) {
+        for (qsizetype centre = 2; centre <= maxColumns; ++centre) {
+            if (const Arrangement candidate(groups, side, centre);
+                candidate.requiredWidth() < best.requiredWidth())
+                best = candidate;
         }
     }
     return best;
@@ -89,15 +92,17 @@ void addClient(TopologyDiagram &diagram, const QString &id, const QString &icon,
                const QString &text, QPointF centre)
 {
     constexpr TextStyle kStyle{12, true};
-    constexpr qreal kIconRoom = 31;
-    const qreal room = textWidth(text, kStyle.pixelSize, kStyle.bold);
-    QRectF rect(0, 0, kIconRoom + room + 10, kClientHeight);
+    constexpr qreal kIconAreaWidth = 31;
+    const qreal labelWidth = textWidth(text, kStyle.pixelSize, kStyle.bold);
+    QRectF rect(0, 0, kIconAreaWidth + labelWidth + 10, kClientHeight);
     rect.moveCenter(centre);
     diagram.boxes.append(
         {id, BoxKind::Client, rect, kClientHeight / 2, ColourRole::Canvas, ColourRole::Edge});
     addIcon(diagram, id, icon, {rect.left() + 20, centre.y()}, 16, ColourRole::Secondary);
     addText(diagram, id, text,
-            {{rect.left() + kIconRoom + room / 2, centre.y()}, room + 1, TextAnchor::Middle},
+            {{rect.left() + kIconAreaWidth + labelWidth / 2, centre.y()},
+             labelWidth + 1,
+             TextAnchor::Middle},
             kStyle);
 }
 
@@ -146,41 +151,44 @@ void addDashboardUsers(TopologyDiagram &diagram, const CardGroup &group, const Q
 /// Adds the arrows between the receivers and the event store. Receivers with further roles also
 /// read from the store.
 void addReceiverArrows(TopologyDiagram &diagram, const ClusterGroups &groups,
-                       const Arrangement &places, const TopologyState &state)
+                       const Arrangement &arrangement, const TopologyState &state)
 {
-    const qreal left = places.receiversRect.right();
-    const qreal right = places.storeRect.left();
+    const qreal left = arrangement.receiversRect.right();
+    const qreal right = arrangement.storeRect.left();
     const bool readsEvents = groups.receivers.roles != Role::Receiver;
     const qreal y = readsEvents ? kArrowOffset : 0;
     addArrow(diagram, kStoreFlow, {left, y, right, y}, state.element(kStoreFlow).mark);
     if (readsEvents)
         addArrow(diagram, u"flow:read"_s, {right, -y, left, -y},
-                 places.indexers.isEmpty() ? state.element(kIndexFlow).mark : Mark::None);
+                 arrangement.indexers.isEmpty() ? state.element(kIndexFlow).mark : Mark::None);
 }
 
-void addFlows(TopologyDiagram &diagram, const ClusterGroups &groups, const Arrangement &places,
+void addFlows(TopologyDiagram &diagram, const ClusterGroups &groups, const Arrangement &arrangement,
               const TopologyState &state)
 {
-    const QRectF &store = places.storeRect;
+    const QRectF &store = arrangement.storeRect;
     const qreal x = store.center().x();
-    if (!places.receivers.isEmpty()) {
-        addPublishers(diagram, groups.receivers, places.receiversRect,
+    if (!arrangement.receivers.isEmpty()) {
+        addPublishers(diagram, groups.receivers, arrangement.receiversRect,
                       state.element(kPublishFlow).mark);
-        addReceiverArrows(diagram, groups, places, state);
+        addReceiverArrows(diagram, groups, arrangement, state);
     }
-    if (!places.analyzers.isEmpty()) {
-        const qreal y = places.analyzersRect.bottom();
+    if (!arrangement.analyzers.isEmpty()) {
+        const qreal y = arrangement.analyzersRect.bottom();
         addArrow(diagram, u"flow:analyze"_s, {x - kArrowOffset, store.top(), x - kArrowOffset, y});
         addArrow(diagram, u"flow:results"_s, {x + kArrowOffset, y, x + kArrowOffset, store.top()});
     }
-    if (!places.indexers.isEmpty())
-        addArrow(diagram, kIndexFlow, {x, store.bottom(), x, places.indexersRect.top()},
+    if (!arrangement.indexers.isEmpty())
+        addArrow(diagram, kIndexFlow, {x, store.bottom(), x, arrangement.indexersRect.top()},
                  state.element(kIndexFlow).mark);
-    if (!places.dashboards.isEmpty()) {
-        addArrow(diagram, u"flow:query"_s, {store.right(), 0, places.dashboardsRect.left(), 0});
-        addDashboardUsers(diagram, groups.dashboards, places.dashboardsRect, groups.loadBalancer);
+    if (!arrangement.dashboards.isEmpty()) {
+        addArrow(diagram, u"flow:query"_s,
+                 {store.right(), 0, arrangement.dashboardsRect.left(), 0});
+        addDashboardUsers(diagram, groups.dashboards, arrangement.dashboardsRect,
+                          groups.loadBalancer);
     } else if (groups.receivers.roles.testFlag(Role::Dashboard)) {
-        addDashboardUsers(diagram, groups.receivers, places.receiversRect, groups.loadBalancer);
+        addDashboardUsers(diagram, groups.receivers, arrangement.receiversRect,
+                          groups.loadBalancer);
     }
 }
 
@@ -199,10 +207,11 @@ QRectF boundsOfShapes(const TopologyDiagram &diagram)
 /// Adds `group` below everything else, as wide as the drawing.
 void addBand(TopologyDiagram &diagram, const CardGroup &group, qreal cardsLeft)
 {
-    const QRectF above = boundsOfShapes(diagram);
-    const GroupGrid grid = GroupGrid::band(group, cardsLeft - above.left(), above.width());
-    grid.draw(diagram, {above.bottomLeft() + QPointF(0, kBandGap),
-                        grid.size().expandedTo({above.width(), 0})});
+    const QRectF existingBounds = boundsOfShapes(diagram);
+    const GroupGrid grid =
+        GroupGrid::band(group, cardsLeft - existingBounds.left(), existingBounds.width());
+    grid.draw(diagram, {existingBounds.bottomLeft() + QPointF(0, kBandGap),
+                        grid.size().expandedTo({existingBounds.width(), 0})});
 }
 
 QString describeGroups(const ClusterGroups &groups)
@@ -229,19 +238,20 @@ TopologyDiagram layoutTopology(const ClusterPlan &plan, const ProductProfile *pr
                                const TopologyState &state)
 {
     const ClusterGroups groups = clusterGroups(plan, profile, state);
-    const Arrangement places = bestArrangement(groups, plan.nodes.size());
+    const Arrangement arrangement = bestArrangement(groups, plan.nodes.size());
     TopologyDiagram diagram;
-    places.receivers.draw(diagram, places.receiversRect);
-    places.store.draw(diagram, places.storeRect);
-    places.analyzers.draw(diagram, places.analyzersRect);
-    places.indexers.draw(diagram, places.indexersRect);
-    places.dashboards.draw(diagram, places.dashboardsRect);
-    addFlows(diagram, groups, places, state);
+    arrangement.receivers.draw(diagram, arrangement.receiversRect);
+    arrangement.store.draw(diagram, arrangement.storeRect);
+    arrangement.analyzers.draw(diagram, arrangement.analyzersRect);
+    arrangement.indexers.draw(diagram, arrangement.indexersRect);
+    arrangement.dashboards.draw(diagram, arrangement.dashboardsRect);
+    addFlows(diagram, groups, arrangement, state);
 
     // The cards of a band line up with those of the event store if that is the middle column.
     const QRectF bounds = boundsOfShapes(diagram);
-    const qreal cardsLeft = std::max(bounds.left() + kBandTitleWidth,
-                                     places.dashboards.isEmpty() ? 0 : places.storeRect.left());
+    const qreal cardsLeft =
+        std::max(bounds.left() + kBandTitleWidth,
+                 arrangement.dashboards.isEmpty() ? 0 : arrangement.storeRect.left());
     addBand(diagram, groups.nodesWithoutRole, cardsLeft);
     addBand(diagram, groups.sharedServices, cardsLeft);
     diagram.bounds = boundsOfShapes(diagram);

@@ -9,7 +9,7 @@ namespace das {
 
 namespace {
 
-QString boxOf(const QString &where, const ClusterPlan &plan, const QStringList &nodeIds)
+QString findBoxForKey(const QString &where, const ClusterPlan &plan, const QStringList &nodeIds)
 {
     const QStringList keys = where.split(u'/');
     const QString key = keys.value(1);
@@ -33,7 +33,7 @@ QString boxOf(const QString &where, const ClusterPlan &plan, const QStringList &
     return key == "hdfs"_L1 || key == "dfsDataDir"_L1 ? kHdfsBox : kHBaseBox;
 }
 
-Mark markOf(Severity severity)
+Mark markForSeverity(Severity severity)
 {
     if (severity == Severity::Hint)
         return Mark::None;
@@ -44,10 +44,10 @@ Mark markOf(Severity severity)
 
 QString databaseBox(const ClusterPlan &plan, const QString &connection)
 {
-    const QList<DatabaseConnection> all = withConnectionsForUrls(plan).connections;
-    const auto found = std::ranges::find(all, connection, &DatabaseConnection::name);
-    const bool isFurther = found != all.begin() && found != all.end();
-    return isFurther ? u"service:database-"_s + connection : QString(kDatabaseBox);
+    const QList<DatabaseConnection> expanded = withConnectionsForUrls(plan).connections;
+    const auto found = std::ranges::find(expanded, connection, &DatabaseConnection::name);
+    const bool isAdditionalConnection = found != expanded.begin() && found != expanded.end();
+    return isAdditionalConnection ? u"service:database-"_s + connection : QString(kDatabaseBox);
 }
 
 QString eventStoreBox(const ClusterPlan &plan)
@@ -59,7 +59,8 @@ QString eventStoreBox(const ClusterPlan &plan)
 
 QString boxOfKey(const QString &where, const ClusterPlan &plan)
 {
-    return boxOf(where, plan, where.startsWith("nodes/"_L1) ? nodeBoxIds(plan) : QStringList());
+    return findBoxForKey(where, plan,
+                         where.startsWith("nodes/"_L1) ? nodeBoxIds(plan) : QStringList());
 }
 
 QString quorumKey(const QString &host)
@@ -70,14 +71,14 @@ QString quorumKey(const QString &host)
 QStringList nodeBoxIds(const ClusterPlan &plan)
 {
     QStringList ids;
-    QSet<QString> taken;
+    QSet<QString> usedIds;
     for (const NodePlan &node : plan.nodes) {
         QString id = "node:"_L1 + node.id;
-        if (node.id.isEmpty() || taken.contains(id))
+        if (node.id.isEmpty() || usedIds.contains(id))
             id += u'#' + QString::number(ids.size() + 1);
-        while (taken.contains(id))
+        while (usedIds.contains(id))
             id += u'#';
-        taken.insert(id);
+        usedIds.insert(id);
         ids.append(id);
     }
     return ids;
@@ -86,8 +87,8 @@ QStringList nodeBoxIds(const ClusterPlan &plan)
 TopologyState topologyState(const ClusterPlan &plan, const QList<Issue> &issues)
 {
     TopologyState state;
-    const ClusterPlan all = withConnectionsForUrls(plan);
-    for (const DatabaseConnection &connection : all.connections)
+    const ClusterPlan expanded = withConnectionsForUrls(plan);
+    for (const DatabaseConnection &connection : expanded.connections)
         state.elements[databaseBox(plan, connection.name)].mark = Mark::Unknown;
     for (const QLatin1StringView service : {kHBaseBox, kHdfsBox, kSubversionBox})
         state.elements[service].mark = Mark::Unknown;
@@ -99,11 +100,11 @@ TopologyState topologyState(const ClusterPlan &plan, const QList<Issue> &issues)
     state.hints = int(std::ranges::count(issues, Severity::Hint, &Issue::severity));
     const QStringList nodeIds = nodeBoxIds(plan);
     for (const Issue &issue : issues) {
-        const QString box = boxOf(issue.where, plan, nodeIds);
+        const QString box = findBoxForKey(issue.where, plan, nodeIds);
         if (box.isEmpty())
             continue;
         ElementState &element = state.elements[box];
-        const Mark mark = markOf(issue.severity);
+        const Mark mark = markForSeverity(issue.severity);
         if (element.issue.isEmpty() || mark > element.mark)
             element.issue = issue.message;
         element.mark = std::max(element.mark, mark);

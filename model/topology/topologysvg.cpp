@@ -16,9 +16,9 @@ namespace das {
 
 namespace {
 
-constexpr qreal kIconGrid = 16;
+constexpr qreal kIconViewBoxSize = 16;
 
-QString number(qreal value)
+QString svgNumber(qreal value)
 {
     QString text = QString::number(value, 'f', 2);
     while (text.endsWith(u'0'))
@@ -67,10 +67,10 @@ private:
     }
     void rect(const QRectF &rect, const Attributes &pairs)
     {
-        element("rect"_L1, Attributes{{"x"_L1, number(rect.x())},
-                                      {"y"_L1, number(rect.y())},
-                                      {"width"_L1, number(rect.width())},
-                                      {"height"_L1, number(rect.height())}} +
+        element("rect"_L1, Attributes{{"x"_L1, svgNumber(rect.x())},
+                                      {"y"_L1, svgNumber(rect.y())},
+                                      {"width"_L1, svgNumber(rect.width())},
+                                      {"height"_L1, svgNumber(rect.height())}} +
                                pairs);
     }
     void begin(const QSizeF &size, const Attributes &pairs);
@@ -94,8 +94,8 @@ void SvgWriter::page(const TopologyDiagram &diagram, const SvgTitle &title)
     rect({0, 0, kDiagramPageSize.width(), kDiagramPageSize.height()},
          {{"fill"_L1, colour(ColourRole::Canvas)}});
     const DiagramPage page = diagramPage(diagram, title);
-    for (const DiagramText &each : page.title)
-        text(each);
+    for (const DiagramText &shape : page.title)
+        text(shape);
     drawing(diagram, page);
     m_xml.writeEndElement();
     m_xml.writeEndDocument();
@@ -112,27 +112,27 @@ void SvgWriter::figure(const TopologyDiagram &diagram)
 void SvgWriter::begin(const QSizeF &size, const Attributes &pairs)
 {
     m_xml.writeStartElement("svg"_L1);
-    attributes(
-        Attributes{{"xmlns"_L1, u"http://www.w3.org/2000/svg"_s}, {"version"_L1, u"1.1"_s}} +
-        pairs +
-        Attributes{{"viewBox"_L1, u"0 0 %1 %2"_s.arg(number(size.width()), number(size.height()))},
-                   {"font-family"_L1, u"'Noto Sans', 'DejaVu Sans', sans-serif"_s}});
+    attributes(Attributes{{"xmlns"_L1, u"http://www.w3.org/2000/svg"_s}, {"version"_L1, u"1.1"_s}} +
+               pairs +
+               Attributes{{"viewBox"_L1,
+                           u"0 0 %1 %2"_s.arg(svgNumber(size.width()), svgNumber(size.height()))},
+                          {"font-family"_L1, u"'Noto Sans', 'DejaVu Sans', sans-serif"_s}});
 }
 
 void SvgWriter::drawing(const TopologyDiagram &diagram, const DiagramPage &page)
 {
     m_xml.writeStartElement("g"_L1);
     attributes({{"transform"_L1, u"translate(%1 %2) scale(%3)"_s.arg(
-                                     number(page.origin.x()), number(page.origin.y()),
+                                     svgNumber(page.origin.x()), svgNumber(page.origin.y()),
                                      QString::number(page.scale, 'f', 4))}});
-    for (const DiagramBox &each : diagram.boxes)
-        box(each);
-    for (const DiagramArrow &each : diagram.arrows)
-        arrow(each);
-    for (const DiagramText &each : diagram.texts)
-        text(each);
-    for (const DiagramIcon &each : diagram.icons)
-        icon(each);
+    for (const DiagramBox &shape : diagram.boxes)
+        box(shape);
+    for (const DiagramArrow &shape : diagram.arrows)
+        arrow(shape);
+    for (const DiagramText &shape : diagram.texts)
+        text(shape);
+    for (const DiagramIcon &shape : diagram.icons)
+        icon(shape);
     m_xml.writeEndElement();
 }
 
@@ -141,22 +141,25 @@ void SvgWriter::box(const DiagramBox &box)
     m_xml.writeStartElement("g"_L1);
     if (box.kind == BoxKind::Card)
         m_xml.writeTextElement("title"_L1, box.toolTip());
-    rect(box.rect, {{"rx"_L1, number(box.radius)},
+    rect(box.rect, {{"rx"_L1, svgNumber(box.radius)},
                     {"fill"_L1, colour(box.fill)},
                     {"stroke"_L1, colour(box.edge)},
-                    {"stroke-width"_L1, number(box.edgeWidth)}});
+                    {"stroke-width"_L1, svgNumber(box.edgeWidth)}});
     m_xml.writeEndElement();
 }
 
 void SvgWriter::arrow(const DiagramArrow &arrow)
 {
-    const auto point = [](QPointF at) { return number(at.x()) + u',' + number(at.y()); };
-    element("polyline"_L1, {{"points"_L1, point(arrow.start) + u' ' + point(arrow.shaftEnd())},
-                            {"stroke"_L1, colour(arrow.colour)},
-                            {"stroke-width"_L1, number(arrow.width)}});
+    const auto formatPoint = [](QPointF at) {
+        return svgNumber(at.x()) + u',' + svgNumber(at.y());
+    };
+    element("polyline"_L1,
+            {{"points"_L1, formatPoint(arrow.start) + u' ' + formatPoint(arrow.shaftEnd())},
+             {"stroke"_L1, colour(arrow.colour)},
+             {"stroke-width"_L1, svgNumber(arrow.width)}});
     element("polygon"_L1,
-            {{"points"_L1,
-              u"%1 %2 %3"_s.arg(point(arrow.head[0]), point(arrow.head[1]), point(arrow.head[2]))},
+            {{"points"_L1, u"%1 %2 %3"_s.arg(formatPoint(arrow.head[0]), formatPoint(arrow.head[1]),
+                                             formatPoint(arrow.head[2]))},
              {"fill"_L1, colour(arrow.colour)}});
 }
 
@@ -165,9 +168,9 @@ void SvgWriter::text(const DiagramText &text)
     if (text.text.isEmpty())
         return;
     m_xml.writeStartElement("text"_L1);
-    attributes({{"x"_L1, number(text.baseline.x())},
-                {"y"_L1, number(text.baseline.y())},
-                {"font-size"_L1, number(text.style.pixelSize)},
+    attributes({{"x"_L1, svgNumber(text.baseline.x())},
+                {"y"_L1, svgNumber(text.baseline.y())},
+                {"font-size"_L1, svgNumber(text.style.pixelSize)},
                 {"fill"_L1, colour(text.style.colour)}});
     if (text.style.bold)
         m_xml.writeAttribute("font-weight"_L1, "600"_L1);
@@ -182,9 +185,10 @@ void SvgWriter::text(const DiagramText &text)
 void SvgWriter::icon(const DiagramIcon &icon)
 {
     m_xml.writeStartElement("g"_L1);
-    attributes({{"transform"_L1, u"translate(%1 %2) scale(%3)"_s.arg(
-                                     number(icon.rect.x()), number(icon.rect.y()),
-                                     QString::number(icon.rect.width() / kIconGrid, 'f', 4))}});
+    attributes(
+        {{"transform"_L1, u"translate(%1 %2) scale(%3)"_s.arg(
+                              svgNumber(icon.rect.x()), svgNumber(icon.rect.y()),
+                              QString::number(icon.rect.width() / kIconViewBoxSize, 'f', 4))}});
     QXmlStreamReader source(iconSource(icon.name));
     source.readNextStartElement();
     for (int depth = 0; !source.atEnd();) {
@@ -209,14 +213,14 @@ void SvgWriter::icon(const DiagramIcon &icon)
 
 const QByteArray &SvgWriter::iconSource(const QString &name)
 {
-    auto known = m_icons.find(name);
-    if (known == m_icons.end()) {
+    auto cachedIcon = m_icons.find(name);
+    if (cachedIcon == m_icons.end()) {
         QFile file(u":/das/icons/%1.svg"_s.arg(name));
-        const bool isThere = file.open(QIODevice::ReadOnly);
-        Q_ASSERT_X(isThere, "topologySvg", "no such icon");
-        known = m_icons.insert(name, isThere ? file.readAll() : QByteArray());
+        const bool isOpen = file.open(QIODevice::ReadOnly);
+        Q_ASSERT_X(isOpen, "topologySvg", "no such icon");
+        cachedIcon = m_icons.insert(name, isOpen ? file.readAll() : QByteArray());
     }
-    return *known;
+    return *cachedIcon;
 }
 
 } // namespace

@@ -6,11 +6,12 @@
 
 namespace das {
 
-/// The drawing as an SVG 1.1 page, A4 landscape, in the light colours on white. The same diagram
-/// and title give the same bytes.
+/// Returns the drawing as an SVG 1.1 document: an A4 landscape page with the light palette on
+/// white. The output is reproducible, so the same diagram and title always give the same bytes.
 QByteArray topologySvg(const TopologyDiagram &diagram, const SvgTitle &title);
 
-/// The drawing alone, as an element of an HTML page, as wide as its place there.
+/// Returns the drawing without a title, as an <svg> element for an HTML page. The element scales to
+/// the width of its container.
 QByteArray topologyFigure(const TopologyDiagram &diagram);
 
 } // namespace das
