@@ -19,7 +19,7 @@ ClusterLinks::ClusterLinks(const ClusterPlan &plan, const QList<Result<LogFacts>
       m_processes(processes),
       m_lastLines(nodes.size())
 {
-    nameNodes(plan);
+    mapAddressesToNodes(plan);
     for (qsizetype a = 0; a < m_nodes.size(); ++a)
         readMembers(a);
     pairByMessages();
@@ -27,39 +27,39 @@ ClusterLinks::ClusterLinks(const ClusterPlan &plan, const QList<Result<LogFacts>
     pairByStoppedWitnesses();
     for (qsizetype a = 0; a < m_nodes.size(); ++a)
         m_clusters.append(hasEnded(a) || isLostByOthers(a) ? -1 : a);
-    joinClusters();
+    mergeClusters();
 }
 
 bool ClusterLinks::areJoined(qsizetype a, qsizetype b) const
 {
-    if (isDown(a) || isDown(b) || leaving(a, b) != nullptr || leaving(b, a) != nullptr)
+    if (isDown(a) || isDown(b) || findLeaveLine(a, b) != nullptr || findLeaveLine(b, a) != nullptr)
         return false;
-    return m_clusters[a] == m_clusters[b] || joining(a, b) != nullptr || joining(b, a) != nullptr ||
-           m_pairs.contains(NodePair(a, b));
+    return m_clusters[a] == m_clusters[b] || findJoinLine(a, b) != nullptr ||
+           findJoinLine(b, a) != nullptr || m_pairs.contains(NodePair(a, b));
 }
 
-const LogMember *ClusterLinks::leaving(qsizetype a, qsizetype b) const
+const LogMember *ClusterLinks::findLeaveLine(qsizetype a, qsizetype b) const
 {
     const LogMember *line = lastLineAbout(a, b);
     return line != nullptr && !line->isIn ? line : nullptr;
 }
 
-const LogMember *ClusterLinks::joining(qsizetype a, qsizetype b) const
+const LogMember *ClusterLinks::findJoinLine(qsizetype a, qsizetype b) const
 {
     const LogMember *line = lastLineAbout(a, b);
     return line != nullptr && line->isIn ? line : nullptr;
 }
 
-QList<LogMember> ClusterLinks::strangers(qsizetype a) const
+QList<LogMember> ClusterLinks::unplannedMembers(qsizetype a) const
 {
-    QList<LogMember> found;
+    QList<LogMember> unplanned;
     if (!m_nodes[a])
-        return found;
+        return unplanned;
     for (const LogMember &member : m_nodes[a]->members) {
         if (member.isIn && nodeAt(member.address) < 0 && nodeAt(member.name) < 0)
-            found.append(member);
+            unplanned.append(member);
     }
-    return found;
+    return unplanned;
 }
 
 qsizetype ClusterLinks::nodeAt(const QString &address) const
@@ -67,7 +67,7 @@ qsizetype ClusterLinks::nodeAt(const QString &address) const
     return m_addresses.value(address, -1);
 }
 
-void ClusterLinks::nameNodes(const ClusterPlan &plan)
+void ClusterLinks::mapAddressesToNodes(const ClusterPlan &plan)
 {
     // The address that a node has really bound takes precedence over a planned one.
     for (qsizetype i = 0; i < m_nodes.size(); ++i) {
@@ -141,7 +141,7 @@ void ClusterLinks::pairByStoppedWitnesses()
     for (qsizetype witness = 0; witness < m_nodes.size(); ++witness) {
         QList<qsizetype> joined = m_lastLines[witness].keys();
         joined.removeIf([&](qsizetype b) {
-            return !hasEnded(witness) || hasEnded(b) || joining(witness, b) == nullptr;
+            return !hasEnded(witness) || hasEnded(b) || findJoinLine(witness, b) == nullptr;
         });
         for (qsizetype i = 1; i < joined.size(); ++i)
             m_pairs.insert(NodePair(joined.first(), joined[i]));
@@ -158,16 +158,17 @@ bool ClusterLinks::isLostByOthers(qsizetype a) const
 {
     for (qsizetype b = 0; b < m_nodes.size(); ++b) {
         // In a split brain, each side logs that the other has left. A dead node logs nothing.
-        if (b != a && !hasEnded(b) && leaving(b, a) != nullptr && leaving(a, b) == nullptr)
+        if (b != a && !hasEnded(b) && findLeaveLine(b, a) != nullptr &&
+            findLeaveLine(a, b) == nullptr)
             return true;
     }
     return false;
 }
 
 /// Merges the clusters of all nodes that are joined directly.
-void ClusterLinks::joinClusters()
+void ClusterLinks::mergeClusters()
 {
-    const auto join = [this](qsizetype a, qsizetype b) {
+    const auto mergeIfJoined = [this](qsizetype a, qsizetype b) {
         const qsizetype first = m_clusters[a];
         const qsizetype second = m_clusters[b];
         if (first >= 0 && second >= 0 && first != second && areJoined(a, b))
@@ -175,10 +176,10 @@ void ClusterLinks::joinClusters()
     };
     for (qsizetype a = 0; a < m_nodes.size(); ++a) {
         for (const qsizetype b : m_lastLines[a].keys())
-            join(a, b);
+            mergeIfJoined(a, b);
     }
     for (const auto &[a, b] : m_pairs)
-        join(a, b);
+        mergeIfJoined(a, b);
 }
 
 /// Returns the last line in which `a` has logged the current run of `b`, or nullptr. A line about

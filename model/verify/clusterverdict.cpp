@@ -14,48 +14,51 @@ std::array<std::span<const Check>, 4> allChecks()
     return {startChecks(), memberChecks(), indexChecks(), roleChecks()};
 }
 
-void addLoggedErrors(const VerdictInput &c, const QList<LoggedError> &errors, bool isAnyNodeDown)
+void addLoggedErrors(const VerdictInput &input, const QList<LoggedError> &errors,
+                     bool isAnyNodeDown)
 {
-    // Copied logs can be in different time zones.
+    // Copied logs can be in different time zones, which differ by at most 26 hours.
     constexpr qint64 kMaxZoneDifferenceSeconds = qint64(26) * 60 * 60;
-    const LogFacts &facts = c.facts();
+    const LogFacts &facts = input.facts();
     RunTimes times{.started = {},
                    .now = secondsOfLogTime(facts.last.time),
                    .areStoresUp = facts.storesUp.isKnown()};
     if (facts.started.isKnown() || !facts.run.isKnown())
         times.started = secondsOfLogTime(facts.started.time);
-    // The errors of a stopped server are judged as of its end, because they may explain it.
-    if (const std::optional<ProcessObservation> process = c.process(); process && !c.isDown())
+    // The errors of a stopped server are evaluated at the time of its last log line, because they
+    // may explain why it stopped.
+    if (const std::optional<ProcessObservation> process = input.process();
+        process && !input.isDown())
         times.now += process->logAge;
-    else if (!c.isDown())
-        times.now = std::max(times.now, c.newestLogTime - kMaxZoneDifferenceSeconds);
+    else if (!input.isDown())
+        times.now = std::max(times.now, input.newestLogTime - kMaxZoneDifferenceSeconds);
     for (const LoggedError &error : errors) {
         // An outage is reported once, on the node that is down.
         if (error.kind() != ErrorKind::Outage || !isAnyNodeDown)
-            c.issues.append(issueOf(error, times));
+            input.issues.append(issueOf(error, times));
     }
 }
 
-void judgeNode(VerdictInput c, bool isAnyNodeDown)
+void checkNode(VerdictInput input, bool isAnyNodeDown)
 {
-    addLoggedErrors(c, c.facts().errors, isAnyNodeDown);
+    addLoggedErrors(input, input.facts().errors, isAnyNodeDown);
     for (const std::span<const Check> checks : allChecks()) {
         for (const Check &check : checks) {
-            c.check = &check;
-            if (check.includesDownNodes || !c.isDown())
-                check.judge(c);
+            input.check = &check;
+            if (check.includesDownNodes || !input.isDown())
+                check.run(input);
         }
     }
-    addLoggedErrors(c, c.facts().unknownErrors, isAnyNodeDown);
-    std::ranges::stable_sort(c.issues, std::greater{}, &Issue::severity);
+    addLoggedErrors(input, input.facts().unknownErrors, isAnyNodeDown);
+    std::ranges::stable_sort(input.issues, std::greater{}, &Issue::severity);
 }
 
 } // namespace
 
 const LogFacts &VerdictInput::facts() const
 {
-    static const LogFacts none;
-    return nodes[index] ? *nodes[index] : none;
+    static const LogFacts noFacts;
+    return nodes[index] ? *nodes[index] : noFacts;
 }
 
 bool VerdictInput::isStarting() const
@@ -74,11 +77,11 @@ qint64 VerdictInput::ageOf(const LogFact &fact) const
     return now - secondsOfLogTime(fact.time);
 }
 
-QStringList VerdictInput::others(const Predicate &predicate) const
+QStringList VerdictInput::otherNodeIds(const Predicate &predicate) const
 {
     QStringList ids;
     for (qsizetype other = 0; other < nodes.size(); ++other) {
-        if (other != index && predicate(at(other)))
+        if (other != index && predicate(forNode(other)))
             ids.append(plan.nodes[other].id);
     }
     return ids;
@@ -87,13 +90,14 @@ QStringList VerdictInput::others(const Predicate &predicate) const
 qsizetype VerdictInput::firstNode(const Predicate &predicate) const
 {
     for (qsizetype other = 0; other < nodes.size(); ++other) {
-        if (predicate(at(other)))
+        if (predicate(forNode(other)))
             return other;
     }
     return -1;
 }
 
-void VerdictInput::add(const FileLocation &place, const QString &message, const QString &fix) const
+void VerdictInput::addIssue(const FileLocation &place, const QString &message,
+                            const QString &fix) const
 {
     issues.append({.id = QString::fromLatin1(check->id),
                    .severity = check->severity,
@@ -118,13 +122,13 @@ QList<NodeVerdict> judgeCluster(const ProductProfile &profile, const ClusterPlan
     QList<NodeVerdict> verdicts(nodes.size());
     for (qsizetype index = 0; index < nodes.size(); ++index) {
         NodeVerdict &verdict = verdicts[index];
-        const VerdictInput c{profile, plan,          nodes,          processes,
-                             links,   newestLogTime, verdict.issues, index};
-        verdict.node = c.node().id;
-        verdict.isDown = c.isDown();
-        verdict.members = c.others(
+        const VerdictInput input{profile, plan,          nodes,          processes,
+                                 links,   newestLogTime, verdict.issues, index};
+        verdict.node = input.node().id;
+        verdict.isDown = input.isDown();
+        verdict.members = input.otherNodeIds(
             [&](const VerdictInput &other) { return links.areJoined(index, other.index); });
-        judgeNode(c, isAnyNodeDown);
+        checkNode(input, isAnyNodeDown);
     }
     return verdicts;
 }

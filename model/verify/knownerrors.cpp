@@ -53,10 +53,10 @@ KnownError readKnownError(StrictXmlReader &xml, const QDomElement &element)
             .logger = element.attribute(u"logger"_s),
             .signs = element.attribute(u"signs"_s).split(u'|'),
             .also = element.attribute(u"also"_s),
-            .subjectAfter = element.attribute(u"subject-after"_s),
+            .artifactPrefix = element.attribute(u"subject-after"_s),
             .meaning = element.attribute(u"means"_s).toUtf8(),
             .fix = element.attribute(u"cure"_s).toUtf8(),
-            .isOfStart = xml.readBoolAttribute(element, u"until-started"_s)};
+            .appliesOnlyDuringStart = xml.readBoolAttribute(element, u"until-started"_s)};
 }
 
 QList<KnownError> loadBuiltInErrors()
@@ -72,24 +72,24 @@ QList<KnownError> loadBuiltInErrors()
     return *errors;
 }
 
-/// Finds the signs of all rows in one pass over a text.
+/// Searches a text for the identifying texts ("signs") of all known errors in one pass.
 class SignTable {
 public:
     SignTable()
     {
         for (const KnownError &row : knownErrors()) {
             for (const QString &sign : row.signs)
-                m_signs[placeOf(sign)].push_back({sign, &row});
+                m_signs[bucketIndex(sign)].push_back({sign, &row});
         }
     }
 
-    template <typename Use>
-    void find(QStringView text, Use use) const
+    template <typename MatchHandler>
+    void find(QStringView text, MatchHandler onMatch) const
     {
-        for (; text.size() >= kLetters; text = text.sliced(1)) {
-            for (const Sign &sign : m_signs[placeOf(text)]) {
+        for (; text.size() >= kHashedLength; text = text.sliced(1)) {
+            for (const Sign &sign : m_signs[bucketIndex(text)]) {
                 if (text.startsWith(sign.text))
-                    use(*sign.row);
+                    onMatch(*sign.row);
             }
         }
     }
@@ -100,22 +100,25 @@ private:
         const KnownError *row;
     };
 
-    static constexpr qsizetype kLetters = 3; // Three letters tell most signs apart.
-    static constexpr size_t kPlaces = 4096;
+    static constexpr qsizetype kHashedLength =
+        3; // The first three characters distinguish most signs.
+    static constexpr size_t kBucketCount = 4096;
 
-    static size_t placeOf(QStringView text)
+    static size_t bucketIndex(QStringView text)
     {
-        const auto letter = [text](qsizetype place) -> size_t { return text[place].unicode(); };
-        return (letter(0) ^ letter(1) << 3 ^ letter(2) << 6) % kPlaces;
+        const auto letter = [text](qsizetype position) -> size_t {
+            return text[position].unicode();
+        };
+        return (letter(0) ^ letter(1) << 3 ^ letter(2) << 6) % kBucketCount;
     }
 
-    std::array<std::vector<Sign>, kPlaces> m_signs;
+    std::array<std::vector<Sign>, kBucketCount> m_signs;
 };
 
 /// Returns true if the event meets all conditions of the row other than its signs.
-bool fits(const KnownError &row, const LogEvent &event, QStringView logger)
+bool meetsOtherConditions(const KnownError &row, const LogEvent &event, QStringView logger)
 {
-    // Nearly all events are below WARN.
+    // A row without a logger matches only warnings and errors, which excludes most events.
     if (row.logger.isEmpty() ? event.level < LogLevel::Warn : logger != row.logger)
         return false;
     return event.message.contains(row.also) || event.more.contains(row.also);
@@ -153,15 +156,15 @@ const KnownError *knownErrorOf(const LogEvent &event, bool isStarted)
 {
     const QStringView logger = QStringView(event.logger).mid(event.logger.lastIndexOf(u'.') + 1);
     static const SignTable signs;
-    const KnownError *first = nullptr;
-    const auto use = [&](const KnownError &row) {
-        if ((first == nullptr || &row < first) && !(isStarted && row.isOfStart) &&
-            fits(row, event, logger))
-            first = &row;
+    const KnownError *firstMatch = nullptr;
+    const auto onMatch = [&](const KnownError &row) {
+        if ((firstMatch == nullptr || &row < firstMatch) &&
+            !(isStarted && row.appliesOnlyDuringStart) && meetsOtherConditions(row, event, logger))
+            firstMatch = &row;
     };
-    signs.find(event.message, use);
-    signs.find(event.more, use);
-    return first;
+    signs.find(event.message, onMatch);
+    signs.find(event.more, onMatch);
+    return firstMatch;
 }
 
 } // namespace das

@@ -13,16 +13,18 @@ namespace das {
 
 /// Decides for how long a logged error describes the present state of a server.
 enum class ErrorKind : quint8 {
-    /// Counts while it is recent. If it is logged during the start, it counts until the next start,
-    /// because the server does not activate a failed component again.
+    /// The error is current while it is recent. If it is logged during the start, it stays current
+    /// until the next start, because the server does not activate a failed component again.
     Fault,
-    /// A lost connection to a server. It counts like a Fault, except that a start which has
-    /// connected its stores has overcome it.
+    /// The server lost a connection. The error is treated like a Fault, except that it has ended if
+    /// the start went on to connect the stores.
     Connection,
-    Permanent, ///< Counts until the server restarts.
-    Traffic,   ///< Affects single events, and is expected until the server has started.
-    Sporadic,  ///< Counts only if it is repeated after the start. Unknown errors are of this kind.
-    Outage,    ///< Follows from the outage of another node, and ends soon after that node is back.
+    Permanent, ///< The error is current until the server restarts.
+    Traffic,   ///< The error affects single events, and is expected until the server has started.
+    /// The error matters only if it repeats after the start. Unknown errors have this kind.
+    Sporadic,
+    /// The error results from another node's outage, and ends soon after that node is back.
+    Outage,
 };
 
 /// A row of resources/verify/knownerrors.xml: the text that a server logs for a well-known problem,
@@ -31,14 +33,16 @@ struct KnownError {
     QString id;
     Severity severity = Severity::Error;
     ErrorKind kind = ErrorKind::Fault;
-    QString logger;    ///< The class name without its package. Empty matches any class.
+    /// The logging Java class, without its package. An empty name matches any class.
+    QString logger;
     QStringList signs; ///< The event must contain one of these texts.
-    QString also;      ///< The event must contain this text too.
+    QString also;      ///< The log event must also contain this text.
     /// The word after this text names an artifact, and each artifact gets its own issue.
-    QString subjectAfter;
-    QByteArray meaning;     ///< The untranslated message of the issue.
-    QByteArray fix;         ///< The untranslated remedy.
-    bool isOfStart = false; ///< True if the row matches only until the start is complete.
+    QString artifactPrefix;
+    QByteArray meaning; ///< The untranslated message of the issue.
+    QByteArray fix;     ///< The untranslated remedy.
+    bool appliesOnlyDuringStart =
+        false; ///< True if the row matches only until the start is complete.
 
     QString translatedMeaning() const;
     QString translatedFix() const;

@@ -7,14 +7,14 @@ namespace das {
 
 namespace {
 
-// These limits bound the memory for any log.
+// These limits bound the memory that the facts of a log can use.
 constexpr qsizetype kMaxEntries = 4096;
-constexpr qsizetype kMaxMessages = 256;
+constexpr qsizetype kMaxRequestIds = 256;
 constexpr qsizetype kMaxTextLength = 200;
 
 using Match = QRegularExpressionMatch;
 
-LogFact factOf(const LogEvent &event, const QString &value)
+LogFact factFromEvent(const LogEvent &event, const QString &value)
 {
     return {value.left(kMaxTextLength), event.time, event.place};
 }
@@ -30,19 +30,20 @@ void insertBounded(QMap<QString, T> &map, const QString &key, const T &value)
 void appendRequestId(QStringList &ids, const QString &id)
 {
     ids.append(id);
-    if (ids.size() > kMaxMessages)
+    if (ids.size() > kMaxRequestIds)
         ids.removeFirst();
 }
 
-void runBegan(LogFacts &facts, const LogEvent &event, const Match &)
+void recordRunStart(LogFacts &facts, const LogEvent &event, const Match &)
 {
     facts = {};
-    facts.run = facts.first = facts.last = factOf(event, {});
+    facts.run = facts.first = facts.last = factFromEvent(event, {});
 }
 
-/// The line has "/10.0.0.5:4000" if the other node's localMemberHost is an address, and
-/// "name/10.0.0.5:4000" if it is a name (facts: logs, members).
-void memberChanged(LogFacts &facts, const LogEvent &event, const Match &match)
+/// Records a "Member joined" or "Member left" line. The line has "/10.0.0.5:4000" if the other
+/// node's localMemberHost is an address, and "name/10.0.0.5:4000" if it is a name
+/// (facts: logs, members).
+void recordMemberChange(LogFacts &facts, const LogEvent &event, const Match &match)
 {
     const QString name = match.captured(3);
     const QString address = match.captured(4);
@@ -52,74 +53,77 @@ void memberChanged(LogFacts &facts, const LogEvent &event, const Match &match)
         member.name = name + address.mid(address.lastIndexOf(u':'));
     member.id = match.captured(2);
     member.isIn = match.captured(1) == "joined"_L1;
-    member.fact = factOf(event, address);
+    member.fact = factFromEvent(event, address);
     insertBounded(facts.members, address, member);
     if (!member.isIn && facts.groupLeader.value == address)
         facts.groupLeader = {}; // Not every node logs the next leader.
 }
 
-void groupMemberLeft(LogFacts &facts, const LogEvent &, const Match &match)
+void recordGroupMemberLeft(LogFacts &facts, const LogEvent &, const Match &match)
 {
     if (facts.groupLeader.value == match.captured(1) + u':' + match.captured(2))
         facts.groupLeader = {};
 }
 
-void localMember(LogFacts &facts, const LogEvent &event, const Match &match)
+void recordLocalMember(LogFacts &facts, const LogEvent &event, const Match &match)
 {
-    facts.localId = factOf(event, match.captured(1));
-    facts.localMember = factOf(event, match.captured(2) + u':' + match.captured(3));
+    facts.localId = factFromEvent(event, match.captured(1));
+    facts.localMember = factFromEvent(event, match.captured(2) + u':' + match.captured(3));
 }
 
-void groupLeader(LogFacts &facts, const LogEvent &event, const Match &match)
+void recordGroupLeader(LogFacts &facts, const LogEvent &event, const Match &match)
 {
-    facts.groupLeader = factOf(event, match.captured(1) + u':' + match.captured(2));
+    facts.groupLeader = factFromEvent(event, match.captured(1) + u':' + match.captured(2));
 }
 
-void haPeer(LogFacts &facts, const LogEvent &event, const Match &match)
+void recordHaPeer(LogFacts &facts, const LogEvent &event, const Match &match)
 {
-    insertBounded(facts.haPeers, match.captured(2), factOf(event, match.captured(1)));
+    insertBounded(facts.haPeers, match.captured(2), factFromEvent(event, match.captured(1)));
 }
 
-void tasksWaited(LogFacts &facts, const LogEvent &event, const Match &match)
+void recordTaskServerWait(LogFacts &facts, const LogEvent &event, const Match &match)
 {
-    if (!facts.waitingTasks.contains(match.captured(2))) // The first line shows the duration.
-        insertBounded(facts.waitingTasks, match.captured(2), factOf(event, match.captured(1)));
+    // Keep the first line, because its time shows how long the server has waited.
+    if (!facts.waitingTasks.contains(match.captured(2)))
+        insertBounded(facts.waitingTasks, match.captured(2),
+                      factFromEvent(event, match.captured(1)));
 }
 
-void tasksActivated(LogFacts &facts, const LogEvent &, const Match &match)
+void clearTaskServerWait(LogFacts &facts, const LogEvent &, const Match &match)
 {
     facts.waitingTasks.remove(match.captured(1));
 }
 
-void requestSent(LogFacts &facts, const LogEvent &event, const Match &match)
+void recordSentRequest(LogFacts &facts, const LogEvent &event, const Match &match)
 {
-    facts.commit = factOf(event, match.captured(1));
+    facts.commit = factFromEvent(event, match.captured(1));
     appendRequestId(facts.sentRequestIds, match.captured(1));
 }
 
-void requestReceived(LogFacts &facts, const LogEvent &, const Match &match)
+void recordReceivedRequest(LogFacts &facts, const LogEvent &, const Match &match)
 {
     appendRequestId(facts.receivedRequestIds, match.captured(1));
 }
 
-/// A running server logs this line too, whenever a member leaves, but then it waits for nothing.
-void leaderAwaited(LogFacts &facts, const LogEvent &event, const Match &)
+/// Records that the start waits for a group leader. A running server also logs this line whenever a
+/// member leaves, but it does not wait then.
+void recordLeaderWait(LogFacts &facts, const LogEvent &event, const Match &)
 {
     if (!facts.leaderWait.isKnown() && !facts.storesUp.isKnown() && !facts.indexing.isKnown())
-        facts.leaderWait = factOf(event, {});
+        facts.leaderWait = factFromEvent(event, {});
 }
 
-void leaderFound(LogFacts &facts, const LogEvent &, const Match &)
+void clearLeaderWait(LogFacts &facts, const LogEvent &, const Match &)
 {
     facts.leaderWait = {};
 }
 
-/// Reads "{0={ID=Member [10.0.0.5]:4000 this, ID=null}, 1={...}}".
-void shardsMapped(LogFacts &facts, const LogEvent &event, const Match &match)
+/// Parses a shard mapping such as "{0={ID=Member [10.0.0.5]:4000 this, ID=null}, 1={...}}".
+void recordShardMapping(LogFacts &facts, const LogEvent &event, const Match &match)
 {
     static const QRegularExpression shard(uR"(\d+=\{([^{}]*)\})"_s);
     static const QRegularExpression owner(uR"(([^\s=,]+)=(?:null|Member \[([^\]]*)\](:\d+)))"_s);
-    facts.shardMapping = factOf(event, {});
+    facts.shardMapping = factFromEvent(event, {});
     facts.shards.clear();
     for (const Match &shardMatch : shard.globalMatch(match.captured(1))) {
         QList<ShardOwner> &owners = facts.shards.emplaceBack();
@@ -128,7 +132,7 @@ void shardsMapped(LogFacts &facts, const LogEvent &event, const Match &match)
     }
 }
 
-void portOpened(LogFacts &facts, const LogEvent &, const Match &match)
+void recordOpenPort(LogFacts &facts, const LogEvent &, const Match &match)
 {
     static const QHash<QString, QString> portIds{{u"HTTPS"_s, u"https"_s},
                                                  {u"Thrift"_s, u"thrift"_s},
@@ -139,72 +143,73 @@ void portOpened(LogFacts &facts, const LogEvent &, const Match &match)
 }
 
 /// Forgets the failure of an artifact that the server has deployed or removed since.
-void artifactReplaced(LogFacts &facts, const LogEvent &, const Match &match)
+void clearArtifactErrors(LogFacts &facts, const LogEvent &, const Match &match)
 {
     const QString artifact = match.captured(1).section(u'/', -1);
     facts.errors.removeIf(
         [&artifact](const LoggedError &error) { return error.signature == artifact; });
 }
 
-/// A pattern for a line that states a fact. The line either sets `fact` to the first group of the
-/// pattern, or is passed to `take`. A pattern begins with fixed text, which speeds up the search.
+/// A pattern for a log line that states a fact. A match either sets `fact` to the first captured
+/// group, or is passed to `handler`. A pattern begins with fixed text, which speeds up the search.
 struct FactRow {
     const char *loggers; ///< Class names without their packages, separated by spaces.
     const char *pattern;
     LogFact LogFacts::*fact = nullptr;
-    void (*take)(LogFacts &facts, const LogEvent &event, const Match &match) = nullptr;
+    void (*handler)(LogFacts &facts, const LogEvent &event, const Match &match) = nullptr;
 };
 
-constexpr const char *kHazelcast = "HazelcastClusteringAgent";
-constexpr const char *kSchemes = "WKABasedMembershipScheme MulticastBasedMembershipScheme "
-                                 "AWSBasedMembershipScheme GeneralMembershipScheme";
-constexpr const char *kSpark = "SparkAnalyticsExecutor";
+constexpr const char *kHazelcastLogger = "HazelcastClusteringAgent";
+constexpr const char *kMembershipLoggers =
+    "WKABasedMembershipScheme MulticastBasedMembershipScheme "
+    "AWSBasedMembershipScheme GeneralMembershipScheme";
+constexpr const char *kSparkLogger = "SparkAnalyticsExecutor";
 
-constexpr const char *kIndexer = "IndexNodeCoordinator";
-constexpr const char *kDataService = "AnalyticsDataServiceImpl";
+constexpr const char *kIndexerLogger = "IndexNodeCoordinator";
+constexpr const char *kDataServiceLogger = "AnalyticsDataServiceImpl";
 
 /// The lines that describe the cluster (facts: logs, roles). From carbon-analytics 1.3.25 on, those
 /// of Spark begin with a prefix in brackets, so their patterns are not anchored.
 const FactRow kFactRows[] = {
-    {"CarbonCoreActivator", "^Starting WSO2 Carbon", nullptr, runBegan},
+    {"CarbonCoreActivator", "^Starting WSO2 Carbon", nullptr, recordRunStart},
     {"StartupFinalizerServiceComponent", "^WSO2 Carbon started in (\\d+) sec", &LogFacts::started},
     {"StartupFinalizerServiceComponent AppDeployerServiceComponent",
      "^Waiting for required OSGi services: (.*?),?$", &LogFacts::waitsFor},
     {"CarbonServerManager", "^Waiting for required (.*)$", &LogFacts::waitsFor},
     {"CarbonServerManager", "^Shutdown hook triggered", &LogFacts::stopped},
     {"CarbonServerManager", "^Halting JVM", &LogFacts::stopped},
-    {"HttpsTransportListener", "^(HTTPS) port *: (\\d+)", nullptr, portOpened},
-    {"ThriftDataReceiver", "^(Thrift|Thrift SSL) port : (\\d+)", nullptr, portOpened},
+    {"HttpsTransportListener", "^(HTTPS) port *: (\\d+)", nullptr, recordOpenPort},
+    {"ThriftDataReceiver", "^(Thrift|Thrift SSL) port : (\\d+)", nullptr, recordOpenPort},
     {"BinaryDataReceiver", "^Started Binary (TCP|SSL) Transport on port : (\\d+)", nullptr,
-     portOpened},
+     recordOpenPort},
     {"ClusterGroupCommunicator TaskServiceImpl",
-     "^Waiting for (\\d+) \\[([^\\]]*)\\] task executor nodes", nullptr, tasksWaited},
+     "^Waiting for (\\d+) \\[([^\\]]*)\\] task executor nodes", nullptr, recordTaskServerWait},
     {"ClusterGroupCommunicator TaskServiceImpl", "^All task servers activated for \\[([^\\]]*)\\]",
-     nullptr, tasksActivated},
+     nullptr, clearTaskServerWait},
 
     {"ClusterBuilder", "^Clustering has been disabled", &LogFacts::clusteringOff},
-    {kHazelcast, "^Loading hazelcast configuration from (.*)$", &LogFacts::configuration},
-    {kHazelcast, "^Using (\\w+) based membership management scheme", &LogFacts::scheme},
-    {kHazelcast, "^Cluster domain: (.*)$", &LogFacts::domain},
-    {kHazelcast, "^Local member: \\[([^\\]]*)\\] - Host:([^,]*), .*?\\bPort: ?(\\d+)", nullptr,
-     localMember},
-    {kHazelcast, "^Elected this member \\[([^\\]]*)\\] as the Coordinator node",
+    {kHazelcastLogger, "^Loading hazelcast configuration from (.*)$", &LogFacts::configuration},
+    {kHazelcastLogger, "^Using (\\w+) based membership management scheme", &LogFacts::scheme},
+    {kHazelcastLogger, "^Cluster domain: (.*)$", &LogFacts::domain},
+    {kHazelcastLogger, "^Local member: \\[([^\\]]*)\\] - Host:([^,]*), .*?\\bPort: ?(\\d+)",
+     nullptr, recordLocalMember},
+    {kHazelcastLogger, "^Elected this member \\[([^\\]]*)\\] as the Coordinator node",
      &LogFacts::coordinator},
-    {kSchemes, "^Member (joined|left) \\[([^\\]]*)\\]: ([^/]*)/(\\S+:\\d+)$", nullptr,
-     memberChanged},
+    {kMembershipLoggers, "^Member (joined|left) \\[([^\\]]*)\\]: ([^/]*)/(\\S+:\\d+)$", nullptr,
+     recordMemberChange},
     {"AnalyticsClusterManagerImpl",
      "^Checking for leader of the Group : __ANALYTICS_DATASERVICE_GROUP__\\..*"
      "current leader = Member \\[([^\\]]*)\\]:(\\d+)",
-     nullptr, groupLeader},
+     nullptr, recordGroupLeader},
     {"AnalyticsClusterManagerImpl", "^Checking for leader of the Group : __ANALYTICS", nullptr,
-     leaderAwaited},
+     recordLeaderWait},
     {"AnalyticsClusterManagerImpl", "^Member Removed Event : Member \\[([^\\]]*)\\]:(\\d+)",
-     nullptr, groupMemberLeft},
+     nullptr, recordGroupMemberLeft},
 
-    {kSpark, "Starting SPARK in the LOCAL mode", &LogFacts::sparkLocal},
-    {kSpark, "Started SPARK MASTER in (\\S+)", &LogFacts::sparkMaster},
-    {kSpark, "Started SPARK WORKER in (\\S+)", &LogFacts::sparkWorker},
-    {kSpark, "Started Spark CLIENT in the cluster", &LogFacts::sparkClient},
+    {kSparkLogger, "Starting SPARK in the LOCAL mode", &LogFacts::sparkLocal},
+    {kSparkLogger, "Started SPARK MASTER in (\\S+)", &LogFacts::sparkMaster},
+    {kSparkLogger, "Started SPARK WORKER in (\\S+)", &LogFacts::sparkWorker},
+    {kSparkLogger, "Started Spark CLIENT in the cluster", &LogFacts::sparkClient},
 
     {"ManagementModeConfigurationLoader",
      "^CEP started with clustering enabled, but SingleNode configuration given",
@@ -214,31 +219,33 @@ const FactRow kFactRows[] = {
     {"CarbonEventSinkManagementService", "^This (has become|node will not) the leader",
      &LogFacts::eventSink},
     {"EventHandler", "^CEP sync publisher (initiated|disconnected) (?:to|from) Member '([^']*)'",
-     nullptr, haPeer},
+     nullptr, recordHaPeer},
 
-    {kDataService, "^Data purging is (?:enabled|disabled) in this node", &LogFacts::storesUp},
-    {kDataService, "^Current Node Data Purging: ", &LogFacts::storesUp},
-    {kDataService, "^Data purging is ", nullptr, leaderFound},
-    {kDataService, "^Current Node Data Purging: ", nullptr, leaderFound},
-    {kIndexer, "^My Analytics Node ID: (\\S+)", &LogFacts::indexId},
-    {kIndexer, "^My Analytics Node ID: ", nullptr, leaderFound},
-    {kIndexer, "^Indexing Initialized: ", nullptr, leaderFound},
-    {kIndexer, "^Indexing Initialized: CLUSTERED (.*)", nullptr, shardsMapped},
-    {kIndexer, "^Indexing node left, current shard mapping: (.*)", nullptr, shardsMapped},
-    {kIndexer, "Current Node Indexing: (Yes|No)", &LogFacts::indexing},
+    {kDataServiceLogger, "^Data purging is (?:enabled|disabled) in this node", &LogFacts::storesUp},
+    {kDataServiceLogger, "^Current Node Data Purging: ", &LogFacts::storesUp},
+    {kDataServiceLogger, "^Data purging is ", nullptr, clearLeaderWait},
+    {kDataServiceLogger, "^Current Node Data Purging: ", nullptr, clearLeaderWait},
+    {kIndexerLogger, "^My Analytics Node ID: (\\S+)", &LogFacts::indexId},
+    {kIndexerLogger, "^My Analytics Node ID: ", nullptr, clearLeaderWait},
+    {kIndexerLogger, "^Indexing Initialized: ", nullptr, clearLeaderWait},
+    {kIndexerLogger, "^Indexing Initialized: CLUSTERED (.*)", nullptr, recordShardMapping},
+    {kIndexerLogger, "^Indexing node left, current shard mapping: (.*)", nullptr,
+     recordShardMapping},
+    {kIndexerLogger, "Current Node Indexing: (Yes|No)", &LogFacts::indexing},
     {"AnalyticsEventStoreDeployer", "^Deployed successfully analytics event store: (\\S+)", nullptr,
-     artifactReplaced},
+     clearArtifactErrors},
     {"AnalyticsEventStoreDeployer", "^Undeployed successfully analytics event store: (.*\\S)",
-     nullptr, artifactReplaced},
+     nullptr, clearArtifactErrors},
     {"ApplicationManager", "^Successfully Deployed Carbon Application : (\\S+)", nullptr,
-     artifactReplaced},
+     clearArtifactErrors},
     {"AnalyticsDataIndexer", "^Analytics Indexing Mode: (\\w+)", &LogFacts::indexing},
     {"EmbeddedRegistryService", "^Configured Registry in (\\d+)ms", &LogFacts::registryUp},
     {"EmbeddedRegistryService", "^Connected to mount at (.*) in \\d+ms", &LogFacts::mount},
     {"CarbonDeploymentSchedulerTask",
-     "^Sent \\[SynchronizeRepositoryRequest\\{.*messageId=([\\w-]+)", nullptr, requestSent},
+     "^Sent \\[SynchronizeRepositoryRequest\\{.*messageId=([\\w-]+)", nullptr, recordSentRequest},
     {"SynchronizeRepositoryRequest",
-     "^Received \\[SynchronizeRepositoryRequest\\{.*messageId=([\\w-]+)", nullptr, requestReceived},
+     "^Received \\[SynchronizeRepositoryRequest\\{.*messageId=([\\w-]+)", nullptr,
+     recordReceivedRequest},
 };
 
 struct CompiledRow {
@@ -259,7 +266,7 @@ RowsByLogger compiledRows()
 }
 
 /// Returns the fixed text with which the pattern of `row` begins. It may be empty.
-QByteArray fixedTextOf(const FactRow &row)
+QByteArray fixedPatternPrefix(const FactRow &row)
 {
     const std::string_view pattern(row.pattern + (*row.pattern == '^' ? 1 : 0));
     return {pattern.data(),
@@ -268,15 +275,16 @@ QByteArray fixedTextOf(const FactRow &row)
 
 /// Returns the fixed texts of all patterns by class name. A message without any of these texts need
 /// not be decoded.
-QHash<QByteArray, QByteArrayList> fixedParts()
+QHash<QByteArray, QByteArrayList> fixedTextsByLogger()
 {
     QHash<QByteArray, QByteArrayList> parts;
     for (const FactRow &row : kFactRows) {
         for (const QByteArray &logger : QByteArray(row.loggers).split(' '))
-            parts[logger].append(fixedTextOf(row));
+            parts[logger].append(fixedPatternPrefix(row));
     }
+    // The texts that identify a known error may be in later lines, so every message is accepted.
     for (const KnownError &error : knownErrors())
-        parts[error.logger.toLatin1()].append(QByteArray()); // Its signs may be in later lines.
+        parts[error.logger.toLatin1()].append(QByteArray());
     return parts;
 }
 
@@ -295,10 +303,10 @@ void collectFromRows(LogFacts &facts, const LogEvent &event, const QString &logg
         const Match match = compiled.pattern.match(event.message);
         if (!match.hasMatch())
             continue;
-        if (compiled.row->take != nullptr)
-            compiled.row->take(facts, event, match);
+        if (compiled.row->handler != nullptr)
+            compiled.row->handler(facts, event, match);
         else
-            facts.*(compiled.row->fact) = factOf(event, match.captured(1));
+            facts.*(compiled.row->fact) = factFromEvent(event, match.captured(1));
     }
 }
 
@@ -322,7 +330,7 @@ bool storesEvents(const LogFacts &facts)
 
 bool mayContainFact(const LogHead &head)
 {
-    static const QHash<QByteArray, QByteArrayList> parts = fixedParts();
+    static const QHash<QByteArray, QByteArrayList> parts = fixedTextsByLogger();
     if (head.level >= LogLevel::Warn)
         return true;
     const std::string_view name = head.logger.substr(head.logger.rfind('.') + 1);
@@ -338,7 +346,7 @@ QStringList factSearchTexts()
     constexpr qsizetype kMinDistinctiveLength = 12;
     QStringList texts;
     for (const FactRow &row : kFactRows) {
-        if (const QByteArray text = fixedTextOf(row); text.size() >= kMinDistinctiveLength)
+        if (const QByteArray text = fixedPatternPrefix(row); text.size() >= kMinDistinctiveLength)
             texts.append(QString::fromLatin1(text));
         else
             texts += QString::fromLatin1(row.loggers).split(u' ');
@@ -353,15 +361,17 @@ QStringList factSearchTexts()
 
 void collectFact(LogFacts &facts, const LogEvent &event)
 {
-    if (event.time.isEmpty()) { // Java has refused to start a new run.
+    // An event without a time means that Java has refused to start a new run.
+    if (event.time.isEmpty()) {
         facts = {};
-        facts.stopped = factOf(event, {});
+        facts.stopped = factFromEvent(event, {});
     } else if (facts.stopped.isKnown() && facts.stopped.time.isEmpty()) {
-        facts = {}; // That was another Java process, because a server is still logging.
+        // The failure belonged to another Java process, because the server is still logging.
+        facts = {};
     }
     if (!facts.first.isKnown())
-        facts.first = factOf(event, {});
-    facts.last = factOf(event, {});
+        facts.first = factFromEvent(event, {});
+    facts.last = factFromEvent(event, {});
     collectFromRows(facts, event, className(event.logger));
     collectError(facts, event);
 }

@@ -9,7 +9,7 @@
 
 namespace das {
 
-/// A statement of one line of a log.
+/// A fact that one line of a log states, with the time and the location of that line.
 struct LogFact {
     QString value; ///< The variable part of the line, such as an address. May be empty.
     QString time;  ///< The time of the line, in the form of LogEvent::time.
@@ -24,8 +24,8 @@ struct LogFact {
 struct LogMember {
     QString address;   ///< The cluster address, such as "10.0.0.5:4000".
     QString name;      ///< "host:4000" if the other node announced a host name, otherwise empty.
-    QString id;        ///< Hazelcast's ID for that run of the other node.
-    bool isIn = false; ///< True if it has joined, and false if it has left.
+    QString id;        ///< The Hazelcast member ID, which changes when the other node restarts.
+    bool isIn = false; ///< True if the member has joined, and false if it has left.
     LogFact fact;
 
     bool operator==(const LogMember &) const = default;
@@ -41,10 +41,10 @@ struct ShardOwner {
 
 /// The facts that a log states about the last run of its server.
 struct LogFacts {
-    LogFact first;   ///< The first line that a server has written.
-    LogFact last;    ///< The newest line.
-    LogFact run;     ///< "Starting WSO2 Carbon...". Unknown if the log begins later.
-    LogFact started; ///< The end of the start. The value is its duration in seconds.
+    LogFact first;   ///< The first line that the server has logged.
+    LogFact last;    ///< The newest line of the log.
+    LogFact run;     ///< The line "Starting WSO2 Carbon...". It is unknown if the log begins later.
+    LogFact started; ///< The line that ends the start. Its value is the duration in seconds.
     LogFact stopped;
     LogFact waitsFor; ///< The OSGi services for which the start last waited.
     /// Set while the start waits for the leader of a group (facts: clustering, lost leader flag).
@@ -59,16 +59,17 @@ struct LogFacts {
     LogFact localId;
     LogFact coordinator;
     LogFact groupLeader;              ///< The address of the data service group's leader.
-    QMap<QString, LogMember> members; ///< The other nodes by address.
+    QMap<QString, LogMember> members; ///< The other cluster members, by address.
 
     LogFact sparkLocal;
-    LogFact sparkMaster; ///< The value is "spark://host:port".
+    LogFact sparkMaster; ///< The start of the Spark master. The value is "spark://host:port".
     LogFact sparkWorker;
     LogFact sparkClient; ///< Only the analyzer that leads Spark starts the client.
 
-    LogFact haSingle;  ///< The event processor runs in single mode although clustering is on.
-    LogFact haRole;    ///< The value is "Active", "Passive" or "Backup".
-    LogFact eventSink; ///< The receiver's last statement on storing events. See storesEvents().
+    LogFact haSingle; ///< The event processor runs in single mode although clustering is on.
+    LogFact haRole;   ///< The high-availability role: "Active", "Passive" or "Backup".
+    /// The last line that says whether this receiver stores events. See storesEvents().
+    LogFact eventSink;
     /// The event sync connections by "host:port". The value is "initiated" or "disconnected".
     QMap<QString, LogFact> haPeers;
 

@@ -16,8 +16,10 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr qsizetype kMaxDistinctErrors = 20;
-constexpr qsizetype kMaxQuoteLength = 400;  ///< Long enough for the reason at the end of a line.
-constexpr qsizetype kMaxBeforeLength = 160; ///< The part of a message that precedes its cause.
+/// The maximum length of a quoted log line. It leaves room for the reason at the end of the line.
+constexpr qsizetype kMaxQuoteLength = 400;
+/// The maximum length of the part of a message that is quoted before its cause.
+constexpr qsizetype kMaxMessagePrefixLength = 160;
 /// Occurrences that follow each other within this time belong to one burst.
 constexpr std::chrono::seconds kBurstPause = 20s;
 /// Receivers deploy their event stores within this time after the start (facts: logs, lost events).
@@ -25,7 +27,7 @@ constexpr std::chrono::seconds kArtifactDelay = 30s;
 
 /// Returns the innermost exception of an event, such as "PoolExhaustedException: Pool empty". The
 /// result is empty if the event's message already contains that reason.
-QString causeOf(const LogEvent &event)
+QString innermostCause(const LogEvent &event)
 {
     static const QRegularExpression exception(
         u"^(?:Caused by: )?(?:[\\w$]+\\.)+(\\w*(?:Exception|Error)\\b(?:: )?(.*))$"_s,
@@ -40,22 +42,23 @@ QString causeOf(const LogEvent &event)
 }
 
 /// Returns the class, the message and the exception's type, without the words that have digits.
-QString signatureOf(const LogEvent &event)
+QString errorSignature(const LogEvent &event)
 {
     static const QRegularExpression wordWithDigit(uR"([\w-]*\d[\w-]*)"_s);
     const QString exception = event.more.section(u'\n', 0, 0).section(u':', 0, 0);
     return event.logger + u' ' + event.message.left(kMaxQuoteLength).remove(wordWithDigit) + u' ' +
-           exception.left(kMaxBeforeLength).remove(wordWithDigit);
+           exception.left(kMaxMessagePrefixLength).remove(wordWithDigit);
 }
 
-/// Returns the artifact that the event names, if the row tells its errors apart by one.
-QString subjectOf(const KnownError &row, const LogEvent &event)
+/// Returns the name of the artifact in `event`, or an empty string if `row` does not distinguish
+/// errors by artifact.
+QString affectedArtifact(const KnownError &row, const LogEvent &event)
 {
-    if (row.subjectAfter.isEmpty())
+    if (row.artifactPrefix.isEmpty())
         return {};
     const QString text = event.message + u'\n' + event.more;
-    return text.section(row.subjectAfter, 1)
-        .left(kMaxBeforeLength)
+    return text.section(row.artifactPrefix, 1)
+        .left(kMaxMessagePrefixLength)
         .simplified()
         .section(u' ', 0, 0);
 }
@@ -72,19 +75,20 @@ void makeRoomForSignature(QList<LoggedError> &errors)
 }
 
 /// Returns for how long an error must be absent before it counts as ended. An error that recurs
-/// regularly, such as that of a nightly script, must have missed its turn.
+/// regularly, such as that of a nightly script, must be absent for several of its intervals.
 std::chrono::seconds requiredAbsence(const LoggedError &error)
 {
-    constexpr int kMissedTurns = 3;
+    constexpr int kMissedIntervals = 3;
     const bool isOutage = error.kind() == ErrorKind::Outage;
     const auto [shorter, longer] = std::minmax(error.interval, error.previousInterval);
     if (shorter == 0 || longer > 2 * shorter)
         return isOutage ? 2min : 30min;
-    return std::clamp<std::chrono::seconds>(std::chrono::seconds(kMissedTurns * longer),
+    return std::clamp<std::chrono::seconds>(std::chrono::seconds(kMissedIntervals * longer),
                                             isOutage ? 2min : 10min, 26h);
 }
 
-/// A person who mistypes a password twice must not make the cluster fail.
+/// Returns true if the error has recurred often enough to matter. A user who mistypes a password
+/// twice must not make the cluster appear faulty.
 bool isRepeated(const LoggedError &error)
 {
     constexpr int kRepeatedCount = 3;
@@ -116,7 +120,7 @@ bool isContinuing(const LoggedError &error, const RunTimes &times)
     return isRecent;
 }
 
-QString detailOf(const LoggedError &error)
+QString errorDetailText(const LoggedError &error)
 {
     const QString first = error.firstTime.left(kLogTimeLength);
     const QString last = error.last.time.left(kLogTimeLength);
@@ -149,18 +153,19 @@ QString quoteLogText(QString text)
 QString LoggedError::text() const
 {
     const QString message = quoteLogText(last.message);
-    const QString cause = causeOf(last);
+    const QString cause = innermostCause(last);
     if (cause.isEmpty())
         return message;
     // OSGi describes a whole component in its message, so the cause has to come first then.
-    return message.size() <= kMaxBeforeLength
+    return message.size() <= kMaxMessagePrefixLength
                ? QString(message + u" Caused by: "_s + cause).trimmed()
-               : cause + u": "_s + message.first(kMaxBeforeLength) + u"..."_s;
+               : cause + u": "_s + message.first(kMaxMessagePrefixLength) + u"..."_s;
 }
 
 void addLoggedError(QList<LoggedError> &errors, const KnownError *known, const LogEvent &event)
 {
-    const QString signature = known == nullptr ? signatureOf(event) : subjectOf(*known, event);
+    const QString signature =
+        known == nullptr ? errorSignature(event) : affectedArtifact(*known, event);
     auto entry = std::ranges::find_if(errors, [&](const LoggedError &error) {
         return error.known == known && error.signature == signature;
     });
@@ -181,7 +186,7 @@ Issue issueOf(const LoggedError &error, const RunTimes &times)
 {
     Issue issue{.id = u"log.errors"_s,
                 .message = Text::tr("The log has an error that DAS Setup does not know"),
-                .detail = detailOf(error),
+                .detail = errorDetailText(error),
                 .fix = {Text::tr("Read the log from this line")},
                 .place = error.place,
                 .count = error.count};

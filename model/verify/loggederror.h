@@ -7,7 +7,8 @@ namespace das {
 /// All occurrences of one error in the log of a server's run.
 struct LoggedError {
     const KnownError *known = nullptr; ///< Null if knownerrors.xml has no row for the error.
-    /// Tells unknown errors apart. For a known one, it is the affected artifact or empty.
+    /// The text that distinguishes unknown errors from each other. For a known error, it is the
+    /// name of the affected artifact, or empty.
     QString signature = {};
     int count = 0;
     FileLocation place = {}; ///< The location of the first occurrence.
@@ -15,7 +16,7 @@ struct LoggedError {
     LogEvent last = {};
     /// The last pause between two occurrences in seconds, or 0 if all came in one burst.
     qint64 interval = 0;
-    qint64 previousInterval = 0; ///< The pause before that one.
+    qint64 previousInterval = 0; ///< The pause before `interval`, in seconds.
 
     ErrorKind kind() const { return known == nullptr ? ErrorKind::Sporadic : known->kind; }
     /// Returns the last message and its innermost cause in one line, without passwords.

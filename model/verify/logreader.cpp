@@ -8,11 +8,13 @@ namespace das {
 namespace {
 
 // Lines are std::string_view: unlike those of QByteArrayView, its comparisons are inlined.
-constexpr size_t kNowhere = std::string_view::npos;
+constexpr size_t kNotFoundPosition = std::string_view::npos;
 
-constexpr size_t kMaxLineLength = 16 * 1024;    ///< The bytes that are kept of a line.
-constexpr qsizetype kMaxMoreLength = 16 * 1024; ///< The characters kept of a stack trace.
-constexpr size_t kMaxHeadLength = 1024;         ///< The message begins within these bytes.
+constexpr size_t kMaxLineLength = 16 * 1024; ///< The number of bytes that are kept of a line.
+/// The number of characters that are kept of an event's following lines, such as a stack trace.
+constexpr qsizetype kMaxFollowingLinesLength = 16 * 1024;
+/// A line's message must begin within this number of bytes.
+constexpr size_t kMaxHeadLength = 1024;
 
 struct LevelName {
     std::string_view name;
@@ -25,13 +27,13 @@ constexpr LevelName kLevels[] = {{"INFO ", LogLevel::Info},   {"WARN ", LogLevel
                                  {"TRACE ", LogLevel::Trace}, {"FATAL ", LogLevel::Fatal}};
 
 /// Returns true if `text` begins with `shape`, in which a 0 matches any digit.
-bool beginsLike(std::string_view text, std::string_view shape)
+bool startsWithPattern(std::string_view text, std::string_view shape)
 {
-    const auto fits = [](char wanted, char c) {
+    const auto matchesCharacter = [](char wanted, char c) {
         return wanted == '0' ? c >= '0' && c <= '9' : c == wanted;
     };
     return text.size() >= shape.size() &&
-           std::equal(shape.begin(), shape.end(), text.begin(), fits);
+           std::equal(shape.begin(), shape.end(), text.begin(), matchesCharacter);
 }
 
 /// Returns true for a line that Java prints to the console when it cannot start (facts: logs,
@@ -45,28 +47,31 @@ bool isJavaFailure(std::string_view line)
 
 /// Parses a line that begins an event (facts: logs, lines). On the console the tenant is missing,
 /// and the name of the server may follow the time (CARBON_CONSOLE in log4j.properties).
-std::optional<LogHead> headOf(std::string_view line)
+std::optional<LogHead> parseLogHead(std::string_view line)
 {
     if (isJavaFailure(line))
         return LogHead{LogLevel::Fatal, {}, "java", line};
     constexpr std::string_view time("[0000-00-00 00:00:00,000] ");
     const std::string_view head = line.substr(0, kMaxHeadLength);
-    size_t at = 0;
+    size_t timeStart = 0;
     if (head.starts_with("TID: ["))
-        at = head.find("] ", head.find("] [") + 3) + 2;
-    if (!beginsLike(head.substr(at), time))
+        timeStart = head.find("] ", head.find("] [") + 3) + 2;
+    if (!startsWithPattern(head.substr(timeStart), time))
         return std::nullopt;
-    // "INFO {org.example.Type} - "
-    const size_t place = at + time.size();
-    for (size_t name = head.find('{', place); name != kNowhere; name = head.find('{', name + 1)) {
-        const std::string_view before = head.substr(place, name - place);
-        const auto *const level = std::ranges::find_if(
-            kLevels, [before](const LevelName &one) { return before.ends_with(one.name); });
+    // The level and the logger follow the time, as in "INFO {org.example.Type} - ".
+    const size_t place = timeStart + time.size();
+    for (size_t name = head.find('{', place); name != kNotFoundPosition;
+         name = head.find('{', name + 1)) {
+        const std::string_view textBeforeLogger = head.substr(place, name - place);
+        const auto *const level =
+            std::ranges::find_if(kLevels, [textBeforeLogger](const LevelName &candidate) {
+                return textBeforeLogger.ends_with(candidate.name);
+            });
         if (level == std::end(kLevels))
             continue;
         const size_t end = head.find('}', name);
-        if (end != kNowhere && end > name + 1 && head.substr(end).starts_with("} - "))
-            return LogHead{level->level, head.substr(at + 1, time.size() - 3),
+        if (end != kNotFoundPosition && end > name + 1 && head.substr(end).starts_with("} - "))
+            return LogHead{level->level, head.substr(timeStart + 1, time.size() - 3),
                            head.substr(name + 1, end - name - 1), line.substr(end + 4)};
     }
     return std::nullopt;
@@ -74,18 +79,18 @@ std::optional<LogHead> headOf(std::string_view line)
 
 /// Removes the class name that the log file repeats after the message. Returns true if it was
 /// there.
-bool takeEnd(std::string_view &message, std::string_view logger)
+bool removeLoggerSuffix(std::string_view &message, std::string_view logger)
 {
     const std::string end = " {" + std::string(logger) + '}';
-    const bool hasEnd = message.ends_with(end);
-    if (hasEnd)
+    const bool hasSuffix = message.ends_with(end);
+    if (hasSuffix)
         message.remove_suffix(end.size());
-    return hasEnd;
+    return hasSuffix;
 }
 
-LogEvent eventOf(LogHead head, const FileLocation &place, const QString &more)
+LogEvent decodeLogEvent(LogHead head, const FileLocation &place, const QString &more)
 {
-    takeEnd(head.message, head.logger);
+    removeLoggerSuffix(head.message, head.logger);
     return {place,
             head.level,
             QString::fromLatin1(head.time),
@@ -95,7 +100,7 @@ LogEvent eventOf(LogHead head, const FileLocation &place, const QString &more)
 }
 
 /// Returns true for a frame of a stack trace: "at org.example.Type.method(...)" or "... 12 more".
-bool isFrame(std::string_view line)
+bool isStackFrame(std::string_view line)
 {
     const auto indent =
         std::ranges::find_if_not(line, [](char c) { return c == '\t' || c == ' '; });
@@ -103,7 +108,7 @@ bool isFrame(std::string_view line)
     return indent != line.begin() && (text.starts_with("at ") || text.starts_with("... "));
 }
 
-bool isInName(char c)
+bool isContainerNameCharacter(char c)
 {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' ||
            c == '.' || c == '-';
@@ -115,25 +120,27 @@ std::string_view takeContainer(std::string_view &line)
 {
     constexpr std::string_view pod("[pod/");
     const bool isPod = line.starts_with(pod);
-    const auto *const nameEnd =
-        isPod ? std::ranges::find(line, ']') : std::ranges::find_if_not(line, isInName);
+    const auto *const nameEnd = isPod ? std::ranges::find(line, ']')
+                                      : std::ranges::find_if_not(line, isContainerNameCharacter);
     const auto *const end = std::find_if_not(nameEnd, line.end(), [](char c) { return c == ' '; });
     const std::string_view name(line.begin() + (isPod ? pod.size() : 0), nameEnd);
-    const std::string_view rest(end, line.end());
-    if (name.empty() || !rest.starts_with(isPod ? "] " : "| "))
+    const std::string_view remainder(end, line.end());
+    if (name.empty() || !remainder.starts_with(isPod ? "] " : "| "))
         return {};
-    line = rest.substr(2);
+    line = remainder.substr(2);
     return name;
 }
 
 /// Removes the time that `--timestamps` adds, such as "2026-03-02T10:00:00.123456789Z ".
 void takeTimestamp(std::string_view &line)
 {
-    const size_t end = beginsLike(line, "0000-00-00T00:00:00") ? line.find(' ') : kNowhere;
-    if (end == kNowhere)
+    const size_t end =
+        startsWithPattern(line, "0000-00-00T00:00:00") ? line.find(' ') : kNotFoundPosition;
+    if (end == kNotFoundPosition)
         return;
     const std::string_view zone = line.substr(end - 6, 6);
-    if (zone.ends_with('Z') || beginsLike(zone, "+00:00") || beginsLike(zone, "-00:00"))
+    if (zone.ends_with('Z') || startsWithPattern(zone, "+00:00") ||
+        startsWithPattern(zone, "-00:00"))
         line.remove_prefix(end + 1);
 }
 
@@ -150,16 +157,16 @@ struct BareLine {
     std::string_view container; ///< The container's name, if the line had one.
 };
 
-/// Removes the carriage return, the colours, and the container's name and timestamp. The result may
-/// refer to `plain`, which serves as a buffer.
-BareLine bareLine(std::string_view line, std::string &plain)
+/// Removes the carriage return, the colours, and the container's name and timestamp from `line`.
+/// The result may point into `buffer`.
+BareLine bareLine(std::string_view line, std::string &buffer)
 {
     if (line.ends_with('\r'))
         line.remove_suffix(1);
     if (line.starts_with("TID: [") || line.starts_with('\t'))
         return {line, {}};
-    if (line.find('\x1b') != kNowhere)
-        line = plain = withoutColours(line);
+    if (line.find('\x1b') != kNotFoundPosition)
+        line = buffer = withoutColours(line);
     const std::string_view container = takeContainer(line);
     takeTimestamp(line);
     return {line, container};
@@ -180,80 +187,83 @@ qint64 secondsOfLogTime(QStringView time)
     return QDate(1970, 1, 1).daysTo(day) * kSecondsPerDay + QTime(0, 0).secsTo(clock);
 }
 
-void LogReader::beginFile(const QString &file, const LogEventTaker &take)
+void LogReader::beginFile(const QString &file, const LogEventHandler &handleEvent)
 {
     for (const LogEvent &event : pending())
-        take(event);
+        handleEvent(event);
     *this = LogReader(m_filter);
     m_file = file;
 }
 
-void LogReader::skipToLine(qint64 line, const LogEventTaker &take)
+void LogReader::skipToLine(qint64 line, const LogEventHandler &handleEvent)
 {
-    beginFile(QString(m_file), take);
-    m_lines = line - 1;
+    beginFile(QString(m_file), handleEvent);
+    m_lineCount = line - 1;
 }
 
-void LogReader::feed(QByteArrayView bytes, const LogEventTaker &take)
+void LogReader::feed(QByteArrayView bytes, const LogEventHandler &handleEvent)
 {
-    std::string_view left(bytes.begin(), bytes.end());
-    while (!left.empty()) {
-        const size_t end = left.find('\n');
+    std::string_view remaining(bytes.begin(), bytes.end());
+    while (!remaining.empty()) {
+        const size_t end = remaining.find('\n');
         const std::string_view piece =
-            left.substr(0, std::min(end, kMaxLineLength - m_rest.size()));
-        if (end == kNowhere || !m_rest.empty())
-            m_rest += piece;
-        if (end == kNowhere)
+            remaining.substr(0, std::min(end, kMaxLineLength - m_incompleteLine.size()));
+        if (end == kNotFoundPosition || !m_incompleteLine.empty())
+            m_incompleteLine += piece;
+        if (end == kNotFoundPosition)
             return;
-        takeLine(m_rest.empty() ? piece : m_rest, take);
-        m_rest.clear();
-        left.remove_prefix(end + 1);
+        processLine(m_incompleteLine.empty() ? piece : m_incompleteLine, handleEvent);
+        m_incompleteLine.clear();
+        remaining.remove_prefix(end + 1);
     }
 }
 
 QList<LogEvent> LogReader::pending() const
 {
     QList<LogEvent> events;
-    if (m_firstLine > 0)
-        events.append(waiting());
-    std::string plain;
-    const std::string_view last = bareLine(m_rest, plain).text;
-    if (std::optional<LogHead> head = headOf(last);
-        head && (last.starts_with('[') || takeEnd(head->message, head->logger)))
-        events.append(eventOf(*head, {m_file, m_lines + 1}, {}));
+    if (m_firstLineNumber > 0)
+        events.append(pendingEvent());
+    std::string buffer;
+    const std::string_view last = bareLine(m_incompleteLine, buffer).text;
+    if (std::optional<LogHead> head = parseLogHead(last);
+        head && (last.starts_with('[') || removeLoggerSuffix(head->message, head->logger)))
+        events.append(decodeLogEvent(*head, {m_file, m_lineCount + 1}, {}));
     return events;
 }
 
-LogEvent LogReader::waiting() const
+LogEvent LogReader::pendingEvent() const
 {
-    return eventOf(*headOf(m_first), {m_file, m_firstLine}, m_more);
+    return decodeLogEvent(*parseLogHead(m_firstLineText), {m_file, m_firstLineNumber},
+                          m_followingLines);
 }
 
-void LogReader::takeLine(std::string_view line, const LogEventTaker &take)
+void LogReader::processLine(std::string_view line, const LogEventHandler &handleEvent)
 {
-    constexpr std::string_view mark("\xEF\xBB\xBF");
-    if (++m_lines == 1 && line.starts_with(mark))
-        line.remove_prefix(mark.size());
-    std::string plain;
-    const BareLine bare = bareLine(line, plain);
-    if (const std::optional<LogHead> head = headOf(bare.text)) {
+    constexpr std::string_view byteOrderMark("\xEF\xBB\xBF");
+    if (++m_lineCount == 1 && line.starts_with(byteOrderMark))
+        line.remove_prefix(byteOrderMark.size());
+    std::string buffer;
+    const BareLine bare = bareLine(line, buffer);
+    if (const std::optional<LogHead> head = parseLogHead(bare.text)) {
         if (m_isWanted)
-            take(waiting());
-        m_isWanted = m_firstLine == 0 || m_filter == nullptr || m_filter(*head);
-        m_firstLine = m_lines;
-        m_first = bare.text;
-        m_more.clear();
+            handleEvent(pendingEvent());
+        m_isWanted = m_firstLineNumber == 0 || m_filter == nullptr || m_filter(*head);
+        m_firstLineNumber = m_lineCount;
+        m_firstLineText = bare.text;
+        m_followingLines.clear();
         m_isInTrace = false;
-        noteContainer(bare.container);
+        recordContainer(bare.container);
     } else if (m_isWanted) {
-        const bool isAnyFrame = isFrame(bare.text);
-        if (m_more.size() < kMaxMoreLength && !(isAnyFrame && m_isInTrace))
-            m_more += QString::fromUtf8(bare.text).left(kMaxMoreLength - m_more.size()) + u'\n';
-        m_isInTrace = isAnyFrame;
+        const bool isFrameLine = isStackFrame(bare.text);
+        if (m_followingLines.size() < kMaxFollowingLinesLength && !(isFrameLine && m_isInTrace))
+            m_followingLines += QString::fromUtf8(bare.text).left(kMaxFollowingLinesLength -
+                                                                  m_followingLines.size()) +
+                                u'\n';
+        m_isInTrace = isFrameLine;
     }
 }
 
-void LogReader::noteContainer(std::string_view container)
+void LogReader::recordContainer(std::string_view container)
 {
     const QLatin1StringView name(container.data(), qsizetype(container.size()));
     if (m_container.isEmpty())

@@ -41,13 +41,13 @@ struct LogHead {
     LogLevel level = LogLevel::Info;
     std::string_view time;
     std::string_view logger;
-    std::string_view message; ///< May end with the repeated class name.
+    std::string_view message; ///< The message, which may end with the repeated class name.
 };
 
 /// Returns false for an event that need not be decoded.
 using LogFilter = bool (*)(const LogHead &head);
 
-using LogEventTaker = std::function<void(const LogEvent &)>;
+using LogEventHandler = std::function<void(const LogEvent &)>;
 
 /// Splits wso2carbon.log into events. It also reads a server's console output as `docker logs`,
 /// `docker compose logs` and `kubectl logs` print it. The input can arrive in pieces of any size.
@@ -57,39 +57,40 @@ public:
     /// Events that `filter` rejects are skipped, except the first and the last one.
     explicit LogReader(LogFilter filter = nullptr) : m_filter(filter) {}
 
-    /// Passes the pending events to `take`, and starts at line 1 of `file`. The product rotates its
-    /// log between events, so no event spans two files (facts: logs, file).
-    void beginFile(const QString &file, const LogEventTaker &take);
-    /// Passes the pending events to `take`, and continues at the 1-based `line` of the same file.
-    void skipToLine(qint64 line, const LogEventTaker &take);
+    /// Passes the pending events to `handleEvent`, and starts at line 1 of `file`. The product
+    /// rotates its log between events, so no event spans two files (facts: logs, file).
+    void beginFile(const QString &file, const LogEventHandler &handleEvent);
+    /// Passes the pending events to `handleEvent`, and continues at the 1-based `line` of the same
+    /// file.
+    void skipToLine(qint64 line, const LogEventHandler &handleEvent);
 
-    /// Passes each event that `bytes` complete to `take`. The last event stays pending, because
-    /// more of its lines may follow.
-    void feed(QByteArrayView bytes, const LogEventTaker &take);
+    /// Passes each event that `bytes` complete to `handleEvent`. The last event stays pending,
+    /// because more of its lines may follow.
+    void feed(QByteArrayView bytes, const LogEventHandler &handleEvent);
 
     /// Returns the pending events. A last line without a line break is still being written, so it
     /// counts only if it ends with the class name. Console lines have no such ending.
     QList<LogEvent> pending() const;
 
     /// Returns the number of complete lines that precede the next input in the current file.
-    qint64 lineCount() const { return m_lines; }
+    qint64 lineCount() const { return m_lineCount; }
     /// Returns the name of a second container whose lines the file contains, or an empty string.
     const QString &otherContainer() const { return m_otherContainer; }
 
 private:
-    void takeLine(std::string_view line, const LogEventTaker &take);
-    LogEvent waiting() const;
-    void noteContainer(std::string_view container);
+    void processLine(std::string_view line, const LogEventHandler &handleEvent);
+    LogEvent pendingEvent() const;
+    void recordContainer(std::string_view container);
 
     LogFilter m_filter;
     QString m_file;
-    qint64 m_lines = 0;
-    std::string m_rest; ///< The beginning of an incomplete line.
+    qint64 m_lineCount = 0;
+    std::string m_incompleteLine; ///< The beginning of an incomplete line.
 
     // These members describe the pending event.
-    qint64 m_firstLine = 0; ///< 0 if no event is pending.
-    std::string m_first;
-    QString m_more;
+    qint64 m_firstLineNumber = 0; ///< The first line's number, or 0 if no event is pending.
+    std::string m_firstLineText;
+    QString m_followingLines;
     bool m_isWanted = false;
     bool m_isInTrace = false; ///< True if the event's last line was a stack frame.
 

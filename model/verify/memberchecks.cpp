@@ -17,209 +17,226 @@ QString hostPartOf(const QString &address)
 }
 
 /// Returns true if the plan leaves the membership scheme and the addresses to the nodes, as on AWS.
-bool keepsMembership(const VerdictInput &c)
+bool keepsMembership(const VerdictInput &input)
 {
-    return c.plan.cluster.membership == Membership::KeepExisting;
+    return input.plan.cluster.membership == Membership::KeepExisting;
 }
 
-void clusteringOff(const VerdictInput &c)
+void checkClusteringIsOn(const VerdictInput &input)
 {
-    if (c.facts().clusteringOff.isKnown() && !isStandalone(c.plan))
-        c.add(c.facts().clusteringOff.place, Text::tr("Clustering is off"), diffHint());
+    if (input.facts().clusteringOff.isKnown() && !isStandalone(input.plan))
+        input.addIssue(input.facts().clusteringOff.place, Text::tr("Clustering is off"),
+                       compareWithPlanHint());
 }
 
-void otherConfiguration(const VerdictInput &c)
+void checkHazelcastConfiguration(const VerdictInput &input)
 {
-    if (c.facts().configuration.isKnown() &&
-        !c.facts().configuration.value.startsWith("axis2 clustering configuration"_L1))
-        c.add(c.facts().configuration.place,
-              Text::tr("Hazelcast uses %1 instead of axis2.xml").arg(c.facts().configuration.value),
-              Text::tr("Remove hazelcast.xml or -Dhazelcast.config"));
+    if (input.facts().configuration.isKnown() &&
+        !input.facts().configuration.value.startsWith("axis2 clustering configuration"_L1))
+        input.addIssue(input.facts().configuration.place,
+                       Text::tr("Hazelcast uses %1 instead of axis2.xml")
+                           .arg(input.facts().configuration.value),
+                       Text::tr("Remove hazelcast.xml or -Dhazelcast.config"));
 }
 
-void otherScheme(const VerdictInput &c)
+void checkMembershipScheme(const VerdictInput &input)
 {
-    if (c.facts().scheme.isKnown() && !keepsMembership(c) && c.facts().scheme.value != "wka"_L1)
-        c.add(c.facts().scheme.place,
-              Text::tr("The membership scheme is %1 instead of wka").arg(c.facts().scheme.value),
-              diffHint());
+    if (input.facts().scheme.isKnown() && !keepsMembership(input) &&
+        input.facts().scheme.value != "wka"_L1)
+        input.addIssue(
+            input.facts().scheme.place,
+            Text::tr("The membership scheme is %1 instead of wka").arg(input.facts().scheme.value),
+            compareWithPlanHint());
 }
 
-void otherDomain(const VerdictInput &c)
+void checkClusterDomain(const VerdictInput &input)
 {
-    if (c.facts().domain.isKnown() && c.facts().domain.value != c.plan.cluster.domain)
-        c.add(c.facts().domain.place,
-              Text::tr("The cluster domain is %1 instead of %2")
-                  .arg(c.facts().domain.value, c.plan.cluster.domain),
-              diffHint());
+    if (input.facts().domain.isKnown() && input.facts().domain.value != input.plan.cluster.domain)
+        input.addIssue(input.facts().domain.place,
+                       Text::tr("The cluster domain is %1 instead of %2")
+                           .arg(input.facts().domain.value, input.plan.cluster.domain),
+                       compareWithPlanHint());
 }
 
 /// Returns true if localMemberHost is 127.0.0.1. The server then warns, and announces port 0.
-bool isAtLoopback(const VerdictInput &c)
+bool isAtLoopback(const VerdictInput &input)
 {
-    return std::ranges::any_of(c.facts().errors, [](const LoggedError &error) {
+    return std::ranges::any_of(input.facts().errors, [](const LoggedError &error) {
         return error.known->id == "cluster.loopback"_L1;
     });
 }
 
-void otherPort(const VerdictInput &c)
+void checkBoundClusterPort(const VerdictInput &input)
 {
-    if (c.facts().localMember.isKnown() && !isAtLoopback(c) &&
-        portOf(c.facts().localMember.value) != QString::number(c.node().port))
-        c.add(c.facts().localMember.place,
-              Text::tr("Hazelcast uses port %1 instead of %2")
-                  .arg(portOf(c.facts().localMember.value), QString::number(c.node().port)),
-              Text::tr("Free port %1, compare axis2.xml with das-setup diff, then restart the node")
-                  .arg(c.node().port));
+    if (input.facts().localMember.isKnown() && !isAtLoopback(input) &&
+        portOf(input.facts().localMember.value) != QString::number(input.node().port))
+        input.addIssue(
+            input.facts().localMember.place,
+            Text::tr("Hazelcast uses port %1 instead of %2")
+                .arg(portOf(input.facts().localMember.value), QString::number(input.node().port)),
+            Text::tr("Free port %1, compare axis2.xml with das-setup diff, then restart the node")
+                .arg(input.node().port));
 }
 
-void otherHost(const VerdictInput &c)
+void checkAnnouncedHost(const VerdictInput &input)
 {
-    const QString host = hostPartOf(c.facts().localMember.value);
-    if (c.facts().localMember.isKnown() && host != c.node().ip && host != c.node().hostName &&
-        !isAtLoopback(c) && !keepsMembership(c))
-        c.add(c.facts().localMember.place,
-              Text::tr("Hazelcast announces this node at %1 instead of %2").arg(host, c.node().ip),
-              diffHint());
+    const QString host = hostPartOf(input.facts().localMember.value);
+    if (input.facts().localMember.isKnown() && host != input.node().ip &&
+        host != input.node().hostName && !isAtLoopback(input) && !keepsMembership(input))
+        input.addIssue(input.facts().localMember.place,
+                       Text::tr("Hazelcast announces this node at %1 instead of %2")
+                           .arg(host, input.node().ip),
+                       compareWithPlanHint());
 }
 
 /// Reports a node that the others have lost although it was not seen to stop.
-void memberLost(const VerdictInput &c)
+void checkLostMember(const VerdictInput &input)
 {
-    const std::optional<ProcessObservation> process = c.process();
-    if (!c.isDown() || c.facts().stopped.isKnown() || (process && !process->isRunning))
+    const std::optional<ProcessObservation> process = input.process();
+    if (!input.isDown() || input.facts().stopped.isKnown() || (process && !process->isRunning))
         return;
-    const qsizetype witness = c.firstNode([&c](const VerdictInput &other) {
-        return c.links.leaving(other.index, c.index) != nullptr;
+    const qsizetype witness = input.firstNode([&input](const VerdictInput &other) {
+        return input.links.findLeaveLine(other.index, input.index) != nullptr;
     });
-    const LogFact &loss = c.links.leaving(witness, c.index)->fact;
+    const LogFact &loss = input.links.findLeaveLine(witness, input.index)->fact;
     const QString time = loss.time.left(kLogTimeLength);
     if (process)
-        c.add(
+        input.addIssue(
             loss.place,
             Text::tr("The other nodes lost this server at %1, although it kept running").arg(time),
             Text::tr("Open the cluster port in both directions, then restart this node"));
     else
-        c.add(loss.place, Text::tr("The server is down: the other nodes lost it at %1").arg(time),
-              Text::tr("Check its host, then start the server"));
+        input.addIssue(loss.place,
+                       Text::tr("The server is down: the other nodes lost it at %1").arg(time),
+                       Text::tr("Check its host, then start the server"));
 }
 
 /// Reports the nodes on the other side of a network partition.
-void membersLeft(const VerdictInput &c)
+void checkNetworkPartition(const VerdictInput &input)
 {
-    const auto hasLeft = [&c](const VerdictInput &other) {
-        return !other.isDown() && c.links.leaving(c.index, other.index) != nullptr;
+    const auto hasLeft = [&input](const VerdictInput &other) {
+        return !other.isDown() && input.links.findLeaveLine(input.index, other.index) != nullptr;
     };
-    const qsizetype first = c.firstNode(hasLeft);
+    const qsizetype first = input.firstNode(hasLeft);
     if (first < 0)
         return;
-    const LogFact &loss = c.links.leaving(c.index, first)->fact;
-    c.add(loss.place,
-          Text::tr("It lost the connection to %1 at %2")
-              .arg(c.others(hasLeft).join(u", "_s), loss.time.left(kLogTimeLength)),
-          Text::tr("Open the cluster port in both directions, then restart one of them"));
+    const LogFact &loss = input.links.findLeaveLine(input.index, first)->fact;
+    input.addIssue(
+        loss.place,
+        Text::tr("It lost the connection to %1 at %2")
+            .arg(input.otherNodeIds(hasLeft).join(u", "_s), loss.time.left(kLogTimeLength)),
+        Text::tr("Open the cluster port in both directions, then restart one of them"));
 }
 
 /// Returns true if the node may know of members that its log does not show. Only the product's own
 /// membership schemes are known to log them.
-bool mayHideMembers(const VerdictInput &c)
+bool mayHideMembers(const VerdictInput &input)
 {
     static const QStringList loggingSchemes{u""_s, u"wka"_s, u"multicast"_s, u"aws"_s};
-    return !c.isDown() && !c.isStarting() &&
-           (!c.facts().run.isKnown() || !loggingSchemes.contains(c.facts().scheme.value));
+    return !input.isDown() && !input.isStarting() &&
+           (!input.facts().run.isKnown() || !loggingSchemes.contains(input.facts().scheme.value));
 }
 
-void membersMissing(const VerdictInput &c)
+void checkMissingMembers(const VerdictInput &input)
 {
-    if (!c.isComplete())
+    if (!input.isComplete())
         return;
-    const QStringList nodes = c.others([&c](const VerdictInput &other) {
-        return other.isComplete() && !other.isDown() && !c.links.areJoined(c.index, other.index) &&
-               c.links.leaving(c.index, other.index) == nullptr;
+    const QStringList nodes = input.otherNodeIds([&input](const VerdictInput &other) {
+        return other.isComplete() && !other.isDown() &&
+               !input.links.areJoined(input.index, other.index) &&
+               input.links.findLeaveLine(input.index, other.index) == nullptr;
     });
-    if (!nodes.isEmpty() && !c.anyNode(mayHideMembers))
-        c.add(c.facts().localMember.place,
-              Text::tr("Not in one cluster with %1").arg(nodes.join(u", "_s)),
-              Text::tr("Compare domain, addresses and members (das-setup diff). Open the cluster "
-                       "port in both directions"));
+    if (!nodes.isEmpty() && !input.anyNode(mayHideMembers))
+        input.addIssue(
+            input.facts().localMember.place,
+            Text::tr("Not in one cluster with %1").arg(nodes.join(u", "_s)),
+            Text::tr("Compare domain, addresses and members (das-setup diff). Open the cluster "
+                     "port in both directions"));
 }
 
-void strangers(const VerdictInput &c)
+void checkUnplannedMembers(const VerdictInput &input)
 {
-    for (const LogMember &member : c.links.strangers(c.index))
-        c.add(member.fact.place,
-              Text::tr("%1 is in the cluster, but not in the plan").arg(member.address),
-              Text::tr("Add it to the plan, correct its address, or give it another domain"));
+    for (const LogMember &member : input.links.unplannedMembers(input.index))
+        input.addIssue(
+            member.fact.place,
+            Text::tr("%1 is in the cluster, but not in the plan").arg(member.address),
+            Text::tr("Add it to the plan, correct its address, or give it another domain"));
 }
 
 /// Returns true if two clusters have merged: each coordinator saw the other join after its
 /// election.
 bool areMerged(const VerdictInput &a, const VerdictInput &b)
 {
-    const LogMember *ofB = a.links.joining(a.index, b.index);
-    const LogMember *ofA = a.links.joining(b.index, a.index);
-    return ofA != nullptr && ofB != nullptr && ofB->fact.time >= a.facts().coordinator.time &&
-           ofA->fact.time >= b.facts().coordinator.time;
+    const LogMember *joinOfB = a.links.findJoinLine(a.index, b.index);
+    const LogMember *joinOfA = a.links.findJoinLine(b.index, a.index);
+    return joinOfA != nullptr && joinOfB != nullptr &&
+           joinOfB->fact.time >= a.facts().coordinator.time &&
+           joinOfA->fact.time >= b.facts().coordinator.time;
 }
 
-void twoCoordinators(const VerdictInput &c)
+void checkSingleCoordinator(const VerdictInput &input)
 {
-    const auto coordinates = [](const VerdictInput &of) {
-        return of.facts().coordinator.isKnown() && of.links.isLive(of.index);
+    const auto isCoordinator = [](const VerdictInput &node) {
+        return node.facts().coordinator.isKnown() && node.links.isLive(node.index);
     };
-    if (!coordinates(c))
+    if (!isCoordinator(input))
         return;
-    const QStringList others = c.others(
-        [&](const VerdictInput &other) { return coordinates(other) && !areMerged(c, other); });
+    const QStringList others = input.otherNodeIds([&](const VerdictInput &other) {
+        return isCoordinator(other) && !areMerged(input, other);
+    });
     if (!others.isEmpty())
-        c.add(c.facts().coordinator.place,
-              Text::tr("Split brain: %1 is also coordinator").arg(others.join(u", "_s)),
-              Text::tr("Compare domain and members, and open the cluster port in both directions. "
-                       "Then restart the smaller cluster"));
+        input.addIssue(
+            input.facts().coordinator.place,
+            Text::tr("Split brain: %1 is also coordinator").arg(others.join(u", "_s)),
+            Text::tr("Compare domain and members, and open the cluster port in both directions. "
+                     "Then restart the smaller cluster"));
 }
 
 /// Returns the ID of the leader that the node has logged, its address if it is not in the plan, or
 /// an empty string.
-QString leaderOf(const VerdictInput &c)
+QString leaderOf(const VerdictInput &input)
 {
-    if (!c.links.isLive(c.index))
+    if (!input.links.isLive(input.index))
         return {};
-    const QString &address = c.facts().groupLeader.value;
-    const qsizetype leader = c.links.nodeAt(address);
-    return leader < 0 ? address : c.plan.nodes[leader].id;
+    const QString &address = input.facts().groupLeader.value;
+    const qsizetype leader = input.links.nodeAt(address);
+    return leader < 0 ? address : input.plan.nodes[leader].id;
 }
 
-void twoLeaders(const VerdictInput &c)
+void checkSingleLeader(const VerdictInput &input)
 {
-    const QString own = leaderOf(c);
-    if (own.isEmpty())
+    const QString leader = leaderOf(input);
+    if (leader.isEmpty())
         return;
-    const QStringList others = c.others([&](const VerdictInput &other) {
-        const QString named = leaderOf(other);
-        // Within one cluster, a different name is an earlier leader: not every node logs the next.
-        return !named.isEmpty() && named != own && !c.links.areJoined(c.index, other.index);
+    const QStringList others = input.otherNodeIds([&](const VerdictInput &other) {
+        const QString otherLeader = leaderOf(other);
+        // Within one cluster, a different name means an earlier leader, because not every node logs
+        // a change of leader.
+        return !otherLeader.isEmpty() && otherLeader != leader &&
+               !input.links.areJoined(input.index, other.index);
     });
     if (!others.isEmpty())
-        c.add(c.facts().groupLeader.place,
-              Text::tr("Split brain: its leader is %1, unlike that of %2")
-                  .arg(own, others.join(u", "_s)),
-              Text::tr("Compare domain and members, and open the cluster port in both directions. "
-                       "Then restart the smaller cluster"));
+        input.addIssue(
+            input.facts().groupLeader.place,
+            Text::tr("Split brain: its leader is %1, unlike that of %2")
+                .arg(leader, others.join(u", "_s)),
+            Text::tr("Compare domain and members, and open the cluster port in both directions. "
+                     "Then restart the smaller cluster"));
 }
 
 constexpr Check kMemberChecks[] = {
-    {"cluster.off", Severity::Error, clusteringOff},
-    {"cluster.configuration", Severity::Error, otherConfiguration},
-    {"cluster.not-wka", Severity::Error, otherScheme},
-    {"cluster.domain", Severity::Error, otherDomain},
-    {"cluster.port", Severity::Error, otherPort},
-    {"cluster.host", Severity::Error, otherHost},
-    {"cluster.two-coordinators", Severity::Error, twoCoordinators},
-    {"cluster.two-leaders", Severity::Error, twoLeaders},
-    {"member.down", Severity::Error, memberLost, true},
-    {"member.left", Severity::Error, membersLeft},
-    {"member.missing", Severity::Error, membersMissing},
-    {"member.stranger", Severity::Warning, strangers},
+    {"cluster.off", Severity::Error, checkClusteringIsOn},
+    {"cluster.configuration", Severity::Error, checkHazelcastConfiguration},
+    {"cluster.not-wka", Severity::Error, checkMembershipScheme},
+    {"cluster.domain", Severity::Error, checkClusterDomain},
+    {"cluster.port", Severity::Error, checkBoundClusterPort},
+    {"cluster.host", Severity::Error, checkAnnouncedHost},
+    {"cluster.two-coordinators", Severity::Error, checkSingleCoordinator},
+    {"cluster.two-leaders", Severity::Error, checkSingleLeader},
+    {"member.down", Severity::Error, checkLostMember, true},
+    {"member.left", Severity::Error, checkNetworkPartition},
+    {"member.missing", Severity::Error, checkMissingMembers},
+    {"member.stranger", Severity::Warning, checkUnplannedMembers},
 };
 
 } // namespace
@@ -229,7 +246,7 @@ std::span<const Check> memberChecks()
     return kMemberChecks;
 }
 
-QString diffHint()
+QString compareWithPlanHint()
 {
     return Text::tr("Compare the node's files with the plan: das-setup diff");
 }

@@ -69,7 +69,7 @@ QStringList logFilesOf(const QString &current)
     return files;
 }
 
-QString homeLogOf(const ProductProfile &profile, const NodePlan &node)
+QString localLogPath(const ProductProfile &profile, const NodePlan &node)
 {
     const QString &folder = node.folderOnThisComputer();
     return folder.isEmpty() ? QString() : folder + u'/' + logFile(profile);

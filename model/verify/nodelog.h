@@ -34,7 +34,7 @@ QStringList logFilesOf(const QString &current);
 
 /// Returns the path of the node's log on this computer, or an empty string if the plan gives the
 /// node no installation folder.
-QString homeLogOf(const ProductProfile &profile, const NodePlan &node);
+QString localLogPath(const ProductProfile &profile, const NodePlan &node);
 
 /// Returns the facts of the server's last run from `files`, which are ordered oldest first. Files
 /// from before the beginning of that run are not read.

@@ -9,111 +9,118 @@ namespace das {
 
 namespace {
 
-bool isHaWorker(const VerdictInput &c)
+bool isHaWorker(const VerdictInput &input)
 {
-    return das::isHaWorker(c.plan, c.node());
+    return das::isHaWorker(input.plan, input.node());
 }
 
-bool isAnalyzer(const VerdictInput &c)
+bool isAnalyzer(const VerdictInput &input)
 {
-    return c.node().roles.testFlag(Role::Analyzer);
+    return input.node().roles.testFlag(Role::Analyzer);
 }
 
-void sparkLocal(const VerdictInput &c)
+void checkSparkIsClustered(const VerdictInput &input)
 {
-    if (isAnalyzer(c) && c.facts().sparkLocal.isKnown() && !c.others(isAnalyzer).isEmpty())
-        c.add(c.facts().sparkLocal.place, Text::tr("Spark runs only on this node"), diffHint());
+    if (isAnalyzer(input) && input.facts().sparkLocal.isKnown() &&
+        !input.otherNodeIds(isAnalyzer).isEmpty())
+        input.addIssue(input.facts().sparkLocal.place, Text::tr("Spark runs only on this node"),
+                       compareWithPlanHint());
 }
 
-void sparkMissing(const VerdictInput &c)
+void checkSparkStarted(const VerdictInput &input)
 {
-    if (!c.isComplete() || !isAnalyzer(c) || c.facts().sparkLocal.isKnown() ||
-        c.facts().sparkMaster.isKnown() || c.facts().sparkWorker.isKnown() ||
-        c.facts().sparkClient.isKnown())
+    if (!input.isComplete() || !isAnalyzer(input) || input.facts().sparkLocal.isKnown() ||
+        input.facts().sparkMaster.isKnown() || input.facts().sparkWorker.isKnown() ||
+        input.facts().sparkClient.isKnown())
         return;
-    c.add(c.facts().started.place, Text::tr("Spark did not start"),
-          Text::tr("Compare its start command with the runbook, and find errors above this line"));
+    input.addIssue(
+        input.facts().started.place, Text::tr("Spark did not start"),
+        Text::tr("Compare its start command with the runbook, and find errors above this line"));
 }
 
-/// Only the leader runs Spark's client, so this needs the logs of all analyzers that are not down.
-/// The issue is reported on the first of them.
-void sparkUnusable(const VerdictInput &c)
+/// Reports a Spark cluster that cannot run scripts, on the first analyzer that is not down. Only
+/// the leader runs Spark's client, so the check needs the logs of all such analyzers.
+void checkSparkClientRuns(const VerdictInput &input)
 {
-    if (!isAnalyzer(c))
+    if (!isAnalyzer(input))
         return;
     int masters = 0;
-    for (qsizetype other = 0; other < c.nodes.size(); ++other) {
-        const VerdictInput analyzer = c.at(other);
+    for (qsizetype other = 0; other < input.nodes.size(); ++other) {
+        const VerdictInput analyzer = input.forNode(other);
         if (!isAnalyzer(analyzer) || analyzer.isDown())
             continue;
-        if (other < c.index || !analyzer.isComplete() || analyzer.facts().sparkClient.isKnown() ||
-            analyzer.facts().sparkLocal.isKnown())
+        if (other < input.index || !analyzer.isComplete() ||
+            analyzer.facts().sparkClient.isKnown() || analyzer.facts().sparkLocal.isKnown())
             return;
         masters += analyzer.facts().sparkMaster.isKnown() ? 1 : 0;
     }
-    c.add(c.facts().sparkMaster.place,
-          Text::tr("Spark cannot run scripts; %1 of %2 masters are running")
-              .arg(masters)
-              .arg(c.plan.spark.masterCount),
-          Text::tr("Start at least as many analyzers as carbon.spark.master.count"));
+    input.addIssue(input.facts().sparkMaster.place,
+                   Text::tr("Spark cannot run scripts; %1 of %2 masters are running")
+                       .arg(masters)
+                       .arg(input.plan.spark.masterCount),
+                   Text::tr("Start at least as many analyzers as carbon.spark.master.count"));
 }
 
-/// Spark identifies masters by their addresses. Two Docker hosts with the same address on docker0
-/// count as one master, and then the workers never start.
-void sparkAddress(const VerdictInput &c)
+/// Reports a Spark master with an unplanned address. Spark identifies masters by their addresses,
+/// so two Docker hosts with the same address on docker0 count as one master, and the workers never
+/// start.
+void checkSparkAddress(const VerdictInput &input)
 {
-    const QString address = QUrl(c.facts().sparkMaster.value).host();
-    if (isAnalyzer(c) && isIpv4(address) && isIpv4(c.node().ip) && address != c.node().ip)
-        c.add(c.facts().sparkMaster.place,
-              Text::tr("Spark uses the address %1 instead of %2").arg(address, c.node().ip),
-              c.profile.traits.embeddedSparkMasterValue == "carbon"_L1
-                  ? Text::tr("Restart the node with SPARK_LOCAL_IP=%1 before the start command")
-                        .arg(c.node().ip)
-                  : Text::tr("Remove the network interface that was added last, such as docker0"));
+    const QString address = QUrl(input.facts().sparkMaster.value).host();
+    if (isAnalyzer(input) && isIpv4(address) && isIpv4(input.node().ip) &&
+        address != input.node().ip)
+        input.addIssue(
+            input.facts().sparkMaster.place,
+            Text::tr("Spark uses the address %1 instead of %2").arg(address, input.node().ip),
+            input.profile.traits.embeddedSparkMasterValue == "carbon"_L1
+                ? Text::tr("Restart the node with SPARK_LOCAL_IP=%1 before the start command")
+                      .arg(input.node().ip)
+                : Text::tr("Remove the network interface that was added last, such as docker0"));
 }
 
-void sparkElsewhere(const VerdictInput &c)
+void checkSparkOnlyOnAnalyzers(const VerdictInput &input)
 {
-    if (!isAnalyzer(c) && c.facts().sparkMaster.isKnown())
-        c.add(c.facts().sparkMaster.place,
-              Text::tr("A Spark master runs, but the node is not an analyzer"),
-              Text::tr("Restart it with the start command from the runbook"));
+    if (!isAnalyzer(input) && input.facts().sparkMaster.isKnown())
+        input.addIssue(input.facts().sparkMaster.place,
+                       Text::tr("A Spark master runs, but the node is not an analyzer"),
+                       Text::tr("Restart it with the start command from the runbook"));
 }
 
-void haSingle(const VerdictInput &c)
+void checkHaModeIsOn(const VerdictInput &input)
 {
-    if (c.facts().haSingle.isKnown() && isHaWorker(c))
-        c.add(c.facts().haSingle.place,
-              Text::tr("Event processing is not in HA mode: every result is published twice"),
-              diffHint());
+    if (input.facts().haSingle.isKnown() && isHaWorker(input))
+        input.addIssue(
+            input.facts().haSingle.place,
+            Text::tr("Event processing is not in HA mode: every result is published twice"),
+            compareWithPlanHint());
 }
 
-void haMissing(const VerdictInput &c)
+void checkHaStarted(const VerdictInput &input)
 {
-    if (c.isComplete() && !c.facts().haRole.isKnown() && !c.facts().haSingle.isKnown() &&
-        isHaWorker(c))
-        c.add(
-            c.facts().started.place, Text::tr("Event processing did not start in HA mode"),
+    if (input.isComplete() && !input.facts().haRole.isKnown() &&
+        !input.facts().haSingle.isKnown() && isHaWorker(input))
+        input.addIssue(
+            input.facts().started.place, Text::tr("Event processing did not start in HA mode"),
             Text::tr("Compare event-processor.xml with the plan (das-setup diff), and find errors "
                      "above this line"));
 }
 
-void haTwoActive(const VerdictInput &c)
+void checkSingleActiveReceiver(const VerdictInput &input)
 {
-    const auto isActive = [](const VerdictInput &of) {
-        return of.facts().haRole.value == "Active"_L1 && of.links.isLive(of.index);
+    const auto isActive = [](const VerdictInput &node) {
+        return node.facts().haRole.value == "Active"_L1 && node.links.isLive(node.index);
     };
-    if (!isActive(c))
+    if (!isActive(input))
         return;
-    if (const QStringList others = c.others(isActive); !others.isEmpty())
-        c.add(c.facts().haRole.place,
-              Text::tr("%1 is also active: every result is published twice")
-                  .arg(others.join(u", "_s)),
-              Text::tr("Compare domain and members, then restart one of them"));
+    if (const QStringList others = input.otherNodeIds(isActive); !others.isEmpty())
+        input.addIssue(input.facts().haRole.place,
+                       Text::tr("%1 is also active: every result is published twice")
+                           .arg(others.join(u", "_s)),
+                       Text::tr("Compare domain and members, then restart one of them"));
 }
 
 /// Reports a pair without an active receiver, on the first receiver that is not down.
-void haNoneStores(const VerdictInput &c)
+void checkActiveReceiverExists(const VerdictInput &input)
 {
     const auto isReceiverUp = [](const VerdictInput &node) {
         return isHaWorker(node) && !node.isDown();
@@ -121,83 +128,87 @@ void haNoneStores(const VerdictInput &c)
     const auto mayStore = [&](const VerdictInput &node) {
         return isReceiverUp(node) && storesEvents(node.facts());
     };
-    if (isHaWorker(c) && c.firstNode(isReceiverUp) == c.index && !c.anyNode(mayStore))
-        c.add(c.facts().haRole.place,
-              Text::tr("Events are not stored, because no running receiver is the active one"),
-              Text::tr("Compare domain and members, then restart this receiver"));
+    if (isHaWorker(input) && input.firstNode(isReceiverUp) == input.index &&
+        !input.anyNode(mayStore))
+        input.addIssue(
+            input.facts().haRole.place,
+            Text::tr("Events are not stored, because no running receiver is the active one"),
+            Text::tr("Compare domain and members, then restart this receiver"));
 }
 
 /// Reports a receiver that no longer passes events to its peer although the peer is not known to be
 /// down (facts: event processing, lost peer address).
-void haDisconnected(const VerdictInput &c)
+void checkHaPeerConnected(const VerdictInput &input)
 {
-    const auto isAway = [](const VerdictInput &node) {
+    const auto isAbsentReceiver = [](const VerdictInput &node) {
         return isHaWorker(node) && (node.isDown() || node.isStarting());
     };
-    if (!isHaWorker(c) || c.anyNode(isAway)) // The absent receiver is reported instead.
+    if (!isHaWorker(input) ||
+        input.anyNode(isAbsentReceiver)) // The absent receiver is reported instead.
         return;
-    for (const auto &[peer, fact] : c.facts().haPeers.asKeyValueRange()) {
+    for (const auto &[peer, fact] : input.facts().haPeers.asKeyValueRange()) {
         if (fact.value == "disconnected"_L1)
-            c.add(fact.place,
-                  Text::tr("This receiver no longer passes its events to %1. While it is the "
-                           "standby, those events are lost")
-                      .arg(peer),
-                  Text::tr("Start or restart any node. The receivers connect again when a node "
-                           "joins the cluster"));
+            input.addIssue(
+                fact.place,
+                Text::tr("This receiver no longer passes its events to %1. While it is the "
+                         "standby, those events are lost")
+                    .arg(peer),
+                Text::tr("Start or restart any node. The receivers connect again when a node "
+                         "joins the cluster"));
     }
 }
 
-void storesNotUp(const VerdictInput &c)
+void checkStoresStarted(const VerdictInput &input)
 {
-    if (!c.isComplete() || c.facts().storesUp.isKnown())
+    if (!input.isComplete() || input.facts().storesUp.isKnown())
         return;
     const auto isReason = [](const LoggedError &error) {
         return error.known->severity == Severity::Error;
     };
-    if (std::ranges::none_of(c.facts().errors, isReason))
-        c.add(c.facts().started.place, Text::tr("The stores may not be running"),
-              Text::tr("Find errors above this line"));
+    if (std::ranges::none_of(input.facts().errors, isReason))
+        input.addIssue(input.facts().started.place, Text::tr("The stores may not be running"),
+                       Text::tr("Find errors above this line"));
 }
 
-void registryNotMounted(const VerdictInput &c)
+void checkRegistryMounted(const VerdictInput &input)
 {
-    if (c.isComplete() && c.facts().registryUp.isKnown() && !c.facts().mount.isKnown() &&
-        !isStandalone(c.plan))
-        c.add(c.facts().registryUp.place, Text::tr("The shared registry is not mounted"),
-              diffHint());
+    if (input.isComplete() && input.facts().registryUp.isKnown() &&
+        !input.facts().mount.isKnown() && !isStandalone(input.plan))
+        input.addIssue(input.facts().registryUp.place,
+                       Text::tr("The shared registry is not mounted"), compareWithPlanHint());
 }
 
-bool isCommitter(const VerdictInput &c)
+bool isCommitter(const VerdictInput &input)
 {
-    return c.plan.deploymentSync.kind == SyncKind::Svn &&
-           c.node().id == c.plan.deploymentSync.autoCommitNode;
+    return input.plan.deploymentSync.kind == SyncKind::Svn &&
+           input.node().id == input.plan.deploymentSync.autoCommitNode;
 }
 
-void otherCommitter(const VerdictInput &c)
+void checkSingleCommitter(const VerdictInput &input)
 {
-    if (c.facts().commit.isKnown() && !isCommitter(c))
-        c.add(c.facts().commit.place,
-              Text::tr("It commits artifacts, but only %1 may")
-                  .arg(c.plan.deploymentSync.kind == SyncKind::Svn
-                           ? c.plan.deploymentSync.autoCommitNode
-                           : Text::tr("the node that commits")),
-              Text::tr("Set AutoCommit to false on this node: das-setup deploy --local"));
+    if (input.facts().commit.isKnown() && !isCommitter(input))
+        input.addIssue(input.facts().commit.place,
+                       Text::tr("It commits artifacts, but only %1 may")
+                           .arg(input.plan.deploymentSync.kind == SyncKind::Svn
+                                    ? input.plan.deploymentSync.autoCommitNode
+                                    : Text::tr("the node that commits")),
+                       Text::tr("Set AutoCommit to false on this node: das-setup deploy --local"));
 }
 
 constexpr Check kRoleChecks[] = {
-    {"spark.alone", Severity::Error, sparkLocal},
-    {"spark.missing", Severity::Error, sparkMissing},
-    {"spark.unusable", Severity::Error, sparkUnusable},
-    {"spark.address", Severity::Error, sparkAddress},
-    {"spark.elsewhere", Severity::Warning, sparkElsewhere},
-    {"ha.single", Severity::Error, haSingle},
-    {"ha.missing", Severity::Error, haMissing},
-    {"ha.two-active", Severity::Error, haTwoActive},
-    {"ha.none-stores", Severity::Error, haNoneStores},
-    {"ha.disconnected", Severity::Warning, haDisconnected},
-    {"store.not-shown", Severity::Warning, storesNotUp},
-    {"registry.not-mounted", Severity::Warning, registryNotMounted},
-    {"sync.other-committer", Severity::Error, otherCommitter},
+    {"spark.alone", Severity::Error, checkSparkIsClustered},
+    {"spark.missing", Severity::Error, checkSparkStarted},
+    {"spark.unusable", Severity::Error, checkSparkClientRuns},
+    {"spark.address", Severity::Error, checkSparkAddress},
+    {"spark.elsewhere", Severity::Warning, checkSparkOnlyOnAnalyzers},
+    {"ha.single", Severity::Error, checkHaModeIsOn},
+    {"ha.missing", Severity::Error, checkHaStarted},
+    {"ha.two-active", Severity::Error, checkSingleActiveReceiver},
+    {"ha.none-stores", Severity::Error, checkActiveReceiverExists},
+    {"ha.disconnected", Severity::Warning, checkHaPeerConnected},
+    {"store.not-shown", Severity::Warning, checkStoresStarted},
+    {"registry.not-mounted", Severity::Warning, checkRegistryMounted},
+    {"sync.other-committer", Severity::Error, checkSingleCommitter},
 };
 
 } // namespace

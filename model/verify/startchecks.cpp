@@ -6,122 +6,130 @@ namespace das {
 
 namespace {
 
-/// On a host with a load of 47, the leader of a group was found within 3 seconds.
+/// The time limit for finding a group leader. It took 3 seconds on a host with a load average of
+/// 47.
 constexpr qint64 kMaxLeaderWaitSeconds = 90;
 /// A node waits for its task servers for as long as the slowest of them needs to start.
-constexpr qint64 kMaxOtherWaitSeconds = 300;
-/// The slowest start that was seen took 200 seconds, on a host with a load of 47.
+constexpr qint64 kMaxServiceWaitSeconds = 300;
+/// The time limit for a start. The slowest observed start took 200 seconds, with a load average of
+/// 47.
 constexpr qint64 kMaxStartSeconds = 900;
 
-void logMissing(const VerdictInput &c)
+void checkLogExists(const VerdictInput &input)
 {
-    if (!c.nodes[c.index])
-        c.add({}, Text::tr("Log missing: %1").arg(c.nodes[c.index].error().text()),
-              c.process() ? Text::tr("Check where log4j.properties sends the log")
-                          : Text::tr("Choose its log with --logs %1=FILE").arg(c.node().id));
+    if (!input.nodes[input.index])
+        input.addIssue({}, Text::tr("Log missing: %1").arg(input.nodes[input.index].error().text()),
+                       input.process()
+                           ? Text::tr("Check where log4j.properties sends the log")
+                           : Text::tr("Choose its log with --logs %1=FILE").arg(input.node().id));
 }
 
-void logEmpty(const VerdictInput &c)
+void checkLogHasMessages(const VerdictInput &input)
 {
-    if (c.nodes[c.index] && !c.hasFacts() && !c.process())
-        c.add({}, Text::tr("The log contains no server messages"),
-              Text::tr("Start the node, or choose its wso2carbon.log with --logs %1=FILE")
-                  .arg(c.node().id));
+    if (input.nodes[input.index] && !input.hasFacts() && !input.process())
+        input.addIssue({}, Text::tr("The log contains no server messages"),
+                       Text::tr("Start the node, or choose its wso2carbon.log with --logs %1=FILE")
+                           .arg(input.node().id));
 }
 
-void logCut(const VerdictInput &c)
+void checkLogIncludesStart(const VerdictInput &input)
 {
-    if (c.hasFacts() && !c.facts().run.isKnown())
-        c.add(c.facts().first.place,
-              Text::tr("Cluster members and roles are not verified, because the log does not "
-                       "reach back to the start of the server"),
-              c.process()
-                  ? Text::tr("Send a test event to check that the cluster works")
-                  : Text::tr("Copy the older wso2carbon.log.YYYY-MM-DD to the same folder"));
+    if (input.hasFacts() && !input.facts().run.isKnown())
+        input.addIssue(
+            input.facts().first.place,
+            Text::tr("Cluster members and roles are not verified, because the log does not "
+                     "reach back to the start of the server"),
+            input.process()
+                ? Text::tr("Send a test event to check that the cluster works")
+                : Text::tr("Copy the older wso2carbon.log.YYYY-MM-DD to the same folder"));
 }
 
-void stopped(const VerdictInput &c)
+void checkServerNotStopped(const VerdictInput &input)
 {
-    const std::optional<ProcessObservation> process = c.process();
-    const LogFacts &facts = c.facts();
+    const std::optional<ProcessObservation> process = input.process();
+    const LogFacts &facts = input.facts();
     const bool isSeenRunning = process && process->isRunning;
     if (facts.stopped.isKnown() && isSeenRunning)
-        c.add(facts.stopped.place, Text::tr("The server is shutting down"),
-              Text::tr("Wait until it has stopped, then start it"));
-    else if (facts.stopped.isKnown() || (process && !isSeenRunning && !c.hasFacts()))
-        c.add(facts.stopped.place, Text::tr("The server is stopped"), Text::tr("Start it"));
+        input.addIssue(facts.stopped.place, Text::tr("The server is shutting down"),
+                       Text::tr("Wait until it has stopped, then start it"));
+    else if (facts.stopped.isKnown() || (process && !isSeenRunning && !input.hasFacts()))
+        input.addIssue(facts.stopped.place, Text::tr("The server is stopped"),
+                       Text::tr("Start it"));
     else if (process && !isSeenRunning)
-        c.add(facts.last.place,
-              Text::tr("The server has ended without shutting down. Its log ends at %1")
-                  .arg(facts.last.time.left(kLogTimeLength)),
-              Text::tr("Check whether the host has restarted or run out of memory, then start the "
-                       "server"));
+        input.addIssue(
+            facts.last.place,
+            Text::tr("The server has ended without shutting down. Its log ends at %1")
+                .arg(facts.last.time.left(kLogTimeLength)),
+            Text::tr("Check whether the host has restarted or run out of memory, then start the "
+                     "server"));
 }
 
-bool isLeaderFlagLost(const VerdictInput &c)
+bool isLeaderFlagLost(const VerdictInput &input)
 {
-    return c.isStarting() && c.facts().leaderWait.isKnown() &&
-           c.anyNode([](const VerdictInput &node) {
+    return input.isStarting() && input.facts().leaderWait.isKnown() &&
+           input.anyNode([](const VerdictInput &node) {
                const LogFact &wait = node.facts().leaderWait;
                return node.isStarting() && wait.isKnown() &&
                       node.ageOf(wait) > kMaxLeaderWaitSeconds;
            });
 }
 
-bool isStuck(const VerdictInput &c)
+bool isStuck(const VerdictInput &input)
 {
-    const LogFacts &facts = c.facts();
-    if (!c.isStarting() || !c.hasFacts())
+    const LogFacts &facts = input.facts();
+    if (!input.isStarting() || !input.hasFacts())
         return false;
-    const auto hasWaitedLong = [&c](const LogFact &wait) {
-        return wait.isKnown() && c.ageOf(wait) > kMaxOtherWaitSeconds;
+    const auto hasWaitedLong = [&input](const LogFact &wait) {
+        return wait.isKnown() && input.ageOf(wait) > kMaxServiceWaitSeconds;
     };
-    return isLeaderFlagLost(c) || c.ageOf(facts.run) > kMaxStartSeconds ||
+    return isLeaderFlagLost(input) || input.ageOf(facts.run) > kMaxStartSeconds ||
            hasWaitedLong(facts.waitsFor) || std::ranges::any_of(facts.waitingTasks, hasWaitedLong);
 }
 
 /// Adds the services or task servers for which the start waits. Returns false if there are none.
-bool addAwaitedServices(const VerdictInput &c)
+bool addAwaitedServices(const VerdictInput &input)
 {
-    const LogFacts &facts = c.facts();
+    const LogFacts &facts = input.facts();
     if (!facts.waitingTasks.isEmpty()) {
-        const Issue waiting = waitsForTaskServers(facts);
-        c.add(waiting.place, waiting.message, waiting.fix.label);
+        const Issue waiting = taskServerWaitIssue(facts);
+        input.addIssue(waiting.place, waiting.message, waiting.fix.label);
     } else if (facts.waitsFor.isKnown()) {
-        c.add(facts.waitsFor.place, Text::tr("The server waits for %1").arg(facts.waitsFor.value),
-              Text::tr("Find the first error above this line"));
+        input.addIssue(facts.waitsFor.place,
+                       Text::tr("The server waits for %1").arg(facts.waitsFor.value),
+                       Text::tr("Find the first error above this line"));
     }
     return !facts.waitingTasks.isEmpty() || facts.waitsFor.isKnown();
 }
 
-void startStuck(const VerdictInput &c)
+void checkStartNotStuck(const VerdictInput &input)
 {
-    if (isLeaderFlagLost(c))
-        c.add(c.facts().leaderWait.place,
-              Text::tr("The start is stuck, because the cluster has lost the flag for which every "
-                       "starting node waits"),
-              Text::tr("Stop all nodes, then start them. Restarting only this node does not help"));
-    else if (isStuck(c) && !addAwaitedServices(c))
-        c.add(c.facts().last.place,
-              Text::tr("The start that began at %1 is stuck")
-                  .arg(c.facts().run.time.left(kLogTimeLength)),
-              Text::tr("Read the end of the log, then restart the server"));
+    if (isLeaderFlagLost(input))
+        input.addIssue(
+            input.facts().leaderWait.place,
+            Text::tr("The start is stuck, because the cluster has lost the flag for which every "
+                     "starting node waits"),
+            Text::tr("Stop all nodes, then start them. Restarting only this node does not help"));
+    else if (isStuck(input) && !addAwaitedServices(input))
+        input.addIssue(input.facts().last.place,
+                       Text::tr("The start that began at %1 is stuck")
+                           .arg(input.facts().run.time.left(kLogTimeLength)),
+                       Text::tr("Read the end of the log, then restart the server"));
 }
 
-void startUnfinished(const VerdictInput &c)
+void checkStartFinished(const VerdictInput &input)
 {
-    if (c.isStarting() && !isStuck(c) && !addAwaitedServices(c))
-        c.add(c.facts().run.place, Text::tr("The server is still starting"),
-              Text::tr("Wait a few minutes, then check again"));
+    if (input.isStarting() && !isStuck(input) && !addAwaitedServices(input))
+        input.addIssue(input.facts().run.place, Text::tr("The server is still starting"),
+                       Text::tr("Wait a few minutes, then check again"));
 }
 
 constexpr Check kStartChecks[] = {
-    {"log.missing", Severity::Warning, logMissing},
-    {"log.empty", Severity::Warning, logEmpty},
-    {"log.cut", Severity::Warning, logCut},
-    {"start.stopped", Severity::Error, stopped, true},
-    {"start.stuck", Severity::Error, startStuck},
-    {"start.unfinished", Severity::Warning, startUnfinished},
+    {"log.missing", Severity::Warning, checkLogExists},
+    {"log.empty", Severity::Warning, checkLogHasMessages},
+    {"log.cut", Severity::Warning, checkLogIncludesStart},
+    {"start.stopped", Severity::Error, checkServerNotStopped, true},
+    {"start.stuck", Severity::Error, checkStartNotStuck},
+    {"start.unfinished", Severity::Warning, checkStartFinished},
 };
 
 } // namespace
@@ -131,7 +139,7 @@ std::span<const Check> startChecks()
     return kStartChecks;
 }
 
-Issue waitsForTaskServers(const LogFacts &facts)
+Issue taskServerWaitIssue(const LogFacts &facts)
 {
     const LogFact &waiting = facts.waitingTasks.first();
     return {.id = {},

@@ -13,11 +13,12 @@ struct VerdictInput;
 struct Check { // NOLINT(clang-analyzer-optin.performance.Padding): the order suits the tables.
     const char *id;
     Severity severity;
-    void (*judge)(const VerdictInput &c);
-    bool includesDownNodes = false; ///< Most checks apply only to a server that may be running.
+    void (*run)(const VerdictInput &input);
+    bool includesDownNodes = false; ///< True if the check also runs for a node that is down.
 };
 
-/// The evidence about all nodes, seen from the node at `index`.
+/// The input of a check: the logs and observations of all nodes, and the `index` of the checked
+/// node.
 struct VerdictInput {
     const ProductProfile &profile;
     const ClusterPlan &plan;
@@ -27,7 +28,7 @@ struct VerdictInput {
     qint64 newestLogTime; ///< The time of the newest line of any log; see secondsOfLogTime().
     QList<Issue> &issues; ///< Receives the issues of the node.
     qsizetype index = 0;
-    const Check *check = nullptr; ///< The running check, whose ID and severity add() uses.
+    const Check *check = nullptr; ///< The running check, whose ID and severity addIssue() uses.
 
     const NodePlan &node() const { return plan.nodes[index]; }
     std::optional<ProcessObservation> process() const { return processes.value(index); }
@@ -37,23 +38,24 @@ struct VerdictInput {
     bool isDown() const { return links.isDown(index); }
     bool isLive() const { return links.isLive(index); }
     bool isStarting() const;
-    /// Returns true if the log has the whole start, so that a missing line is evidence too.
+    /// Returns true if the log contains the whole start, so that the absence of a line is
+    /// meaningful.
     bool isComplete() const { return facts().run.isKnown() && facts().started.isKnown(); }
     /// Returns the seconds since the node has logged `fact`. For copied logs, the newest line of
     /// any node counts as the present.
     qint64 ageOf(const LogFact &fact) const;
 
-    VerdictInput at(qsizetype other) const
+    VerdictInput forNode(qsizetype other) const
     {
         return {profile, plan, nodes, processes, links, newestLogTime, issues, other, check};
     }
     using Predicate = std::function<bool(const VerdictInput &)>;
     /// Returns the IDs of the other nodes for which `predicate` is true.
-    QStringList others(const Predicate &predicate) const;
+    QStringList otherNodeIds(const Predicate &predicate) const;
     /// Returns the index of the first node for which `predicate` is true, or -1.
     qsizetype firstNode(const Predicate &predicate) const;
     bool anyNode(const Predicate &predicate) const { return firstNode(predicate) >= 0; }
-    void add(const FileLocation &place, const QString &message, const QString &fix) const;
+    void addIssue(const FileLocation &place, const QString &message, const QString &fix) const;
 };
 
 /// Returns the checks of the log itself, and of the server's start and stop (facts: logs, start).
@@ -67,9 +69,9 @@ std::span<const Check> roleChecks();
 
 /// Returns an issue without ID for a start whose `waitingTasks` are not empty (facts: clustering,
 /// task servers).
-Issue waitsForTaskServers(const LogFacts &facts);
+Issue taskServerWaitIssue(const LogFacts &facts);
 
 /// Returns the remedy for a file that may differ from the plan.
-QString diffHint();
+QString compareWithPlanHint();
 
 } // namespace das
