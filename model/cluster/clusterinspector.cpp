@@ -13,7 +13,8 @@ namespace das {
 
 namespace {
 
-/// node.sh can wait for a job that stops a server, starts it, and starts it again after a failure.
+/// One command can last several timeouts, because node.sh may wait for a job that stops a server,
+/// starts it, and starts it again after a failure.
 constexpr int kTimeoutsPerCommand = 4;
 constexpr std::chrono::seconds kConnectionAllowance{120};
 constexpr qsizetype kMaxCauseLength = 600;
@@ -31,8 +32,8 @@ NodeOutput runOnThisComputer(const RemoteCommand &command, const CancelCheck &is
     waitForExitOrCancel(shell, isCancelled);
     if (shell.error() == QProcess::FailedToStart || shell.exitStatus() != QProcess::NormalExit)
         return {.failure = NodeFailure{shell.errorString()}};
-    return nodeOutputOf(shell.exitCode(), shell.readAllStandardOutput(),
-                        QString::fromUtf8(shell.readAllStandardError()));
+    return parseNodeOutput(shell.exitCode(), shell.readAllStandardOutput(),
+                           QString::fromUtf8(shell.readAllStandardError()));
 }
 
 SshAccess sshAccessOf(const ClusterPlan &plan)
@@ -44,7 +45,7 @@ SshAccess sshAccessOf(const ClusterPlan &plan)
             .owner = plan.ssh.owner};
 }
 
-NodeOutput nodeOutputOf(int exitCode, const QByteArray &output, const QString &otherErrors)
+NodeOutput parseNodeOutput(int exitCode, const QByteArray &output, const QString &otherErrors)
 {
     NodeOutput result{.exitCode = exitCode, .output = output};
     if (exitCode == 0)
@@ -107,7 +108,7 @@ QList<NodeState> ClusterInspector::runStatus(const QStringList &nodes, const QSt
     const QList<NodeOutput> results = run(commands);
     QList<NodeState> states;
     for (qsizetype i = 0; i < nodes.size(); ++i)
-        states.append(stateOf(nodes[i], results[i]));
+        states.append(parseStatusOutput(nodes[i], results[i]));
     return states;
 }
 
@@ -142,7 +143,7 @@ QList<NodeOutput> ClusterInspector::run(const QList<NodeCommandLine> &commands)
     return runScripts(remoteCommands);
 }
 
-QList<NodeOutput> ClusterInspector::runToEnd(const QList<NodeCommandLine> &commands)
+QList<NodeOutput> ClusterInspector::runUncancellable(const QList<NodeCommandLine> &commands)
 {
     const QScopedValueRollback<CancelCheck> neverCancelled(m_isCancelled, [] { return false; });
     return run(commands);
@@ -161,7 +162,7 @@ QStringList ClusterInspector::commonArguments(const QString &name) const
     addIfSet(u"--from"_s, m_earlierHomes.value(name));
     addIfSet(u"--java-home"_s, m_settings.javaHome);
     addIfSet(u"--java-versions"_s, m_settings.javaVersions.join(u' '));
-    // A former node can share its host with a node of the plan, which still needs the names.
+    // A removed node must not change the hosts file, because a node of the plan may share its host.
     if (m_work.plan.node(name) != nullptr)
         addIfSet(u"--hosts-file"_s,
                  QString(m_settings.hostsFile).replace(hostTemplate, m_inventoryNames[name]));
@@ -205,7 +206,7 @@ QList<NodeOutput> ClusterInspector::runScripts(const QList<RemoteCommand> &comma
     }
     for (const RemoteResult &result : m_ssh.run(commands, m_isCancelled)) {
         if (result)
-            outputs.append(nodeOutputOf(result->exitCode, result->output, result->errors));
+            outputs.append(parseNodeOutput(result->exitCode, result->output, result->errors));
         else
             outputs.append(
                 {.failure = NodeFailure{result.error().cause, result.error().remedy, true}});
@@ -213,7 +214,7 @@ QList<NodeOutput> ClusterInspector::runScripts(const QList<RemoteCommand> &comma
     return outputs;
 }
 
-NodeState ClusterInspector::stateOf(const QString &name, const NodeOutput &result)
+NodeState ClusterInspector::parseStatusOutput(const QString &name, const NodeOutput &result)
 {
     if (result.failure)
         return {

@@ -16,13 +16,13 @@ SshAccess sshAccessOf(const ClusterPlan &plan);
 struct NodeOutput {
     /// Set if node.sh could not be run or has exited with an error.
     std::optional<NodeFailure> failure = {};
-    int exitCode = -1; ///< -1 if node.sh has not run to its end.
+    int exitCode = -1; ///< The exit code, or -1 if node.sh did not finish.
     QByteArray output = {};
 };
 
 /// Interprets the exit code and output of node.sh. `otherErrors` is used as the cause of a failure
 /// if the output has none.
-NodeOutput nodeOutputOf(int exitCode, const QByteArray &output, const QString &otherErrors = {});
+NodeOutput parseNodeOutput(int exitCode, const QByteArray &output, const QString &otherErrors = {});
 
 /// Runs a command on this computer as the current user, in the way that SshSession runs it on a
 /// host.
@@ -31,7 +31,7 @@ NodeOutput runOnThisComputer(const RemoteCommand &command, const CancelCheck &is
 /// A command of node.sh for one node.
 struct NodeCommandLine {
     QString node;
-    QStringList arguments; ///< The command and its own options.
+    QStringList arguments; ///< The name of the command, followed by its options.
 };
 
 /// Runs the commands of node.sh that need no deployment, over SSH or on this computer, and without
@@ -41,27 +41,30 @@ public:
     ClusterInspector(const ClusterWork &work, const HostSettings &settings, SshSession &ssh,
                      CancelCheck isCancelled);
 
-    /// Makes a node that the plan no longer has available under its KnownNode::displayName().
+    /// Registers a node that is no longer in the plan, under the name KnownNode::displayName().
     void addFormerNode(const KnownNode &node);
-    /// Names a folder that `node` may still be in, in case node.sh cannot find it by itself.
+    /// Sets a previous installation folder of `node`. node.sh looks there if it cannot find the
+    /// node by itself.
     void setEarlierHome(const QString &node, const QString &home) { m_earlierHomes[node] = home; }
     /// Returns the node with that ID or display name, which must exist.
     NodePlan node(const QString &name) const { return m_nodes.value(name); }
 
-    /// Returns the current state of each of `nodes` at once, without NodeState::members.
+    /// Returns the current state of each of `nodes` without waiting for running jobs. The states do
+    /// not include NodeState::members.
     QList<NodeState> observe(const QStringList &nodes);
     /// Returns the state of each of `nodes` for a deployment. A restart that is under way on a host
     /// finishes first.
     QList<NodeState> inspect(const QStringList &nodes);
-    /// Inspects `witness` when all of `nodes` have joined it, or when the timeout has passed.
+    /// Waits until all of `nodes` have joined the node `witness` or the timeout has passed, and
+    /// returns the state of `witness`.
     NodeState waitUntilJoined(const QString &witness, const QStringList &nodes);
     /// Returns a snapshot of each node. It includes digests of the passwords if `salt` is set.
     QList<NodeOutput> takeSnapshots(const QStringList &nodes, const QByteArray &salt,
                                     bool withSecrets = false);
     /// Runs the commands in parallel. The options of commonArguments() are added.
     QList<NodeOutput> run(const QList<NodeCommandLine> &commands);
-    /// Runs the commands like run(), but also after the user has cancelled.
-    QList<NodeOutput> runToEnd(const QList<NodeCommandLine> &commands);
+    /// Runs the commands like run(), but ignores a request to cancel.
+    QList<NodeOutput> runUncancellable(const QList<NodeCommandLine> &commands);
 
     /// Returns the options that every command for `name` needs, and the installation folder.
     QStringList commonArguments(const QString &name) const;
@@ -75,7 +78,7 @@ private:
                                 const QStringList &arguments) const;
     QList<NodeOutput> runScripts(const QList<RemoteCommand> &commands);
     QList<NodeState> runStatus(const QStringList &nodes, const QStringList &options);
-    NodeState stateOf(const QString &name, const NodeOutput &result);
+    NodeState parseStatusOutput(const QString &name, const NodeOutput &result);
 
     const ClusterWork &m_work;
     const HostSettings &m_settings;

@@ -10,7 +10,8 @@ namespace das {
 
 namespace {
 
-/// Returns `work` with the folders on this computer as installation folders, if they are inspected.
+/// Returns `work`. If the nodes are inspected on this computer, each node's installation folder is
+/// replaced by its local folder.
 ClusterWork withInspectedFolders(ClusterWork work, const HostSettings &settings)
 {
     if (settings.areOnThisComputer) {

@@ -7,7 +7,8 @@ namespace das {
 
 struct MonitorOptions {
     SshAccess access = {};
-    HostSettings settings = {}; ///< See areNodesOnThisComputer() for `areOnThisComputer`.
+    /// Use areNodesOnThisComputer() to set `settings.areOnThisComputer`.
+    HostSettings settings = {};
     SignInQuestions signIn = {};
     CancelCheck isCancelled = [] { return false; };
 };
@@ -16,8 +17,8 @@ struct MonitorOptions {
 /// and each node has an installation folder of its own on this computer.
 bool areNodesOnThisComputer(const ClusterPlan &plan, const SshAccess &access);
 
-/// Observes a cluster again and again. It keeps its SSH connections, and each refresh reads only
-/// the part of each log that is new. Use a monitor from one thread only; its functions block.
+/// Observes a cluster repeatedly. The monitor keeps its SSH connections open, and each refresh
+/// reads only the new part of each log. Use a monitor from one thread only; its functions block.
 class ClusterMonitor {
 public:
     ClusterMonitor(ClusterWork work, MonitorOptions options);

@@ -9,7 +9,8 @@ namespace das {
 
 namespace {
 
-/// Returns true if the folder of `known` was renamed, and now belongs to a node of the plan.
+/// Returns true if the installation folder of `known` was renamed and now belongs to a node of the
+/// plan.
 bool isRenamed(const KnownNode &known, const ClusterPlan &plan, const ClusterState &state)
 {
     return std::ranges::any_of(plan.nodes, [&](const NodePlan &node) {
@@ -24,7 +25,8 @@ bool isRenamed(const KnownNode &known, const ClusterPlan &plan, const ClusterSta
 bool isValidInPlan(const KnownNode &known)
 {
     ClusterPlan plan;
-    plan.nodes.resize(2); // A single node would be allowed to have this computer's address.
+    // Use two nodes, because validation allows a single node to have this computer's address.
+    plan.nodes.resize(2);
     NodePlan &node = plan.nodes.first();
     node.id = known.id;
     node.ip = known.address;
@@ -56,8 +58,8 @@ void readObservations(const QList<PorcelainLine> &lines, NodeState &state)
     state.logAge = std::max<qint64>(value("log_age"_L1).toLongLong(), 0);
     state.serverAge = value("server_age"_L1).toLongLong();
     state.isSuspended = value("suspended"_L1) == "yes"_L1;
-    if (const QString free = value("free_megabytes"_L1); !free.isEmpty())
-        state.freeMegabytes = free.toLongLong();
+    if (const QString freeSpace = value("free_megabytes"_L1); !freeSpace.isEmpty())
+        state.freeMegabytes = freeSpace.toLongLong();
     for (const QString &ports : porcelainValues(lines, "ports"_L1)) {
         state.openPorts.emplace();
         for (const QString &port : ports.split(u' ', Qt::SkipEmptyParts))
@@ -93,7 +95,8 @@ NodeState readNodeState(const QString &node, const QList<PorcelainLine> &lines,
         return porcelainValues(lines, key).value(0);
     };
     NodeState state{.node = node, .observedAt = QDateTime::currentDateTimeUtc()};
-    if (value("installed"_L1).isEmpty()) { // The script prints this key last.
+    // The script prints this key last, so the output is incomplete without it.
+    if (value("installed"_L1).isEmpty()) {
         state.failure = {Text::tr("The status of the node is incomplete"), Text::tr("Try again")};
         return state;
     }

@@ -39,7 +39,9 @@ struct EndedExecutor {
 /// The observed state of one node: its server process, files, lock and history.
 struct NodeState {
     QString node; ///< The node's ID, or KnownNode::displayName() if the plan no longer has it.
-    QDateTime observedAt = {}; ///< Invalid if the node was not asked, and only `log` is known.
+    /// The time of the inspection. It is invalid if the host was not contacted and only `log` is
+    /// known.
+    QDateTime observedAt = {};
     /// Set if the node could not be inspected. All following members are then unknown.
     std::optional<NodeFailure> failure = {};
     bool isInstalled = false; ///< True if the product is unpacked in the installation folder.
@@ -47,7 +49,8 @@ struct NodeState {
     /// moves it. All other members describe this folder.
     QString currentHome = {};
     bool needsPack = false; ///< True if the product is not unpacked in the `home` of the plan.
-    QString server = {};    ///< Identifies the running server process. Empty if none runs.
+    /// An ID of the running server process, or empty if the server is stopped.
+    QString server = {};
     /// True if the hosts file, the symbolic links and the service are as the plan needs them.
     bool isHostPrepared = false;
     std::optional<DeploymentLock> lock = {};

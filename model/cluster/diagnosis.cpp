@@ -10,36 +10,39 @@ namespace das {
 
 namespace {
 
-/// The times of files and of log lines are rounded to seconds.
+/// The tolerance for comparing ages, because the times of files and log lines are rounded to
+/// seconds.
 constexpr qint64 kAgeToleranceSeconds = 5;
 /// A new process writes its first line within this time (facts: logs, start).
-constexpr qint64 kFirstLineSeconds = 600;
+constexpr qint64 kMaxFirstLogLineSeconds = 600;
 
 bool isObserved(const NodeState &state)
 {
     return state.observedAt.isValid() && !state.failure;
 }
 
-/// Returns true if the process is young and has opened no port.
+/// Returns true if the process has started recently and has not opened a port yet.
 bool mayNotHaveLoggedYet(const NodeState &state)
 {
-    return state.serverAge < kFirstLineSeconds && state.openPorts.value_or(QList<int>()).isEmpty();
+    return state.serverAge < kMaxFirstLogLineSeconds &&
+           state.openPorts.value_or(QList<int>()).isEmpty();
 }
 
 /// Returns true if the last run in the log is not that of the running process.
 bool isLogOfEarlierRun(const NodeState &state, const LogFacts &log)
 {
-    const qint64 oldestOwnAge = state.serverAge + kAgeToleranceSeconds;
-    if (!log.first.isKnown() || state.logAge > oldestOwnAge)
+    const qint64 maxAgeOfCurrentRun = state.serverAge + kAgeToleranceSeconds;
+    if (!log.first.isKnown() || state.logAge > maxAgeOfCurrentRun)
         return true;
     // A new process can log a few lines before the one that begins its run.
     const qint64 runAge =
         state.logAge + secondsOfLogTime(log.last.time) - secondsOfLogTime(log.first.time);
-    return runAge > oldestOwnAge && mayNotHaveLoggedYet(state);
+    return runAge > maxAgeOfCurrentRun && mayNotHaveLoggedYet(state);
 }
 
-/// Returns the facts that may be used for the node. Those of an earlier process are left out.
-Result<LogFacts> currentLogOf(const NodeState &state)
+/// Returns the log facts of the node. If the server runs, facts from an earlier process are
+/// discarded.
+Result<LogFacts> currentRunFacts(const NodeState &state)
 {
     if (state.failure)
         return fail(state.failure->cause);
@@ -50,7 +53,7 @@ Result<LogFacts> currentLogOf(const NodeState &state)
     return fail(Text::tr("wso2carbon.log has no line of the running server"));
 }
 
-ServerState serverStateOf(const NodeState &state, const Result<LogFacts> &log)
+ServerState determineServerState(const NodeState &state, const Result<LogFacts> &log)
 {
     if (state.failure)
         return state.failure->isUnreachable ? ServerState::Unreachable : ServerState::Unknown;
@@ -63,10 +66,11 @@ ServerState serverStateOf(const NodeState &state, const Result<LogFacts> &log)
     return isStarting ? ServerState::Starting : ServerState::Running;
 }
 
-/// Adds what the log shows of the roles of a server that is not down.
+/// Adds the roles that `log` shows to the details of `node`. Call it only for a server that is not
+/// down.
 void describeRoles(const LogFacts &log, NodeDiagnosis &node)
 {
-    const auto add = [&node](const LogFact &fact, const QString &text) {
+    const auto addDetail = [&node](const LogFact &fact, const QString &text) {
         node.details.append(text.arg(fact.time.left(kLogTimeLength)));
     };
     if (log.started.isKnown())
@@ -76,15 +80,15 @@ void describeRoles(const LogFacts &log, NodeDiagnosis &node)
     if (log.haRole.isKnown()) {
         const bool isActive = storesEvents(log);
         node.receiverDuty = isActive ? Duty::Active : Duty::Standby;
-        add(log.haRole, isActive ? Text::tr("active receiver since %1")
-                                 : Text::tr("standby receiver since %1"));
+        addDetail(log.haRole, isActive ? Text::tr("active receiver since %1")
+                                       : Text::tr("standby receiver since %1"));
     }
     if (log.sparkClient.isKnown() && !log.clusteringOff.isKnown()) {
         node.sparkDuty = Duty::Active;
-        add(log.sparkClient, Text::tr("Spark leader since %1"));
+        addDetail(log.sparkClient, Text::tr("Spark leader since %1"));
     } else if (log.sparkMaster.isKnown()) {
         node.sparkDuty = Duty::Standby;
-        add(log.sparkMaster, Text::tr("standby Spark master since %1"));
+        addDetail(log.sparkMaster, Text::tr("standby Spark master since %1"));
     }
     const auto shardCount = std::ranges::count_if(log.shards, [&log](const auto &owners) {
         return std::ranges::any_of(owners, [&log](const ShardOwner &owner) {
@@ -109,7 +113,7 @@ NodeDiagnosis diagnoseNode(const ProductProfile &profile, const ClusterPlan &pla
                            const NodeVerdict &verdict)
 {
     NodeDiagnosis node{.node = state.node,
-                       .state = serverStateOf(state, log),
+                       .state = determineServerState(state, log),
                        .observedAt =
                            state.observedAt.isValid() ? state.observedAt : timeOfLastLine(log),
                        .members = verdict.members,
@@ -146,16 +150,16 @@ int countIssues(const QList<NodeDiagnosis> &nodes, Severity severity)
 QString runningNodesSentence(const QList<NodeDiagnosis> &nodes)
 {
     const int count = int(nodes.size());
-    const auto countOf = [&nodes](ServerState state) {
+    const auto countNodes = [&nodes](ServerState state) {
         return int(std::ranges::count(nodes, state, &NodeDiagnosis::state));
     };
-    const int running = countOf(ServerState::Running);
-    if (countOf(ServerState::Unknown) + countOf(ServerState::Unreachable) == count)
+    const int running = countNodes(ServerState::Running);
+    if (countNodes(ServerState::Unknown) + countNodes(ServerState::Unreachable) == count)
         return Text::tr("It is unknown whether the nodes are running.");
     if (running == count)
         return count == 2 ? Text::tr("Both nodes are running.")
                           : Text::tr("All %n nodes are running.", nullptr, count);
-    if (countOf(ServerState::Stopped) == count)
+    if (countNodes(ServerState::Stopped) == count)
         return Text::tr("No node is running.");
     return Text::tr("%n of %1 nodes are running.", nullptr, running).arg(count);
 }
@@ -212,7 +216,7 @@ ClusterDiagnosis diagnose(const ProductProfile &profile, const ClusterPlan &plan
             found != nullptr
                 ? *found
                 : NodeState{.node = node.id, .log = fail(Text::tr("it was not read"))});
-        logs.append(currentLogOf(nodeState));
+        logs.append(currentRunFacts(nodeState));
         processes.emplaceBack();
         if (isObserved(nodeState))
             processes.last() = {nodeState.isRunning(), nodeState.logAge, nodeState.indexId};

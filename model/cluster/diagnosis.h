@@ -22,7 +22,7 @@ enum class ServerState : quint8 {
 /// Returns the untranslated name for JSON and for the command line, such as "running".
 QString serverStateName(ServerState state);
 
-/// Tells which of two redundant servers does the work. It comes from the log of the running
+/// Says whether a redundant server is active or on standby, according to the log of its running
 /// process.
 enum class Duty : quint8 { Unknown, Active, Standby };
 
@@ -44,7 +44,7 @@ struct NodeDiagnosis {
 
     bool hasError() const;
     bool hasIssue(QLatin1StringView id) const;
-    /// Returns true if the server was seen running and has no error. Nothing else is shown as good.
+    /// Returns true if the server was observed running and has no error.
     bool isWorking() const { return state == ServerState::Running && !hasError(); }
 };
 

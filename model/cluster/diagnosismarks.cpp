@@ -8,7 +8,7 @@ namespace das {
 
 namespace {
 
-/// Returns the mark that stands for several marks. Anything else outweighs Mark::Passed.
+/// Returns the one mark that summarizes `marks`. Mark::Passed has the lowest priority.
 Mark combinedMark(const QList<Mark> &marks)
 {
     for (const Mark mark : {Mark::Error, Mark::Busy, Mark::Unknown, Mark::Warning, Mark::Passed}) {
@@ -46,11 +46,12 @@ ElementState runningCardState(const NodeDiagnosis &node)
     return state;
 }
 
-Mark markOfHops(const QList<EventHop> &hops, HopKind kind)
+Mark combinedHopMark(const QList<EventHop> &hops, HopKind kind)
 {
     QList<Mark> marks;
     for (const EventHop &hop : hops) {
-        // Signing in belongs to sending, but passes before any event is sent.
+        // The arrow for sending also shows the sign-in, unless that has passed: no event was sent
+        // yet.
         const bool isUnfinishedSignIn = hop.kind == HopKind::SignIn && kind == HopKind::Send &&
                                         hop.outcome != HopOutcome::Passed;
         if (hop.kind == kind || isUnfinishedSignIn)
@@ -119,9 +120,9 @@ TopologyState observedTopologyState(const ClusterPlan &plan, const ClusterDiagno
         const NodeDiagnosis *node = diagnosis.find(plan.nodes[i].id);
         state.elements[boxIds[i]] = cardStateOf(node == nullptr ? NodeDiagnosis() : *node);
     }
-    state.elements[kPublishFlow].mark = markOfHops(hops, HopKind::Send);
-    state.elements[kStoreFlow].mark = markOfHops(hops, HopKind::Store);
-    state.elements[kIndexFlow].mark = markOfHops(hops, HopKind::Index);
+    state.elements[kPublishFlow].mark = combinedHopMark(hops, HopKind::Send);
+    state.elements[kStoreFlow].mark = combinedHopMark(hops, HopKind::Store);
+    state.elements[kIndexFlow].mark = combinedHopMark(hops, HopKind::Index);
     if (state.element(kStoreFlow).mark == Mark::Passed)
         state.elements[eventStoreBox(plan)] = {Mark::Passed, Text::tr("Test event stored")};
     return state;

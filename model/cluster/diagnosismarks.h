@@ -17,9 +17,9 @@ Mark markOfCluster(const ClusterDiagnosis &diagnosis);
 
 Mark markOfHop(HopOutcome outcome);
 
-/// Returns the state of the drawing. A node that `diagnosis` lacks is unknown. The services have no
-/// mark, because a diagnosis does not contact them. `hops` mark the arrows that the event has
-/// taken.
+/// Returns the state of the drawing for a running cluster. A node that is missing from `diagnosis`
+/// is marked as unknown. Services have no mark, because a diagnosis does not contact them. The test
+/// event's `hops` mark the arrows.
 TopologyState observedTopologyState(const ClusterPlan &plan, const ClusterDiagnosis &diagnosis,
                                     const QList<EventHop> &hops);
 

@@ -33,14 +33,14 @@ QByteArray bigEndianBytes(Number number)
     return bytes;
 }
 
-QByteArray lengthOf(const QByteArray &bytes)
+QByteArray encodedLength(const QByteArray &bytes)
 {
     return bigEndianBytes(qint32(bytes.size()));
 }
 
-QByteArray withLength(const QByteArray &bytes)
+QByteArray lengthPrefixed(const QByteArray &bytes)
 {
-    return lengthOf(bytes) + bytes;
+    return encodedLength(bytes) + bytes;
 }
 
 NodeResult<BinaryReply> readSession(ServerConnection &connection)
@@ -73,7 +73,7 @@ NodeResult<BinaryReply> readException(ServerConnection &connection)
 NodeResult<BinaryReply> exchange(ServerConnection &connection, BinaryRequest request,
                                  const QByteArray &body, BinaryReply::Kind expected)
 {
-    connection.write(char(request) + withLength(body));
+    connection.write(char(request) + lengthPrefixed(body));
     const NodeResult<QByteArray> kind = connection.read(1);
     if (!kind)
         return tl::unexpected(kind.error());
@@ -87,15 +87,15 @@ NodeResult<BinaryReply> exchange(ServerConnection &connection, BinaryRequest req
 void signOut(ServerConnection &connection, const QByteArray &session)
 {
     // A failure does not matter, because the server discards an unused session after a while.
-    std::ignore = exchange(connection, BinaryRequest::SignOut, withLength(session),
+    std::ignore = exchange(connection, BinaryRequest::SignOut, lengthPrefixed(session),
                            BinaryReply::Acknowledgement);
 }
 
 QByteArray encodeEvent(const QString &receiver, const QString &token)
 {
     return bigEndianBytes(QDateTime::currentMSecsSinceEpoch()) +
-           withLength(QByteArray(kTestStreamName.data()) + ":1.0.0") +
-           withLength(receiver.toUtf8()) + withLength(token.toUtf8());
+           lengthPrefixed(QByteArray(kTestStreamName.data()) + ":1.0.0") +
+           lengthPrefixed(receiver.toUtf8()) + lengthPrefixed(token.toUtf8());
 }
 
 /// Parses any JSON value. QJsonDocument alone accepts only arrays and objects.
@@ -137,8 +137,8 @@ NodeResult<> EventClient::send(const QString &receiver, const QString &token) co
     ServerConnection connection = connectionTo("binary"_L1);
     const NodeResult<BinaryReply> reply = connection.open().and_then([&] {
         return exchange(connection, BinaryRequest::Publish,
-                        withLength(*session) + bigEndianBytes(qint32(1)) +
-                            withLength(encodeEvent(receiver, token)),
+                        lengthPrefixed(*session) + bigEndianBytes(qint32(1)) +
+                            lengthPrefixed(encodeEvent(receiver, token)),
                         BinaryReply::Acknowledgement);
     });
     signOut(signInConnection, *session);
@@ -189,7 +189,7 @@ NodeResult<QByteArray> EventClient::signIn(ServerConnection &connection) const
     const QByteArray password = m_credentials.password.toUtf8();
     const NodeResult<BinaryReply> reply = connection.openEncrypted().and_then([&] {
         return exchange(connection, BinaryRequest::SignIn,
-                        lengthOf(user) + lengthOf(password) + user + password,
+                        encodedLength(user) + encodedLength(password) + user + password,
                         BinaryReply::Session);
     });
     if (!reply)
@@ -220,9 +220,9 @@ NodeResult<QJsonValue> EventClient::request(const QByteArray &methodAndPath, con
     });
     if (!response)
         return tl::unexpected(response.error());
-    static const QRegularExpression parts(uR"(\AHTTP/1\.\d (\d{3})\b.*?\r\n\r\n(.*))"_s,
-                                          QRegularExpression::DotMatchesEverythingOption);
-    const QRegularExpressionMatch match = parts.match(QString::fromUtf8(*response));
+    static const QRegularExpression responsePattern(uR"(\AHTTP/1\.\d (\d{3})\b.*?\r\n\r\n(.*))"_s,
+                                                    QRegularExpression::DotMatchesEverythingOption);
+    const QRegularExpressionMatch match = responsePattern.match(QString::fromUtf8(*response));
     if (!match.hasMatch())
         return tl::unexpected(connection.unexpectedResponse());
     const QString status = match.captured(1);

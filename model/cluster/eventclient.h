@@ -33,9 +33,11 @@ public:
     /// Sends one event of the test stream, and waits for its acknowledgement. `token` must consist
     /// of lower-case letters and digits, so that the index treats it as one word.
     NodeResult<> send(const QString &receiver, const QString &token) const;
-    /// Returns whether the event store has the event. Fails if the response does not tell.
+    /// Returns whether the event store contains the event. Fails if the request fails or its
+    /// response is not understood.
     NodeResult<bool> isStored(const QString &token) const;
-    /// Returns whether a search finds the event. Fails if the response does not tell.
+    /// Returns whether a search finds the event. Fails if the request fails or its response is not
+    /// understood.
     NodeResult<bool> isIndexed(const QString &token) const;
 
 private:
@@ -45,7 +47,7 @@ private:
     /// Returns the value in a response of the REST API, which must be of `type`.
     NodeResult<QJsonValue> request(const QByteArray &methodAndPath, const QByteArray &body,
                                    QJsonValue::Type type) const;
-    /// Prepares a text of the server for a message.
+    /// Returns a text from the server as one short line, with the password masked.
     QString redacted(QString text) const;
 
     ServerIdentity m_server;

@@ -9,7 +9,7 @@ namespace das {
 
 namespace {
 
-QString summaryOfUnpassedHop(const EventHop &hop)
+QString failedHopSummary(const EventHop &hop)
 {
     if (hop.outcome == HopOutcome::NotReadBack)
         return Text::tr("The test event could not be read back at the step \"%1\" on %2")
@@ -80,19 +80,19 @@ QString hopTitle(HopKind kind)
     return {};
 }
 
-TestEventResult testEventResultOf(const QList<EventHop> &hops, bool wasCancelled)
+TestEventResult summarizeTestEvent(const QList<EventHop> &hops, bool wasCancelled)
 {
     // A failure explains the steps that were skipped because of it.
     for (const HopOutcome outcome : {HopOutcome::Failed, HopOutcome::NotReadBack}) {
         if (const auto hop = std::ranges::find(hops, outcome, &EventHop::outcome);
             hop != hops.end())
-            return {hops, false, summaryOfUnpassedHop(*hop)};
+            return {hops, false, failedHopSummary(*hop)};
     }
     if (wasCancelled)
         return {hops, false, Text::tr("The test was cancelled")};
     if (const auto hop = std::ranges::find(hops, HopOutcome::Skipped, &EventHop::outcome);
         hop != hops.end())
-        return {hops, false, summaryOfUnpassedHop(*hop)};
+        return {hops, false, failedHopSummary(*hop)};
     if (hops.isEmpty())
         return {hops, false, Text::tr("No test event was sent, because no node is a receiver")};
     const bool wasSearched = std::ranges::find(hops, HopKind::Index, &EventHop::kind) != hops.end();

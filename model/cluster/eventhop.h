@@ -37,8 +37,9 @@ struct EventHop {
     HopOutcome outcome = HopOutcome::Running;
     /// The duration of the step. For Store and Index it is the time since sending began.
     qint64 milliseconds = 0;
-    QString message = {}; ///< States what was observed, or for Running what is being done.
-    QString remedy = {};  ///< Says what to do. Empty if the step has passed.
+    /// The observed result, or the current activity while the step is running.
+    QString message = {};
+    QString remedy = {}; ///< Advice for the user. It is empty if the step has passed.
 };
 
 /// Returns the untranslated names for JSON, such as "sign-in" and "not-read-back".
@@ -55,7 +56,8 @@ struct TestEventResult {
     QString summary = {}; ///< The result as one translated sentence.
 };
 
-/// Judges the steps of a test. `wasCancelled` is true if further steps may be missing.
-TestEventResult testEventResultOf(const QList<EventHop> &hops, bool wasCancelled);
+/// Returns the overall result of the steps `hops`. `wasCancelled` is true if further steps may be
+/// missing.
+TestEventResult summarizeTestEvent(const QList<EventHop> &hops, bool wasCancelled);
 
 } // namespace das

@@ -18,7 +18,7 @@ public:
     /// Records the end of a step. A step that fails after the user has cancelled counts as skipped.
     void end(EventHop hop, HopOutcome outcome, const NodeFailure &texts);
     void pass(const EventHop &hop, const QString &text) { end(hop, HopOutcome::Passed, {text}); }
-    TestEventResult result() const { return testEventResultOf(m_hops, isCancelled()); }
+    TestEventResult result() const { return summarizeTestEvent(m_hops, isCancelled()); }
 
     bool isCancelled() const { return m_options.isCancelled && m_options.isCancelled(); }
     /// Calls `isDone` until it returns true, the time is over or the user cancels. A `timeout` of

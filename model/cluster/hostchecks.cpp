@@ -20,8 +20,9 @@ bool isEssentialPort(const EffectivePort &port, const ClusterPlan &plan)
            (port.id == "hazelcast"_L1 && !isStandalone(plan));
 }
 
-/// A node that was set up by hand can use other ports than the plan computes. The log of its start
-/// names them; without that log, a closed port is only a warning.
+/// Reports essential ports on which the server does not listen. A node that was set up by hand can
+/// use other ports than the plan computes. The log of its start names them; without that log, a
+/// closed port is only a warning.
 void checkOpenPorts(const QList<EffectivePort> &ports, const QList<int> &openPorts,
                     const LogFacts &log, QList<Issue> &issues)
 {
@@ -40,25 +41,27 @@ void checkOpenPorts(const QList<EffectivePort> &ports, const QList<int> &openPor
                    .fix = {Text::tr("Find errors in the log, then restart the server")}});
 }
 
-/// One executor ends whenever another analyzer takes over. A worker replaces a failed executor at
-/// once, so a fault shows as several (facts: spark, executors).
+/// Reports Spark executors that end repeatedly. A single ended executor is normal when another
+/// analyzer takes over. A worker replaces a failed executor at once, so a real fault ends several
+/// (facts: spark, executors).
 void checkExecutors(const QList<EndedExecutor> &executors, QList<Issue> &issues)
 {
-    constexpr qsizetype kRepeatedEnds = 2;
-    if (executors.size() < kRepeatedEnds)
+    constexpr qsizetype kMinEndedExecutors = 2;
+    if (executors.size() < kMinEndedExecutors)
         return;
-    const auto shown = std::ranges::max_element(
+    const auto executorWithCause = std::ranges::max_element(
         executors, {}, [](const EndedExecutor &executor) { return !executor.cause.isEmpty(); });
-    const bool lacksTruststore = shown->cause.contains("Password verification failed"_L1) ||
-                                 shown->cause.contains("Keystore was tampered with"_L1);
+    const bool lacksTruststore =
+        executorWithCause->cause.contains("Password verification failed"_L1) ||
+        executorWithCause->cause.contains("Keystore was tampered with"_L1);
     issues.append({.id = u"spark.executors"_s,
                    .message = Text::tr("Spark's executors keep ending, so scripts fail or hang"),
-                   .detail = quoteLogText(shown->cause),
+                   .detail = quoteLogText(executorWithCause->cause),
                    .fix = {lacksTruststore
                                ? Text::tr("Deploy the plan again, which links the other analyzers' "
                                           "installation folders to this one")
                                : Text::tr("Read the executor's log")},
-                   .place = {shown->logFile, 1},
+                   .place = {executorWithCause->logFile, 1},
                    .count = int(executors.size())});
 }
 

@@ -9,7 +9,8 @@ namespace das {
 
 namespace {
 
-/// If a key appears several times, the last value wins, as it does in Ansible.
+/// Returns the setting `name`, or `defaultValue` if it is missing or null. If a key appears several
+/// times, the last value wins, as it does in Ansible.
 template <typename T>
 T settingOr(const YAML::Node &values, const char *name, const T &defaultValue)
 {
@@ -21,7 +22,7 @@ T settingOr(const YAML::Node &values, const char *name, const T &defaultValue)
     return result;
 }
 
-HostSettings hostSettingsOf(const YAML::Node &values)
+HostSettings parseHostSettings(const YAML::Node &values)
 {
     HostSettings settings;
     settings.javaHome = QString::fromStdString(settingOr(values, "das_java_home", std::string()));
@@ -47,7 +48,7 @@ Result<HostSettings> readHostSettings(const QString &file)
         return HostSettings();
     return readFile(file).and_then([&file](const QByteArray &text) -> Result<HostSettings> {
         try {
-            return hostSettingsOf(YAML::Load(text.toStdString()));
+            return parseHostSettings(YAML::Load(text.toStdString()));
         } catch (const YAML::Exception &error) {
             return fail(Text::tr("correct this setting: %1").arg(QString::fromStdString(error.msg)),
                         file, error.mark.line + 1);

@@ -18,45 +18,46 @@ PorcelainLine splitKeyValue(const QString &line)
     return {line.section(u'=', 0, 0), line.section(u'=', 1)};
 }
 
-QString valueOf(const Record &record, QLatin1StringView key)
+QString recordValue(const Record &record, QLatin1StringView key)
 {
     return porcelainValues(record, key).value(0);
 }
 
-NodeIdentity identityOf(const Record &record)
+NodeIdentity recordIdentity(const Record &record)
 {
-    const QStringList fields = valueOf(record, "own"_L1).split(u'\t');
+    const QStringList fields = recordValue(record, "own"_L1).split(u'\t');
     return {fields.value(0), fields.value(1), fields.value(2)};
 }
 
-KnownNode knownNodeOf(const QString &text)
+KnownNode parseKnownNode(const QString &text)
 {
     const QStringList fields = text.split(u'\t');
     return {fields.value(0), fields.value(1), fields.value(2)};
 }
 
-/// Returns the entries of the history file that this node has written, oldest first. They are
-/// followed backwards, so that a node is recognized after several changes of its identity.
-QList<Record> ownEntries(const QList<Record> &entries, NodeIdentity identity)
+/// Returns the entries of the history file that this node has written, oldest first. The search
+/// goes from the newest entry backwards, so that a node is recognized after several changes of its
+/// identity.
+QList<Record> entriesOfThisNode(const QList<Record> &entries, NodeIdentity identity)
 {
-    QList<Record> own;
+    QList<Record> matchingEntries;
     for (qsizetype i = entries.size() - 1; i >= 0; --i) {
-        if (!identityOf(entries[i]).isSameNodeAs(identity))
+        if (!recordIdentity(entries[i]).isSameNodeAs(identity))
             break;
-        identity = identityOf(entries[i]);
-        own.prepend(entries[i]);
+        identity = recordIdentity(entries[i]);
+        matchingEntries.prepend(entries[i]);
     }
-    return own;
+    return matchingEntries;
 }
 
 void addEntry(const Record &entry, NodeHistory &history)
 {
-    if (!history.identities.contains(identityOf(entry)))
-        history.identities.append(identityOf(entry));
-    const QString finished = valueOf(entry, "finished"_L1);
+    if (!history.identities.contains(recordIdentity(entry)))
+        history.identities.append(recordIdentity(entry));
+    const QString finished = recordValue(entry, "finished"_L1);
     history.lastFinished = std::max(history.lastFinished, finished);
     for (const auto &[key, value] : entry) {
-        const KnownNode node = knownNodeOf(value);
+        const KnownNode node = parseKnownNode(value);
         if (key == "node"_L1 && !history.nodes.contains(node)) {
             // A node that has moved to a new folder replaces its earlier entry.
             history.nodes.removeIf([&node](const KnownNode &known) {
@@ -81,9 +82,9 @@ QString legacyNodeRecord(const QJsonValue &node)
 
 QString legacyIdentity(const QJsonObject &legacy)
 {
-    const QJsonValue own = legacy["own"_L1];
-    return own["domain"_L1].toString() + u'\t' + own["address"_L1].toString() + u'\t' +
-           own["home"_L1].toString();
+    const QJsonValue thisNode = legacy["own"_L1];
+    return thisNode["domain"_L1].toString() + u'\t' + thisNode["address"_L1].toString() + u'\t' +
+           thisNode["home"_L1].toString();
 }
 
 /// Converts the cluster.json of version 1.0 to an entry of the history file.
@@ -129,7 +130,7 @@ struct ReportedBackup {
     Record record = {};
 };
 
-SavedFile savedFileOf(const QString &line)
+SavedFile parseSavedFile(const QString &line)
 {
     const auto hash = [&line](int field) { return line.section(u' ', field, field).remove(u'-'); };
     return {hash(0), hash(1), line.section(u' ', 2)};
@@ -144,7 +145,7 @@ QList<ReportedBackup> reportedBackups(const QList<PorcelainLine> &lines)
         } else if (backups.isEmpty()) {
             continue;
         } else if (key == "backup_file"_L1 && !value.isEmpty()) {
-            backups.last().backup.files.append(savedFileOf(value));
+            backups.last().backup.files.append(parseSavedFile(value));
         } else if (key == "backup_record"_L1) {
             backups.last().hasRecord = true;
             backups.last().record.append(splitKeyValue(value));
@@ -159,14 +160,14 @@ void addBackup(const ReportedBackup &reported, const Record &record, const NodeI
                NodeHistory &history)
 {
     AppliedBackup backup = reported.backup;
-    backup.deployment = valueOf(record, "id"_L1);
-    backup.startCommand = valueOf(record, "start"_L1);
-    backup.previousServer = valueOf(record, "server"_L1);
-    backup.previousHome = valueOf(record, "from"_L1);
-    backup.needsRestart = valueOf(record, "restart"_L1) != "no"_L1;
-    const bool hasWriter = !valueOf(record, "own"_L1).isEmpty();
-    backup.isForeign = hasWriter && !identityOf(record).isSameNodeAs(identity) &&
-                       !history.identities.contains(identityOf(record));
+    backup.deployment = recordValue(record, "id"_L1);
+    backup.startCommand = recordValue(record, "start"_L1);
+    backup.previousServer = recordValue(record, "server"_L1);
+    backup.previousHome = recordValue(record, "from"_L1);
+    backup.needsRestart = recordValue(record, "restart"_L1) != "no"_L1;
+    const bool hasWriter = !recordValue(record, "own"_L1).isEmpty();
+    backup.isForeign = hasWriter && !recordIdentity(record).isSameNodeAs(identity) &&
+                       !history.identities.contains(recordIdentity(record));
     history.isDamaged = history.isDamaged || (reported.hasRecord && !hasWriter);
     history.backups.append(backup);
 }
@@ -225,7 +226,7 @@ NodeHistory readNodeHistory(const QList<PorcelainLine> &lines, const NodeIdentit
             entries.last().append(line);
     }
     NodeHistory history;
-    for (const Record &entry : ownEntries(entries, identity))
+    for (const Record &entry : entriesOfThisNode(entries, identity))
         addEntry(entry, history);
     for (const ReportedBackup &reported : reportedBackups(lines)) {
         addBackup(reported,

@@ -7,7 +7,7 @@
 
 namespace das {
 
-/// A node as the history names it. The plan may no longer contain it.
+/// A node that is recorded in the deployment history. The plan may no longer contain it.
 struct KnownNode {
     QString id;
     QString address;
@@ -31,7 +31,8 @@ struct NodeIdentity {
     QString address;
     QString home;
 
-    /// A cluster can change its domain or its addresses and folders, but not both at once.
+    /// Returns true if both identities describe one node. A cluster can change its domain, or its
+    /// addresses and folders, but not both at once.
     bool isSameNodeAs(const NodeIdentity &other) const
     {
         return domain == other.domain || (address == other.address && home == other.home);
@@ -45,10 +46,11 @@ struct AppliedBackup {
     QList<SavedFile> files = {};
     /// The ID of the deployment, which sorts by time. Empty if the backup was made by hand.
     QString deployment = {};
-    QString startCommand = {}; ///< Starts the server with these files. Empty if it is unknown.
+    /// The command that starts the server with these files, or empty if it is unknown.
+    QString startCommand = {};
     /// The NodeState::server that was running with the previous files. Empty if none was.
     QString previousServer = {};
-    bool needsRestart = true; ///< True if that server must restart to use these files.
+    bool needsRestart = true; ///< True if `previousServer` must restart to use these files.
     bool isInterrupted = false;
     bool isForeign = false;    ///< True if the folder was copied from another cluster afterwards.
     QString previousHome = {}; ///< The folder from which the node has moved, if it has.
@@ -58,15 +60,15 @@ struct AppliedBackup {
 
 /// The records of earlier deployments on one node. resources/node/history.sh has the format.
 struct NodeHistory {
-    QList<AppliedBackup> backups = {}; ///< Oldest first.
+    QList<AppliedBackup> backups = {}; ///< The backups that have not been restored, oldest first.
     QList<KnownNode> nodes = {};       ///< The nodes that may be part of the cluster.
     /// The nodes that each deployment has removed, by deployment ID.
     QHash<QString, QList<KnownNode>> removedNodes = {};
     /// Index node ID by node name. A replacement node must reuse the ID to take over its shards.
     QHash<QString, QString> indexIds = {};
     QString lastFinished = {}; ///< The ID of the last deployment that finished on all nodes.
-    /// The places of this installation folder, which differ if it was renamed. Empty if no
-    /// deployment of this cluster has recorded anything here.
+    /// The identities under which this installation folder was recorded. There are several if it
+    /// was renamed, and none if no deployment of this cluster has recorded anything here.
     QList<NodeIdentity> identities = {};
     /// True if the last backup changes a database password, but neither its user nor its URL.
     bool lastBackupChangesPassword = false;

@@ -10,7 +10,8 @@ QStringList RemoteLog::nextArguments() const
     return {u"--observe"_s, m_cursor, u"--log-texts"_s, texts};
 }
 
-/// grep prints "NUMBER:LINE" for a match, "NUMBER-LINE" for the line before it, and "--" for a gap.
+/// Feeds one line of grep's output to the log. grep prints "NUMBER:LINE" for a match, "NUMBER-LINE"
+/// for the line before it, and "--" for a gap.
 void RemoteLog::feedNumberedLine(const QString &text, qint64 linesBefore)
 {
     static const QRegularExpression prefix(uR"(^(\d+)[:-])"_s);

@@ -11,7 +11,7 @@ class RemoteLog {
 public:
     /// Returns the options for the next call of `node.sh status`.
     QStringList nextArguments() const;
-    /// Reads the complete output of that call.
+    /// Reads the complete output of `node.sh status` that was called with nextArguments().
     void read(const QList<PorcelainLine> &lines);
     /// Returns the facts of the last run in the log. None is known if the node has no log.
     LogFacts facts() const { return m_log.facts(); }

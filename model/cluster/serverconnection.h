@@ -39,7 +39,7 @@ public:
     /// that the ServerIdentity allows.
     NodeResult<> openEncrypted();
 
-    /// Queues `bytes`. They are sent while a read waits.
+    /// Queues `bytes` for sending. They are sent during the next read.
     void write(const QByteArray &bytes);
     /// Reads exactly `size` bytes.
     NodeResult<QByteArray> read(qint64 size);
@@ -52,7 +52,8 @@ public:
     NodeFailure unexpectedResponse() const;
 
 private:
-    /// Returns false if the connection ends, the time is over or the user cancels first.
+    /// Waits until `isDone` returns true. Returns false if the connection ends, the time limit
+    /// passes or the user cancels first.
     bool waitUntil(const std::function<bool()> &isDone);
     NodeResult<> checkCertificate() const;
     NodeFailure missingResponse() const;

@@ -13,7 +13,7 @@ namespace das {
 
 namespace {
 
-/// One call of sendTestEvent().
+/// Holds the state of one call of sendTestEvent().
 class TestEventRun {
 public:
     TestEventRun(ClusterMonitor &monitor, const TestEventOptions &options)
@@ -99,7 +99,8 @@ QStringList TestEventRun::signInAtReceivers()
     return signedIn;
 }
 
-/// Keeps the default name if user-mgt.xml cannot be read. Each message states the name in use.
+/// Reads the administrator's user name from the user-mgt.xml of `node`. The default name is kept if
+/// that file cannot be read.
 void TestEventRun::readAdministratorName(const QString &node)
 {
     const NodeOutput output = m_monitor.inspector().takeSnapshots({node}, {}).first();
@@ -205,7 +206,8 @@ void TestEventRun::waitForIndex(const EventHop &hop, const QString &token)
                                       "the indexers have a backlog, test again later")});
 }
 
-/// A failure ends the wait, because the server logs an error for each request that fails.
+/// Polls `hasArrived` until it returns true or `timeout` passes. A failure ends the wait at once,
+/// because the server logs an error for each failed request.
 NodeResult<bool>
 TestEventRun::waitForArrival(std::chrono::seconds timeout,
                              const std::function<NodeResult<bool>()> &hasArrived) const

@@ -19,17 +19,18 @@ struct TestEventOptions {
     /// Asks for the password of `user` after a receiver has refused the default password. Return
     /// nothing to give up.
     std::function<std::optional<QString>(const QString &user)> askPassword = {};
-    /// Shows `question`, which names the nodes and what stays behind, and returns true if the test
-    /// stream may be deployed. Without this callback, the test ends after signing in.
+    /// Asks the user whether the test stream may be deployed, and returns the answer. `question`
+    /// names the nodes and the data that remains afterwards. Without this callback, the test ends
+    /// after signing in.
     std::function<bool(const QString &question)> confirmDeployment = {};
     /// Receives each step when it begins, as HopOutcome::Running, and again when it has ended.
     std::function<void(const EventHop &hop)> reportHop = {};
     /// Cancels the test. The test stream is removed even then.
     CancelCheck isCancelled = {};
-    /// The time that the receivers get to deploy or remove the test stream, also through
-    /// Subversion.
+    /// The time limit for the receivers to deploy or remove the test stream, including the transfer
+    /// through Subversion.
     std::chrono::seconds deploymentTimeout{180};
-    /// The time that an event gets to reach the event store, and again to reach the index.
+    /// The time limit for an event to reach the event store, and again to reach the index.
     std::chrono::seconds arrivalTimeout{45};
 };
 

@@ -23,12 +23,12 @@ TestStream::TestStream(ClusterMonitor &monitor, QStringList receivers,
       m_options(options),
       m_log(log),
       m_receivers(std::move(receivers)),
-      m_writers(m_receivers)
+      m_targetNodes(m_receivers)
 {
     const ClusterPlan &plan = monitor.work().plan;
     const DeploymentSyncPlan &sync = plan.deploymentSync;
     if (sync.kind == SyncKind::Svn && plan.node(sync.autoCommitNode) != nullptr)
-        m_writers = QStringList{sync.autoCommitNode};
+        m_targetNodes = QStringList{sync.autoCommitNode};
 }
 
 bool TestStream::mayDeploy()
@@ -43,8 +43,8 @@ bool TestStream::mayDeploy()
             return false;
         }
     }
-    const EventHop hop{HopKind::DeployStream, m_writers.first()};
-    const NodeState *state = m_monitor.state().find(m_writers.first());
+    const EventHop hop{HopKind::DeployStream, m_targetNodes.first()};
+    const NodeState *state = m_monitor.state().find(m_targetNodes.first());
     if (state == nullptr || !state->isRunning()) {
         m_log.end(
             hop, HopOutcome::Failed,
@@ -56,7 +56,7 @@ bool TestStream::mayDeploy()
         Text::tr("The test needs the stream %1. Its three files are written to %2 and removed "
                  "afterwards. No server restarts. The table %1 stays in the event store, with one "
                  "record for each receiver. Deploy the test stream?")
-            .arg(kTestStreamName, m_writers.join(u", "_s));
+            .arg(kTestStreamName, m_targetNodes.join(u", "_s));
     if (m_options.confirmDeployment && m_options.confirmDeployment(question) &&
         !m_log.isCancelled())
         return true;
@@ -75,26 +75,26 @@ bool TestStream::deploy()
     const QList<NodeOutput> outputs = m_log.isCancelled()
                                           ? QList<NodeOutput>()
                                           : changeFiles({u"--install"_s, u"--deployment"_s, id});
-    QStringList unwritten;
+    QStringList failedNodes;
     for (qsizetype i = 0; i < outputs.size(); ++i) {
         if (const std::optional<NodeFailure> &failure = outputs[i].failure) {
-            m_log.end({HopKind::DeployStream, m_writers[i]}, HopOutcome::Failed, *failure);
-            unwritten.append(m_writers[i]);
+            m_log.end({HopKind::DeployStream, m_targetNodes[i]}, HopOutcome::Failed, *failure);
+            failedNodes.append(m_targetNodes[i]);
         }
     }
-    if (unwritten.isEmpty())
+    if (failedNodes.isEmpty())
         return waitForStream();
     for (const QString &node : std::as_const(m_receivers)) {
-        if (!unwritten.contains(node))
+        if (!failedNodes.contains(node))
             m_log.end(
                 {HopKind::DeployStream, node}, HopOutcome::Skipped,
-                {Text::tr("The test stream could not be written to %1").arg(unwritten.first())});
+                {Text::tr("The test stream could not be written to %1").arg(failedNodes.first())});
     }
     return false;
 }
 
-/// A server notices only after a while that the stream of an earlier test was removed. Its log
-/// would report that stream as deployed, and it could then remove it while an event is on its way.
+/// Removes the stream of an earlier test, and waits until the servers have noticed. Otherwise a log
+/// would report the old stream as deployed, and the server could remove it during this test.
 void TestStream::removeEarlierStream()
 {
     const auto isRemovedEverywhere = [&] {
@@ -103,7 +103,7 @@ void TestStream::removeEarlierStream()
     };
     if (isRemovedEverywhere())
         return;
-    removeFiles(); // cleanUp() reports a failure.
+    removeFiles(); // A failure is ignored here, because cleanUp() reports it.
     m_log.poll(m_options.deploymentTimeout, isRemovedEverywhere);
 }
 
@@ -113,18 +113,18 @@ bool TestStream::waitForStream()
     qsizetype deployedCount = 0;
     QHash<QString, State> lastStates;
     m_log.poll(m_options.deploymentTimeout, [&] {
-        const QStringList asked = waiting;
-        const QList<State> states = inspect(asked);
-        for (qsizetype i = 0; i < asked.size(); ++i) {
-            const EventHop hop{HopKind::DeployStream, asked[i]};
-            lastStates.insert(asked[i], states[i]);
+        const QStringList polledNodes = waiting;
+        const QList<State> states = inspect(polledNodes);
+        for (qsizetype i = 0; i < polledNodes.size(); ++i) {
+            const EventHop hop{HopKind::DeployStream, polledNodes[i]};
+            lastStates.insert(polledNodes[i], states[i]);
             if (const std::optional<NodeFailure> &failure = states[i].failure) {
                 m_log.end(hop, HopOutcome::Failed, *failure);
-                waiting.removeOne(asked[i]);
+                waiting.removeOne(polledNodes[i]);
             } else if (states[i].deployed.size() == kStreamFileCount) {
                 m_log.pass(hop,
                            Text::tr("The server has deployed the stream %1").arg(kTestStreamName));
-                waiting.removeOne(asked[i]);
+                waiting.removeOne(polledNodes[i]);
                 ++deployedCount;
             }
         }
@@ -143,9 +143,9 @@ NodeFailure TestStream::streamNotDeployed(const QString &receiver, const State &
                               .arg(m_options.deploymentTimeout.count());
     if (!state.lastError.isEmpty())
         return {cause, Text::tr("Read the log at this line: %1").arg(oneLine(state.lastError))};
-    if (state.deployed.isEmpty() && !m_writers.contains(receiver))
+    if (state.deployed.isEmpty() && !m_targetNodes.contains(receiver))
         return {cause, Text::tr("Check that %1 commits to Subversion, and that %2 updates from it")
-                           .arg(m_writers.first(), receiver)};
+                           .arg(m_targetNodes.first(), receiver)};
     return {cause, Text::tr("Check that the server has finished starting, and that it logs "
                             "messages of the level INFO")};
 }
@@ -153,11 +153,11 @@ NodeFailure TestStream::streamNotDeployed(const QString &receiver, const State &
 void TestStream::cleanUp()
 {
     m_log.restartClock();
-    for (const QString &node : std::as_const(m_writers))
+    for (const QString &node : std::as_const(m_targetNodes))
         m_log.begin({HopKind::CleanUp, node}, Text::tr("Removing the test stream"));
     const QList<NodeOutput> outputs = removeFiles();
-    for (qsizetype i = 0; i < m_writers.size(); ++i) {
-        const EventHop hop{HopKind::CleanUp, m_writers[i]};
+    for (qsizetype i = 0; i < m_targetNodes.size(); ++i) {
+        const EventHop hop{HopKind::CleanUp, m_targetNodes[i]};
         if (const std::optional<NodeFailure> &failure = outputs[i].failure)
             m_log.end(hop, HopOutcome::Failed,
                       {failure->cause, Text::tr("Delete the three files named %1 below "
@@ -206,13 +206,14 @@ QList<TestStream::State> TestStream::inspect(const QStringList &nodes)
     return states;
 }
 
-/// Writing cannot be cancelled either, so that the removal never overtakes it.
+/// Runs `node.sh stream` with `options` on the nodes that get the files. The command cannot be
+/// cancelled, so that the removal never starts before the installation has finished.
 QList<NodeOutput> TestStream::changeFiles(const QStringList &options)
 {
     QList<NodeCommandLine> commands;
-    for (const QString &node : std::as_const(m_writers))
+    for (const QString &node : std::as_const(m_targetNodes))
         commands.append({node, QStringList{u"stream"_s} + options});
-    return m_monitor.inspector().runToEnd(commands);
+    return m_monitor.inspector().runUncancellable(commands);
 }
 
 } // namespace das

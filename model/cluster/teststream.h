@@ -8,7 +8,7 @@ namespace das {
 /// in a HopLog. The object refers to its constructor's arguments, which must outlive it.
 class TestStream {
 public:
-    /// `receivers` are the running receivers.
+    /// Prepares the test stream for `receivers`, which are the IDs of the running receivers.
     TestStream(ClusterMonitor &monitor, QStringList receivers, const TestEventOptions &options,
                HopLog &log);
 
@@ -21,7 +21,7 @@ public:
     void cleanUp();
 
 private:
-    /// Tells which of the three files a server has deployed, according to its log.
+    /// The files of the test stream that a server has deployed, according to its log.
     struct State {
         std::optional<NodeFailure> failure = {}; ///< Set if the node could not be asked.
         QStringList deployed = {};               ///< The folders of the deployed files.
@@ -39,9 +39,9 @@ private:
     const TestEventOptions &m_options;
     HopLog &m_log;
     QStringList m_receivers;
-    /// The nodes that get the files. A node that only reads the event needs none
-    /// (facts: clients, test stream).
-    QStringList m_writers;
+    /// The nodes to which the stream's files are written. A node that only reads the event does not
+    /// need them (facts: clients, test stream).
+    QStringList m_targetNodes;
 };
 
 } // namespace das
