@@ -25,7 +25,8 @@ namespace {
 
 constexpr int kPollIntervalMs = 200;
 constexpr int kExitTimeoutMs = 5000;
-/// ansible-playbook needs all its playbooks at its start. After the last one, it is started again.
+/// The number of waves that one process can run. ansible-playbook needs all its playbooks when it
+/// starts, so it is restarted after this number.
 constexpr qsizetype kWavesPerProcess = 32;
 /// das_progress.py prints this line when a wave has ended and the process waits for the next one.
 constexpr QByteArrayView kReadyLine = "ready\n";
@@ -111,15 +112,15 @@ QHash<QString, QJsonObject> eventsByHost(const QByteArray &output)
     return events;
 }
 
-NodeOutput outputOfEvent(const QJsonObject &event, const SshAccess &access)
+NodeOutput ansibleEventToOutput(const QJsonObject &event, const SshAccess &access)
 {
     if (event.contains("rc"_L1))
-        return nodeOutputOf(event["rc"_L1].toInt(), event["output"_L1].toString().toUtf8());
+        return parseNodeOutput(event["rc"_L1].toInt(), event["output"_L1].toString().toUtf8());
     const SshRefusal refusal = explainSshError(event["error"_L1].toString(), access.user);
     return {.failure = NodeFailure{refusal.cause, refusal.remedy, true}};
 }
 
-QString ansibleErrorOf(QProcess &process)
+QString readAnsibleError(QProcess &process)
 {
     const QString errors = QString::fromUtf8(process.readAllStandardError()).trimmed();
     const qsizetype start = errors.indexOf("ERROR"_L1);
@@ -176,13 +177,13 @@ Result<QList<NodeOutput>> AnsibleRunner::run(const QList<AnsibleStep> &steps,
     QList<NodeOutput> outputs;
     for (qsizetype i = 0; i < steps.size(); ++i) {
         if (events.contains(stepHostName(i)))
-            outputs.append(outputOfEvent(events[stepHostName(i)], m_ssh.access()));
+            outputs.append(ansibleEventToOutput(events[stepHostName(i)], m_ssh.access()));
         else if (isAborted)
             outputs.append({.failure = NodeFailure{
                                 Text::tr("Its step was not awaited, and may still be running"),
                                 Text::tr("Run the same command again to continue"), true}});
         else
-            return fail(ansibleErrorOf(m_process), m_process.program());
+            return fail(readAnsibleError(m_process), m_process.program());
     }
     return outputs;
 }

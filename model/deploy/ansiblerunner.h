@@ -10,7 +10,7 @@ namespace das {
 /// One command of node.sh that Ansible runs on one host.
 struct AnsibleStep {
     QString host;             ///< The address of the host, as in RemoteCommand::host.
-    QList<BundleFile> bundle; ///< The files to carry to the host, including node.sh.
+    QList<BundleFile> bundle; ///< The files to copy to the host, including node.sh.
     QStringList arguments;
     QString pack = {}; ///< The zip of the product pack, if the host needs it.
 };

@@ -11,8 +11,8 @@ namespace das {
 
 namespace {
 
-/// Returns the edits in `planned` that `deployed` lacks, each with the deployed value as its old
-/// one.
+/// Returns the edits in `planned` that `deployed` does not contain. The old value of each edit is
+/// set to the deployed value.
 QList<Change> editsSince(const QList<Change> &deployed, QList<Change> planned)
 {
     planned.removeIf([&deployed](const Change &change) {
@@ -29,7 +29,7 @@ QList<Change> editsSince(const QList<Change> &deployed, QList<Change> planned)
 }
 
 /// Returns the changes that lead from `deployed` to `planned`. Both start from the original files.
-QList<FileChange> filesSince(const QList<FileChange> &deployed, QList<FileChange> planned)
+QList<FileChange> fileChangesSince(const QList<FileChange> &deployed, QList<FileChange> planned)
 {
     for (const FileChange &earlier : deployed) {
         const auto file = std::ranges::find(planned, earlier.path, &FileChange::path);
@@ -37,7 +37,8 @@ QList<FileChange> filesSince(const QList<FileChange> &deployed, QList<FileChange
             file->before = earlier.after;
             file->isNew = false;
             file->changes = editsSince(earlier.changes, file->changes);
-        } else if (!earlier.isNew || !earlier.path.endsWith(".jar"_L1)) { // Added jars stay.
+            // Jars that a deployment has added are never removed.
+        } else if (!earlier.isNew || !earlier.path.endsWith(".jar"_L1)) {
             planned.append({earlier.path,
                             earlier.after,
                             earlier.before,
@@ -51,8 +52,8 @@ QList<FileChange> filesSince(const QList<FileChange> &deployed, QList<FileChange
     return planned;
 }
 
-/// Replaces the edits of `changes`, which describe the way from the original files, by the edits
-/// that the current files in the node's folder need. The contents of the files stay as they are.
+/// Replaces the edits in `changes`, which are relative to the original files, by edits relative to
+/// the current files in the node's folder. The planned file contents do not change.
 void describeEditsOfFolder(NodeChanges &changes, const NodeStart &source, const ClusterWork &work)
 {
     const Result<NodeChanges> current = openPack(source.path).and_then([&](const auto &folder) {
@@ -67,16 +68,16 @@ void describeEditsOfFolder(NodeChanges &changes, const NodeStart &source, const 
 }
 
 /// Returns `work` with a plan that was deployed earlier. Jars that no longer exist are left out.
-ClusterWork workOfEarlierPlan(const ClusterPlan &plan, ClusterWork work, const Secrets &secrets)
+ClusterWork withEarlierPlan(const ClusterPlan &plan, ClusterWork work, const Secrets &secrets)
 {
     work.secrets = secrets;
     if (work.plan.security.ownAdminPassword && !plan.security.ownAdminPassword)
         work.secrets.remove(kAdminPasswordName);
     work.plan = plan;
-    const auto isGone = [](const QString &jar) { return !QFileInfo::exists(jar); };
-    work.plan.deploymentSync.clientJars.removeIf(isGone);
+    const auto isMissingFile = [](const QString &jar) { return !QFileInfo::exists(jar); };
+    work.plan.deploymentSync.clientJars.removeIf(isMissingFile);
     for (DatabaseConnection &connection : work.plan.connections) {
-        if (isGone(connection.driverJar))
+        if (isMissingFile(connection.driverJar))
             connection.driverJar.clear();
     }
     return work;
@@ -143,7 +144,7 @@ Result<> ChangeReview::run(const std::function<NodeTask()> &newTask, const Progr
     const auto newReviewTask = [&]() -> NodeTask {
         return [this, task = newTask()](int index, const NodeChanges &changes,
                                         const CancelCheck &isCancelled) {
-            return task(index, pendingPartOf(changes, index), isCancelled);
+            return task(index, pendingSubset(changes, index), isCancelled);
         };
     };
     return forEachNode(m_work, m_sources, newReviewTask, progress);
@@ -161,20 +162,20 @@ const DeploymentRecord *ChangeReview::lastDeploymentOf(const NodePlan &node) con
     return found == m_records.end() ? nullptr : &*found;
 }
 
-NodeChanges ChangeReview::pendingPartOf(const NodeChanges &changes, qsizetype index) const
+NodeChanges ChangeReview::pendingSubset(const NodeChanges &changes, qsizetype index) const
 {
     const NodeStart &source = m_sources[index];
     NodeChanges pending = changes;
     if (baseline(index) == Baseline::LastDeployment) {
         const DeploymentRecord &record = *lastDeploymentOf(source.node);
-        const ClusterWork previous = workOfEarlierPlan(record.plan, m_work, m_previousSecrets);
+        const ClusterWork previous = withEarlierPlan(record.plan, m_work, m_previousSecrets);
         Result<NodeChanges> deployed =
             WorkChanges(previous).of({*previous.plan.node(source.node.id), source.path});
-        if (deployed && record.keystoreHash != keystoreHashOf(record.plan))
+        if (deployed && record.keystoreHash != planKeystoreHash(record.plan))
             deployed->files.removeIf(
                 [](const FileChange &file) { return file.path.endsWith(".jks"_L1); });
-        if (deployed) // Otherwise, all files count as pending.
-            pending.files = filesSince(deployed->files, changes.files);
+        if (deployed) // If the earlier changes cannot be computed, all files count as pending.
+            pending.files = fileChangesSince(deployed->files, changes.files);
     } else if (baseline(index) == Baseline::Folder && !changes.files.isEmpty() &&
                QFileInfo::exists(backupFolder(source.path))) {
         describeEditsOfFolder(pending, source, m_work);

@@ -45,7 +45,7 @@ public:
 
 private:
     const DeploymentRecord *lastDeploymentOf(const NodePlan &node) const;
-    NodeChanges pendingPartOf(const NodeChanges &changes, qsizetype index) const;
+    NodeChanges pendingSubset(const NodeChanges &changes, qsizetype index) const;
 
     ClusterWork m_work;
     Secrets m_previousSecrets;

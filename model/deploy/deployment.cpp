@@ -22,11 +22,11 @@ using Outcome = DeploymentResult::Outcome;
 
 constexpr qint64 kBytesPerMegabyte = qint64(1024) * 1024;
 
-/// Inspects the nodes. One that has another installation folder in a record of this computer or in
-/// the history of a peer may still be there, however far that is from its new folder.
+/// Inspects all nodes. If a deployment record or another node's history lists an earlier
+/// installation folder for a node, the node is also searched for in that folder.
 void inspectWithEarlierHomes(DeploymentRun &run)
 {
-    const auto noteHome = [&run](const KnownNode &known) {
+    const auto registerEarlierHome = [&run](const KnownNode &known) {
         const NodePlan *node = run.work.plan.node(known.id);
         const bool hasOtherHome =
             node != nullptr && node->ip == known.address && node->home != known.home;
@@ -37,12 +37,12 @@ void inspectWithEarlierHomes(DeploymentRun &run)
     const QList<DeploymentRecord> records = deploymentRecords(run.work.plan);
     for (auto record = records.crbegin(); record != records.crend(); ++record) {
         for (const NodePlan &node : record->plan.nodes)
-            noteHome({node.id, node.ip, node.home});
+            registerEarlierHome({node.id, node.ip, node.home});
     }
     run.inspect(run.nodeIds());
     QStringList notFound;
     for (const KnownNode &known : nodesMissingFromPlan(run.work.plan, run.state)) {
-        if (run.state.find(known.id) != nullptr && noteHome(known))
+        if (run.state.find(known.id) != nullptr && registerEarlierHome(known))
             notFound.append(known.id);
     }
     if (!notFound.isEmpty() && run.canContinue())
@@ -177,11 +177,11 @@ QStringList jarNamesInPack(const ClusterWork &work)
                 : QStringList();
 }
 
-NodeCommandLine hostCheckOf(const DeploymentRun &run, const QString &node)
+NodeCommandLine hostCheckCommand(const DeploymentRun &run, const QString &node)
 {
     const NodeState &state = *run.state.find(node);
     qint64 megabytes = run.settings.freeMegabytes;
-    if (state.needsPack) // The host holds the pack twice for a moment.
+    if (state.needsPack) // During unpacking, the host briefly holds the product pack twice.
         megabytes += 2 * QFileInfo(run.work.source).size() / kBytesPerMegabyte;
     QStringList arguments{u"check"_s, u"--free-megabytes"_s, QString::number(megabytes)};
     // A server that is already running only has to be able to start again.
@@ -192,7 +192,7 @@ NodeCommandLine hostCheckOf(const DeploymentRun &run, const QString &node)
 }
 
 /// Returns the checks for the nodes that the schedule changes. An undo checks for edited files.
-QList<NodeCommandLine> hostChecksOf(const DeploymentRun &run)
+QList<NodeCommandLine> hostCheckCommands(const DeploymentRun &run)
 {
     QList<NodeCommandLine> checks;
     for (const Wave &wave : run.schedule.waves) {
@@ -202,12 +202,12 @@ QList<NodeCommandLine> hostChecksOf(const DeploymentRun &run)
                 checks.append({node, {u"undo"_s, u"--check"_s, u"--to"_s, restoreTo}});
             else if (std::holds_alternative<InstallFiles>(action) ||
                      std::holds_alternative<RestartServer>(action))
-                checks.append(hostCheckOf(run, node));
+                checks.append(hostCheckCommand(run, node));
         }
     }
     if (run.isCheck()) {
         for (const QString &node : run.nodeIds())
-            checks.append(hostCheckOf(run, node));
+            checks.append(hostCheckCommand(run, node));
     }
     return checks;
 }
@@ -228,8 +228,8 @@ void showCheckResults(NodeProgress &progress, const QByteArray &output)
     progress.message = facts.join(u", "_s);
 }
 
-/// Runs the checks in batches that SSH can run in parallel, each with the current time. A check
-/// that had to wait for its turn would otherwise take the delay for a wrong clock.
+/// Runs the checks in batches that SSH can run in parallel, and passes the current time to each
+/// batch. Otherwise a queued check would mistake its delay for a wrong clock.
 QList<NodeOutput> runWithCurrentTime(DeploymentRun &run, const QList<NodeCommandLine> &checks)
 {
     constexpr qsizetype kBatchSize = 20;
@@ -246,7 +246,7 @@ QList<NodeOutput> runWithCurrentTime(DeploymentRun &run, const QList<NodeCommand
 Result<> checkHosts(DeploymentRun &run)
 {
     constexpr int kExitHasChanges = 1;
-    const QList<NodeCommandLine> checks = hostChecksOf(run);
+    const QList<NodeCommandLine> checks = hostCheckCommands(run);
     if (checks.isEmpty())
         return {};
     const QStringList jarsOfPack = jarNamesInPack(run.work);
@@ -265,18 +265,19 @@ Result<> checkHosts(DeploymentRun &run)
     return {};
 }
 
-/// Returns who holds a lock that must not be taken without asking, or an empty string.
+/// Returns the holder of a deployment lock that may only be taken over with the user's consent, or
+/// an empty string.
 QString otherLockHolder(const DeploymentRun &run)
 {
     for (const QString &node : run.nodeIds()) {
         const std::optional<DeploymentLock> &lock = run.state.find(node)->lock;
-        if (lock && !RunIdentity::hasEndedHere(lock->runId))
+        if (lock && !RunIdentity::isFinishedLocalRun(lock->runId))
             return lock->holder.isEmpty() ? lock->runId : lock->holder;
     }
     return {};
 }
 
-/// Returns the receivers for which the schedule has an action of that type.
+/// Returns the receivers for which the schedule has an action of the type `Action`.
 template <typename Action>
 QStringList receiversWith(const DeploymentRun &run)
 {
@@ -363,7 +364,8 @@ Result<> reviewChanges(DeploymentRun &run)
     return {};
 }
 
-/// This also proves the passwords, so no server stops for one that the database refuses.
+/// Creates the databases. This also tests their passwords, so that no server is stopped for a
+/// password that the database refuses.
 Result<> createDatabases(DeploymentRun &run)
 {
     if (run.isUndo() || !run.options.prepareDatabases || run.schedule.waves.isEmpty())
@@ -379,8 +381,9 @@ Result<> createDatabases(DeploymentRun &run)
     return {};
 }
 
-/// An earlier run may have ended because a server formed a cluster of its own. Unless this run
-/// restarts servers, that has to be corrected before more nodes start.
+/// Checks that the running nodes of a resumed deployment are in one cluster. The earlier run may
+/// have failed because a server formed its own cluster. Unless this run restarts servers, that must
+/// be corrected before more nodes start.
 Result<> checkResumedNodes(DeploymentRun &run)
 {
     if (!run.schedule.resumesDeployment || run.schedule.stopsServers)
@@ -463,7 +466,8 @@ Result<> renewSnapshots(DeploymentRun &run)
     nodes.removeIf([&run](const QString &node) {
         return run.schedule.waves.isEmpty() || !isSnapshotFile(run.inspector.node(node).snapshot);
     });
-    if (run.isUndo()) // This tells the inspector which nodes have returned to another folder.
+    // After an undo, the inspector must learn which nodes have returned to another folder.
+    if (run.isUndo())
         std::ignore = run.inspector.inspect(nodes);
     const QList<NodeOutput> outputs = run.inspector.takeSnapshots(nodes, {});
     for (qsizetype i = 0; i < nodes.size(); ++i) {

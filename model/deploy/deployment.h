@@ -15,7 +15,7 @@ namespace das {
 
 enum class DeploymentKind : quint8 {
     Check,        ///< Checks that all nodes can be reached and are ready. It changes nothing.
-    CheckLocally, ///< Like Check, but for installation folders on this computer.
+    CheckLocally, ///< Runs the same checks as Check, for installation folders on this computer.
     DryRun,       ///< Finds out what Deploy would do on each node. It changes nothing.
     Deploy,
     Undo,
@@ -30,11 +30,13 @@ enum class StopRequest : quint8 {
 /// The planned actions of a deployment, which the user confirms before the first change.
 struct DeploymentReview {
     QList<NodeProgress> nodes;
-    int removedNodeCount = 0;  ///< The nodes that stop because the plan no longer has them.
+    /// The number of nodes that stop because they are no longer in the plan.
+    int removedNodeCount = 0;
     bool stopsServers = false; ///< True if a running server stops, even for a restart.
     /// The paths of the files that will change, by node ID. Empty for an undo.
     QMap<QString, QStringList> files = {};
-    QString risks = {}; ///< Says what may be lost while servers stop. Empty if none stops.
+    /// A warning about what may be lost while servers stop. It is empty if no server stops.
+    QString risks = {};
     QStringList movingNodes = {}; ///< The nodes that move to another installation folder.
 };
 
@@ -48,9 +50,10 @@ struct DeploymentOptions {
     SshAccess access = {};
     /// A file like the settings.yml of `das-setup ansible`, which overrides `access`. May be empty.
     QString settingsFile = {};
-    bool skipsHostChecks = false;  ///< Also deploys to hosts that have failed their check.
+    bool skipsHostChecks = false;  ///< True to deploy even to hosts that fail their check.
     QStringList skippedNodes = {}; ///< The IDs of nodes that are left for a later run.
-    DatabasePreparation prepareDatabases = {}; ///< If it is empty, the databases are left alone.
+    /// Creates the databases. If the function is empty, the databases are not touched.
+    DatabasePreparation prepareDatabases = {};
 
     SignInQuestions signIn = {};
     /// Asks whether to take over from the unfinished run of `holder`. An empty function declines.
@@ -58,14 +61,15 @@ struct DeploymentOptions {
     /// Asks whether a temporary firewall rule may close the event ports of each receiver while it
     /// restarts. It is only called if one restarts. An empty function declines.
     std::function<bool()> confirmClosingEventPorts = {};
-    /// Asks before the first change. An empty function agrees.
+    /// Asks the user to confirm before the first change. An empty function counts as a
+    /// confirmation.
     std::function<bool(const DeploymentReview &review)> confirmChanges = {};
     /// Receives the state of all nodes whenever it changes.
     std::function<void(const QList<NodeProgress> &nodes)> reportProgress = {};
     /// Receives the translated title of each phase that begins, such as "Checking the hosts".
     std::function<void(const QString &title)> reportPhase = {};
-    /// Is polled several times a second. Unlike the other callbacks, it can be called in any
-    /// thread.
+    /// Returns whether the user has asked to stop. It is polled several times a second and, unlike
+    /// the other callbacks, can be called in any thread.
     std::function<StopRequest()> stopRequest = {};
 };
 

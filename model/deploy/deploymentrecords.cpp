@@ -25,7 +25,7 @@ QString recordFolder()
            u"/das-setup/rollouts"_s;
 }
 
-/// A record that cannot be written must not get in the way of the work itself.
+/// Saves `record`. A failure is only logged, because it must not make the deployment fail.
 void saveRecord(const DeploymentRecord &record)
 {
     const QJsonObject object{{u"time"_s, record.time.toString(Qt::ISODate)},
@@ -55,14 +55,15 @@ std::optional<DeploymentRecord> readRecord(const QString &file)
                             object[u"keystoreHash"_s].toString()};
 }
 
-/// A node that has moved to another folder is recognized by its domain, address and port.
-bool shareNode(const ClusterPlan &a, const ClusterPlan &b)
+/// Returns true if both plans have a node in common. A node that has moved to another folder is
+/// recognized by its domain, address and port.
+bool haveCommonNode(const ClusterPlan &a, const ClusterPlan &b)
 {
-    const bool shareDomain = a.cluster.domain == b.cluster.domain;
+    const bool haveSameDomain = a.cluster.domain == b.cluster.domain;
     return std::ranges::any_of(a.nodes, [&](const NodePlan &node) {
         return std::ranges::any_of(b.nodes, [&](const NodePlan &other) {
             return node.ip == other.ip &&
-                   (node.home == other.home || (shareDomain && node.port == other.port));
+                   (node.home == other.home || (haveSameDomain && node.port == other.port));
         });
     });
 }
@@ -74,7 +75,7 @@ bool hasJoined(const NodeProgress &node)
 
 } // namespace
 
-QString keystoreHashOf(const ClusterPlan &plan)
+QString planKeystoreHash(const ClusterPlan &plan)
 {
     if (!hasKeystoreFile(plan))
         return {};
@@ -88,7 +89,7 @@ QList<DeploymentRecord> deploymentRecords(const ClusterPlan &plan)
     for (const QString &name :
          files.entryList({u"*.json"_s}, QDir::Files, QDir::Name | QDir::Reversed)) {
         const std::optional<DeploymentRecord> record = readRecord(files.filePath(name));
-        if (record && shareNode(record->plan, plan))
+        if (record && haveCommonNode(record->plan, plan))
             records.append(*record);
     }
     return records;
@@ -120,10 +121,10 @@ void recordDeployment(const ClusterPlan &plan, DeploymentKind kind,
     if (!isUndo && std::ranges::none_of(nodes, isTouched))
         return; // Nothing has changed.
     QList<DeploymentRecord> records = deploymentRecords(plan);
-    QStringList written;
+    QStringList changedNodes;
     for (const NodeProgress &node : nodes) {
         if (!isUndo && node.hasChangedFiles && node.step >= DeploymentStep::Configured)
-            written.append(node.node);
+            changedNodes.append(node.node);
         if (!isUndo || node.step != DeploymentStep::Restored)
             continue;
         // An undo restores the newest deployment of a node.
@@ -133,11 +134,11 @@ void recordDeployment(const ClusterPlan &plan, DeploymentKind kind,
         if (last != records.end())
             last->nodes.removeOne(node.node);
     }
-    if (!isUndo && !written.isEmpty()) {
+    if (!isUndo && !changedNodes.isEmpty()) {
         const QDateTime now = QDateTime::currentDateTimeUtc();
-        records.prepend({now, plan, written, false,
+        records.prepend({now, plan, changedNodes, false,
                          recordFolder() + now.toString(u"/yyyyMMdd'T'HHmmsszzz'Z.json'"_s),
-                         keystoreHashOf(plan)});
+                         planKeystoreHash(plan)});
     }
     // A run that changed no files, such as a resumed start, belongs to the previous deployment.
     const bool isRunning = !isUndo && std::ranges::all_of(nodes, hasJoined);

@@ -11,15 +11,16 @@ namespace das {
 struct DeploymentRecord {
     QDateTime time;
     ClusterPlan plan;
-    QStringList nodes;      ///< The nodes that it has changed and that were not restored since.
-    bool isRunning = false; ///< True if all nodes had joined when it ended.
+    /// The nodes that the deployment has changed and that were not restored since.
+    QStringList nodes;
+    bool isRunning = false; ///< True if all nodes had joined the cluster when the deployment ended.
     QString file;           ///< The path of the record.
     /// The SHA-256 hash of the plan's keystore at that time. A renewal changes the file in place.
     QString keystoreHash = {};
 };
 
 /// Returns the hash of the plan's keystore, or an empty string if it has no readable one.
-QString keystoreHashOf(const ClusterPlan &plan);
+QString planKeystoreHash(const ClusterPlan &plan);
 
 /// Returns the records of the clusters that share a node with `plan`, newest first.
 QList<DeploymentRecord> deploymentRecords(const ClusterPlan &plan);

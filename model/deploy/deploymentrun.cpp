@@ -10,7 +10,7 @@ DeploymentRun::DeploymentRun(ClusterWork clusterWork, const DeploymentOptions &r
       options(runOptions),
       settings(std::move(hostSettings)),
       ssh(std::move(access), signInQuestions()),
-      // Until the first change, even a request to stop after the step can be followed at once.
+      // Before any node is locked, a request to stop after the step also cancels at once.
       inspector(work, settings, ssh,
                 [this] {
                     return stopRequest() >=
@@ -60,7 +60,7 @@ void DeploymentRun::showActivity(const QStringList &nodes, const QString &activi
 void DeploymentRun::fail(const QString &node, const NodeFailure &failure)
 {
     if (lockedNodes.isEmpty() && stopRequest() != StopRequest::None)
-        return; // The stop has cancelled the command.
+        return; // The command failed only because the stop request has cancelled it.
     if (failure.isUnreachable)
         unreachableNodes.append(node);
     NodeProgress &progress = progressOf(node);

@@ -26,13 +26,13 @@ struct DeploymentRun {
     ClusterState reviewedState; ///< The state from which the schedule was made.
     ClusterState state;         ///< The latest state of each node.
     QList<KnownNode> formerNodes;
-    QHash<QString, PendingChanges> pending; ///< By node ID.
+    QHash<QString, PendingChanges> pending; ///< The pending changes, by node ID.
     Schedule schedule;
     QStringList lockedNodes; ///< The nodes on which this run has tried to take the lock.
     QStringList unreachableNodes;
     bool hasReleasedLocks = false;
     bool closesEventPorts = false; ///< True if the user allows the temporary firewall rule.
-    int waveCount = 0;             ///< Makes the ID of each job on a host unique.
+    int waveCount = 0;             ///< The number of waves so far, which makes job IDs unique.
     DeploymentResult result;
 
     bool isUndo() const { return options.kind == DeploymentKind::Undo; }

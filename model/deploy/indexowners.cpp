@@ -55,12 +55,12 @@ Result<> IndexOwners::assignIds(const QStringList &starting, const QList<KnownNo
         if (!ownId.isEmpty()) {
             if (!wasRemoved(*m_plan.node(node), m_state))
                 continue;
-            if (const QString holder = otherHolderOf(ownId, node); !holder.isEmpty())
+            if (const QString holder = findOtherNodeWithId(ownId, node); !holder.isEmpty())
                 return fail(Text::tr("%1 cannot return with its old index node ID, which %2 uses "
                                      "now. Move its installation folder away, then deploy again")
                                 .arg(node, holder));
         } else if (const QString id = recordedId(node);
-                   !id.isEmpty() && otherHolderOf(id, node).isEmpty()) {
+                   !id.isEmpty() && findOtherNodeWithId(id, node).isEmpty()) {
             m_inheritedIds.insert(node, id);
         } else if (m_plan.node(node)->roles.testFlag(Role::Indexer)) {
             newIndexers.append(node);
@@ -75,7 +75,7 @@ Result<> IndexOwners::assignIds(const QStringList &starting, const QList<KnownNo
 bool IndexOwners::mustReleaseShards(const QString &node) const
 {
     const QString id = m_state.find(node)->indexId;
-    return m_ownerAddresses.contains(id) && otherHolderOf(id, node).isEmpty();
+    return m_ownerAddresses.contains(id) && findOtherNodeWithId(id, node).isEmpty();
 }
 
 /// Returns the ID that the history records for a node of that name, or an empty string.
@@ -89,7 +89,7 @@ QString IndexOwners::recordedId(const QString &node) const
 }
 
 /// Returns a node of the plan, other than `node`, that has or inherits `id`, or an empty string.
-QString IndexOwners::otherHolderOf(const QString &id, const QString &node) const
+QString IndexOwners::findOtherNodeWithId(const QString &id, const QString &node) const
 {
     for (const NodePlan &other : m_plan.nodes) {
         const NodeState *state = m_state.find(other.id);
@@ -100,7 +100,8 @@ QString IndexOwners::otherHolderOf(const QString &id, const QString &node) const
     return {};
 }
 
-/// Returns the owners of shards that no node of the plan is, and that no server will be using.
+/// Returns the index node IDs that own shards but belong to no node of the plan, and that no server
+/// will use after the deployment.
 QStringList IndexOwners::vacantIds(const QList<KnownNode> &leaving) const
 {
     // An absent owner could be a skipped node whose ID is unknown.
@@ -116,7 +117,7 @@ QStringList IndexOwners::vacantIds(const QList<KnownNode> &leaving) const
     if (areAllIdsKnown)
         ids += m_ownerAddresses.keys(QString());
     ids.removeDuplicates();
-    ids.removeIf([this](const QString &id) { return !otherHolderOf(id, {}).isEmpty(); });
+    ids.removeIf([this](const QString &id) { return !findOtherNodeWithId(id, {}).isEmpty(); });
     return ids;
 }
 

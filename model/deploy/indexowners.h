@@ -11,8 +11,9 @@ class IndexOwners {
 public:
     IndexOwners(const ClusterPlan &plan, const ClusterState &state);
 
-    /// Chooses the IDs that the nodes in `starting` inherit. A node gets the ID that it had before.
-    /// Another new indexer gets that of an indexer in `leaving`, or of one that is gone.
+    /// Chooses the index node IDs that the nodes in `starting` inherit. A node gets its own earlier
+    /// ID if it had one. Any other new indexer gets the ID of an indexer in `leaving`, or of an
+    /// absent one.
     ///
     /// Fails if a removed node returns with an ID that another node has inherited since.
     Result<> assignIds(const QStringList &starting, const QList<KnownNode> &leaving);
@@ -24,14 +25,14 @@ public:
 
 private:
     QString recordedId(const QString &node) const;
-    QString otherHolderOf(const QString &id, const QString &node) const;
+    QString findOtherNodeWithId(const QString &id, const QString &node) const;
     QStringList vacantIds(const QList<KnownNode> &leaving) const;
 
     const ClusterPlan &m_plan;
     const ClusterState &m_state;
     /// The cluster address of each owner of a shard by its ID. It is empty for an absent owner.
     QMap<QString, QString> m_ownerAddresses;
-    QHash<QString, QString> m_inheritedIds; ///< By node ID.
+    QHash<QString, QString> m_inheritedIds; ///< The inherited index node IDs, by node ID.
 };
 
 } // namespace das

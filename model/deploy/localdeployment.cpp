@@ -58,7 +58,8 @@ Result<> checkLocalFolders(const ClusterWork &work, const QList<LocalFolder> &fo
     return {};
 }
 
-/// A node can only move to a folder of the same user, which matters if root unpacks the pack.
+/// Unpacks the product pack, and gives the new folder the owner of the node's previous folder. A
+/// node can only move between folders of one user, which matters if root unpacks the pack.
 Result<> unpackLocalFolder(const ClusterWork &work, const LocalFolder &folder,
                            const CancelCheck &isCancelled)
 {
@@ -76,7 +77,7 @@ Result<> unpackLocalFolder(const ClusterWork &work, const LocalFolder &folder,
     });
 }
 
-QList<BackupSet> appliedBackupsOf(const QString &home)
+QList<BackupSet> listAppliedBackups(const QString &home)
 {
     QList<BackupSet> backups = listBackups(home).value_or(QList<BackupSet>());
     backups.removeIf([](const BackupSet &backup) { return backup.state == BackupState::Restored; });
@@ -94,42 +95,44 @@ Result<> moveLocalNode(const ClusterWork &work, const LocalFolder &folder, QStri
     for (const QString &file : porcelainValues(*output, "update_notes"_L1))
         notes.append(node.id + u": "_s + updateNotesMessage(file));
     const AsOwner ownerScope({node.home});
-    const QList<BackupSet> backups = appliedBackupsOf(node.home);
+    const QList<BackupSet> backups = listAppliedBackups(node.home);
     return backups.isEmpty()
                ? Result<>()
                : writeMetadataFile(backups.last(), kBackupPlanFileName, planToJson(work.plan));
 }
 
-/// The last deployment to a folder, which has moved a node there.
+/// Describes a deployment that has moved a node into an installation folder.
 struct LastMove {
     QString previousHome;
     QString restoreTo; ///< The last backup before that deployment, or "-".
     Result<ClusterPlan> plan;
 };
 
-/// A deployment that moves a node and also changes files leaves two backups with the same plan.
+/// Returns the move into `home`, if the last deployment made one. A deployment that moves a node
+/// and also changes files leaves two backups with the same plan, so both are examined.
 std::optional<LastMove> lastMoveTo(const QString &home)
 {
     const AsOwner ownerScope({home});
-    QList<BackupSet> backups = appliedBackupsOf(home);
-    const auto read = [](const BackupSet &backup, const QString &name) {
+    QList<BackupSet> backups = listAppliedBackups(home);
+    const auto readBackupFile = [](const BackupSet &backup, const QString &name) {
         return readRegularFile(backup.folder() + u'/' + name).value_or(QByteArray());
     };
     const QByteArray plan =
-        backups.isEmpty() ? QByteArray() : read(backups.last(), kBackupPlanFileName);
+        backups.isEmpty() ? QByteArray() : readBackupFile(backups.last(), kBackupPlanFileName);
     for (int i = 0; i < (plan.isEmpty() ? 1 : 2) && !backups.isEmpty(); ++i) {
         const BackupSet backup = backups.takeLast();
         const QString from =
-            porcelainValues(parsePorcelain(read(backup, u"deployment"_s)), "from"_L1).value(0);
-        if (!from.isEmpty() && read(backup, kBackupPlanFileName) == plan)
+            porcelainValues(parsePorcelain(readBackupFile(backup, u"deployment"_s)), "from"_L1)
+                .value(0);
+        if (!from.isEmpty() && readBackupFile(backup, kBackupPlanFileName) == plan)
             return LastMove{from, backups.isEmpty() ? u"-"_s : backups.last().name,
                             planFromJson(plan, {})};
     }
     return std::nullopt;
 }
 
-/// The owner of the folder can forge the plan. That gains nothing, because node.sh changes only
-/// links and units that already lead to this folder.
+/// Moves a node back to its previous folder. The folder's owner can forge the saved plan, but gains
+/// nothing by it: node.sh changes only links and systemd units that already point to this folder.
 Result<> undoLocalMove(const QString &home, const LastMove &move, EditedFilePolicy editedFilePolicy)
 {
     QStringList arguments{u"undo"_s, u"--to"_s, move.restoreTo};
@@ -148,7 +151,7 @@ Result<> undoLocalMove(const QString &home, const LastMove &move, EditedFilePoli
                 home);
 }
 
-Result<> checkNodeIsStillIn(const QString &home)
+Result<> checkNodeHasNotMoved(const QString &home)
 {
     const Result<RecognisedPack> recognised =
         openPack(home).and_then([](const auto &pack) { return recognisePack(*pack, {}); });
@@ -201,7 +204,7 @@ Result<RestoreOutcome> undoLocally(const QStringList &homes, EditedFilePolicy ed
     QMap<QString, LastMove> moves;
     QStringList otherHomes;
     for (const QString &home : homes) {
-        if (const Result<> checked = checkNodeIsStillIn(home); !checked)
+        if (const Result<> checked = checkNodeHasNotMoved(home); !checked)
             return tl::unexpected(checked.error());
         if (const std::optional<LastMove> move = lastMoveTo(home))
             moves.insert(home, *move);

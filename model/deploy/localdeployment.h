@@ -12,7 +12,7 @@
 
 namespace das {
 
-/// What a deployment does with one installation folder on this computer.
+/// The planned changes to one installation folder on this computer.
 struct LocalFolder {
     HomeChanges changes;
     bool needsUnpacking = false; ///< True if the product pack must be unpacked there first.
@@ -21,7 +21,7 @@ struct LocalFolder {
 
 struct LocalResult {
     QList<AppliedHome> homes; ///< The folders in which files were written.
-    QStringList notes;        ///< What the user should read or do next, each with its node ID.
+    QStringList notes;        ///< Messages for the user, each beginning with its node ID.
 };
 
 /// Returns the move of a node that startsAsTheyAre() has found in another folder than its `home`.

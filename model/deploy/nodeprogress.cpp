@@ -18,15 +18,15 @@ void NodeProgress::fail(const NodeFailure &failure)
     log.beginFile({});
     log.feed((details.join(u'\n') + u'\n').toUtf8());
     const LogFacts facts = log.facts();
-    const auto known = std::ranges::find_if(facts.errors, [](const LoggedError &error) {
+    const auto knownError = std::ranges::find_if(facts.errors, [](const LoggedError &error) {
         return error.known->severity == Severity::Error &&
                (error.kind() == ErrorKind::Fault || error.kind() == ErrorKind::Permanent);
     });
-    if (known != facts.errors.end()) {
-        message = known->known->translatedMeaning();
-        remedy = known->known->translatedFix();
+    if (knownError != facts.errors.end()) {
+        message = knownError->known->translatedMeaning();
+        remedy = knownError->known->translatedFix();
     } else if (!facts.waitingTasks.isEmpty()) { // The server got past any earlier errors.
-        const Issue waiting = waitsForTaskServers(facts);
+        const Issue waiting = taskServerWaitIssue(facts);
         message = waiting.message;
         remedy = waiting.fix.label;
     } else if (!facts.unknownErrors.isEmpty() && !facts.leaderWait.isKnown()) {
@@ -38,9 +38,9 @@ QList<NodeProgress> initialProgress(const ClusterPlan &plan)
 {
     QList<NodeProgress> nodes;
     int group = 0;
-    for (const QList<NodePlan> &together : startOrder(plan)) {
+    for (const QList<NodePlan> &startGroup : startOrder(plan)) {
         ++group;
-        for (const NodePlan &node : together)
+        for (const NodePlan &node : startGroup)
             nodes.append({.node = node.id, .group = group});
     }
     for (const NodePlan &node : plan.nodes) {

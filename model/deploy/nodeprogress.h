@@ -46,7 +46,7 @@ struct NodeProgress {
 /// Returns the nodes of `plan` in start order, before anything has happened.
 QList<NodeProgress> initialProgress(const ClusterPlan &plan);
 
-/// Sorts `nodes` into the order of `announcements`, and adds the nodes that only these name.
+/// Sorts `nodes` into the order of `announcements`, and adds the announced nodes that are missing.
 void applyAnnouncements(QList<NodeProgress> &nodes, const QList<Announcement> &announcements);
 
 } // namespace das

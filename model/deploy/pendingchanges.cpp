@@ -15,7 +15,8 @@ namespace {
 
 /// The hashes of a file that deployments have changed. An empty hash means that it did not exist.
 struct FileRevisions {
-    QString original; ///< Before the first deployment, or after the last edit between two.
+    /// The hash before the first deployment, or after the last manual edit between two deployments.
+    QString original;
     QStringList deployed;
 };
 
@@ -36,7 +37,8 @@ QHash<QString, FileRevisions> revisionsByPath(const NodeHistory &history)
 /// The differences between a node's files and a bundle that was made from the product pack.
 struct HashComparison {
     QStringList differentPaths;
-    bool hasEditedFiles = false; ///< If this is true, node.sh refuses the bundle.
+    /// True if files were edited by hand. node.sh then refuses the bundle.
+    bool hasEditedFiles = false;
 };
 
 /// Compares the hashes by the same rules as resources/node/install.sh.
@@ -96,7 +98,7 @@ Result<bool> startsFromSnapshot(const NodePlan &node, const NodeState &state,
 
 /// Returns true if `content` has every line of `masked` that contains no placeholder. If not, the
 /// bundle also reverts a setting that the plan no longer mentions.
-bool hasVisibleLinesOf(const QByteArray &masked, const QByteArray &content)
+bool containsUnmaskedLines(const QByteArray &masked, const QByteArray &content)
 {
     const QList<QByteArray> lines = content.split('\n');
     return std::ranges::all_of(masked.split('\n'), [&lines](const QByteArray &line) {
@@ -110,7 +112,8 @@ const FileChange *findFileChange(const NodeChanges &changes, const QString &path
     return found == changes.files.end() ? nullptr : &*found;
 }
 
-/// `edits` are the changes relative to the node's current files.
+/// Returns the effect of changing the file at `path`. `edits` are the changes relative to the
+/// node's current files.
 PendingFileChange describeFileChange(const QString &path, const NodeChanges &edits,
                                      const NodeChanges &bundle)
 {
@@ -118,29 +121,30 @@ PendingFileChange describeFileChange(const QString &path, const NodeChanges &edi
     const FileChange *installed = findFileChange(bundle, path);
     if (edited == nullptr || installed == nullptr || edited->changes.isEmpty())
         return {path};
-    const auto countOf = [edited](EditEffect effect) {
+    const auto countEdits = [edited](EditEffect effect) {
         return std::ranges::count(edited->changes, effect, &Change::effect);
     };
-    const auto changesAccount = [](const Change &change) {
+    const auto changesUrlOrUser = [](const Change &change) {
         return change.editId.endsWith(".url"_L1) || change.editId.endsWith(".user"_L1);
     };
     PendingFileChange file{path};
     // A server that is not clustered yet has no cluster to leave.
     const bool enablesClustering = std::ranges::find(edited->changes, u"clustering.enable"_s,
                                                      &Change::editId) != edited->changes.end();
-    if (countOf(EditEffect::SplitsCluster) > 0 && !enablesClustering)
+    if (countEdits(EditEffect::SplitsCluster) > 0 && !enablesClustering)
         file.effect = EditEffect::SplitsCluster;
-    else if (countOf(EditEffect::NeedsRestart) == 0 &&
-             hasVisibleLinesOf(edited->after, installed->after))
+    else if (countEdits(EditEffect::NeedsRestart) == 0 &&
+             containsUnmaskedLines(edited->after, installed->after))
         file.effect = EditEffect::NextStart;
     file.replacesPassword = path.endsWith("-datasources.xml"_L1) &&
                             std::ranges::any_of(edited->changes, &Change::secret) &&
-                            std::ranges::none_of(edited->changes, changesAccount);
+                            std::ranges::none_of(edited->changes, changesUrlOrUser);
     return file;
 }
 
-/// A masked password always differs from the plan's. This function keeps such a file out of the
-/// bundle if the digest has shown that the node already has that password.
+/// Removes the files that need no edits from `bundle`, and returns the paths of the others. A
+/// masked password always differs from the plan's, but its digest may show that the node already
+/// has it.
 QStringList dropUnchangedFiles(NodeChanges &bundle, const NodeChanges &edits)
 {
     QStringList paths;
@@ -156,11 +160,12 @@ QStringList dropUnchangedFiles(NodeChanges &bundle, const NodeChanges &edits)
     return paths;
 }
 
-Result<PendingChanges> pendingChangesOf(NodeChanges bundle, NodePlan node, const NodeState &state,
-                                        const ClusterWork &work)
+Result<PendingChanges> computeNodePendingChanges(NodeChanges bundle, NodePlan node,
+                                                 const NodeState &state, const ClusterWork &work)
 {
     node.templateNodeId.clear();
-    // The snapshot is of a configured node, which gets this password only if the plan says so.
+    // The snapshot belongs to a configured node, which gets a new administrator's password only if
+    // the plan asks for one.
     ClusterPlan plan = work.plan;
     plan.security.ownAdminPassword |= std::ranges::any_of(bundle.files, setsAdminPassword);
     const Result<NodeChanges> edits =
@@ -253,7 +258,7 @@ Result<QList<PendingChanges>> pendingChanges(const ClusterWork &work, const Clus
             continue;
         const Result<PendingChanges> pending =
             changes.of(source).and_then([&](const NodeChanges &bundle) {
-                return pendingChangesOf(bundle, source.node, *nodeState, work);
+                return computeNodePendingChanges(bundle, source.node, *nodeState, work);
             });
         if (!pending)
             return tl::unexpected(pending.error());

@@ -20,7 +20,8 @@ struct PendingChanges {
     QList<PendingFileChange> files = {};
     bool changesStartCommand = false;
     std::optional<FolderMove> move = {}; ///< Set if the node moves to another installation folder.
-    bool replacesAdminPassword = false;  ///< True if a configured node gets another one.
+    /// True if the administrator's password of a configured node changes.
+    bool replacesAdminPassword = false;
 
     bool hasEffect(EditEffect effect) const;
 };
@@ -30,9 +31,9 @@ struct PendingChanges {
 /// the changes cannot be computed.
 Result<QStringList> nodesNeedingSnapshots(const ClusterWork &work, const ClusterState &state);
 
-/// Returns `work` with each node starting from the right source. A node whose files were edited or
-/// imported starts from its snapshot in `state`, which is saved in `folder`. Others start from the
-/// product pack. Fails if a node has lost its configuration, or needs a pack that the plan lacks.
+/// Returns `work` with the correct source for each node. A node whose files were edited or imported
+/// uses its snapshot in `state`, which is saved in `folder`. Other nodes use the product pack.
+/// Fails if a node has lost its configuration, or needs a pack that the plan does not name.
 Result<ClusterWork> withCurrentSources(ClusterWork work, const ClusterState &state,
                                        const QString &folder);
 

@@ -31,7 +31,7 @@ RunIdentity::RunIdentity()
     : m_id(QUuid::createUuid().toString(QUuid::WithoutBraces)),
       m_marker(runMarkerPath(m_id))
 {
-    // Without the marker, the only consequence is a question in the next run.
+    // A failure to create the marker is harmless: the next run then asks before it takes over.
     QDir().mkpath(runMarkerPath({}));
     if (m_marker.open(QIODevice::WriteOnly, kPrivateFileMode) && !tryToLock(m_marker))
         m_marker.remove();
@@ -46,7 +46,7 @@ RunIdentity::~RunIdentity()
         m_marker.remove();
 }
 
-bool RunIdentity::hasEndedHere(const QString &id)
+bool RunIdentity::isFinishedLocalRun(const QString &id)
 {
     QFile marker(runMarkerPath(QUuid::fromString(id).toString(QUuid::WithoutBraces)));
     return marker.open(QIODevice::ReadOnly) && tryToLock(marker);

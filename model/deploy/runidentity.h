@@ -17,11 +17,12 @@ public:
     const QString &id() const { return m_id; }
     /// Returns who has started the run and when, for other administrators.
     const QString &holder() const { return m_holder; }
-    /// Sets whether a node may still hold this run's lock. If not, the destructor removes the file.
+    /// Sets whether a node may still hold this run's lock. If none does, the destructor removes the
+    /// marker file.
     void setHoldsLocks(bool holdsLocks) { m_holdsLocks = holdsLocks; }
 
     /// Returns true if this user has started the run `id` on this computer, and it has ended.
-    static bool hasEndedHere(const QString &id);
+    static bool isFinishedLocalRun(const QString &id);
 
 private:
     QString m_id;

@@ -109,25 +109,26 @@ public:
 
     void restart(const QString &node, const QString &reason, const QString &restoreTo = {})
     {
-        QStringList standIns;
-        bool isOnlyOfRole = false;
+        QStringList takeoverNodes;
+        bool isOnlyNodeWithRole = false;
         for (const Role role : rolesAsList(m_plan.node(node)->roles)) {
             const auto other = std::ranges::find_if(m_running, [&](const QString &running) {
                 return running != node && m_plan.node(running)->roles.testFlag(role);
             });
             if (other == m_running.end())
-                isOnlyOfRole = true;
-            else if (!standIns.contains(*other))
-                standIns.append(*other);
+                isOnlyNodeWithRole = true;
+            else if (!takeoverNodes.contains(*other))
+                takeoverNodes.append(*other);
         }
-        announce({node}, isOnlyOfRole
+        announce({node}, isOnlyNodeWithRole
                              ? Text::tr("%1; no other node takes over meanwhile").arg(reason)
                              : reason);
-        m_schedule.waves.append({{node, RestartServer{standIns, restoreTo}}});
+        m_schedule.waves.append({{node, RestartServer{takeoverNodes, restoreTo}}});
         m_schedule.stopsServers = true;
     }
 
-    /// Indexers hand their shards back one at a time, because each of them starts once more for it.
+    /// Schedules the removal of `nodes`. Indexers release their shards one at a time, because each
+    /// of them must start once more to do so.
     void remove(const QList<KnownNode> &nodes, const QString &reason, bool canStart = true)
     {
         QStringList names;
@@ -152,9 +153,11 @@ public:
     /// cannot each change a part of the cluster. A first wave on all nodes does that by itself.
     Schedule take(bool locksWithoutChanges = false)
     {
-        const auto isOfPlan = [this](const NodeStep &step) { return m_order.contains(step.node); };
+        const auto isPlannedNode = [this](const NodeStep &step) {
+            return m_order.contains(step.node);
+        };
         const Wave first = m_schedule.waves.value(0);
-        const bool coversAll = std::ranges::count_if(first, isOfPlan) == m_order.size() &&
+        const bool coversAll = std::ranges::count_if(first, isPlannedNode) == m_order.size() &&
                                std::holds_alternative<InstallFiles>(first.value(0).action);
         if (!coversAll && (!first.isEmpty() || locksWithoutChanges)) {
             const QList<Wave> changes = std::exchange(m_schedule.waves, {});
@@ -189,9 +192,9 @@ QString lastAppliedDeployment(const ClusterState &state)
     return last;
 }
 
-/// Continues an unfinished deployment, so that one undo covers all of it. A new ID sorts after all
-/// earlier ones, even if the clock was set back.
-void nameDeployment(Schedule &schedule, const ClusterState &state)
+/// Sets the deployment ID of `schedule`. An unfinished deployment keeps its ID, so that one undo
+/// covers all of it. A new ID sorts after all earlier ones, even if the clock was set back.
+void assignDeploymentId(Schedule &schedule, const ClusterState &state)
 {
     QString lastFinished;
     for (const NodeState &node : state.nodes)
@@ -239,8 +242,8 @@ QString restartReason(const PendingChanges &pending)
                : Text::tr("restarts, because its files have changed since it started");
 }
 
-/// The nodes of the plan, sorted by what they need. Each list is in start order.
-struct NodesByNeed {
+/// The nodes of the plan, grouped by the action that they need. Each list is in start order.
+struct NodesByAction {
     QHash<QString, PendingChanges> pending;
     QStringList starting = {};
     QStringList restarting = {};
@@ -248,9 +251,10 @@ struct NodesByNeed {
     bool replacesPassword = false;
 };
 
-Result<NodesByNeed> sortByNeed(ScheduleBuilder &builder, const QList<PendingChanges> &allPending)
+Result<NodesByAction> groupNodesByAction(ScheduleBuilder &builder,
+                                         const QList<PendingChanges> &allPending)
 {
-    NodesByNeed nodes;
+    NodesByAction nodes;
     for (const PendingChanges &pending : allPending)
         nodes.pending.insert(pending.bundle.nodeId, pending);
     for (const QString &node : builder.order()) {
@@ -277,21 +281,22 @@ Result<NodesByNeed> sortByNeed(ScheduleBuilder &builder, const QList<PendingChan
     return nodes;
 }
 
-void install(ScheduleBuilder &builder, const QStringList &targets, const NodesByNeed &nodes)
+void scheduleInstallation(ScheduleBuilder &builder, const QStringList &targets,
+                          const NodesByAction &nodes)
 {
     builder.addWave(targets, [&nodes](const QString &node) {
         return InstallFiles{!nodes.updating.contains(node)};
     });
 }
 
-void scheduleFullRestart(ScheduleBuilder &builder, const NodesByNeed &nodes,
+void scheduleFullRestart(ScheduleBuilder &builder, const NodesByAction &nodes,
                          const QList<KnownNode> &leaving)
 {
     QStringList running = builder.order();
     running.removeIf([&nodes](const QString &node) { return nodes.starting.contains(node); });
     builder.announce(running, Text::tr("restarts together with all others, because the database "
                                        "password changes"));
-    install(builder, builder.order(), nodes);
+    scheduleInstallation(builder, builder.order(), nodes);
     // A former node has the previous password, so it cannot start to hand its shards back.
     builder.remove(leaving, Text::tr("is no longer in the plan"), false);
     builder.stop(running);
@@ -299,10 +304,11 @@ void scheduleFullRestart(ScheduleBuilder &builder, const NodesByNeed &nodes,
     builder.start(builder.order());
 }
 
-/// New nodes start first, so that they can do the work of those that stop. A replaced node stops
-/// before its successor starts, because both have the same index node ID. The node that commits to
-/// Subversion starts last, because another node may commit until it has restarted.
-void scheduleRollingChange(ScheduleBuilder &builder, const NodesByNeed &nodes,
+/// Schedules a rolling deployment. New nodes start first, so that they can do the work of those
+/// that stop. A replaced node stops before its successor starts, because both have the same index
+/// node ID. The node that commits to Subversion starts last, because another node may commit until
+/// it has restarted.
+void scheduleRollingChange(ScheduleBuilder &builder, const NodesByAction &nodes,
                            QList<KnownNode> leaving, const ClusterPlan &plan)
 {
     const bool stopsAnyNode = !leaving.isEmpty() || !nodes.restarting.isEmpty();
@@ -326,7 +332,7 @@ void scheduleRollingChange(ScheduleBuilder &builder, const NodesByNeed &nodes,
                              ? Text::tr("starts")
                              : Text::tr("starts, and rebuilds the index shards of its "
                                         "predecessor"));
-        install(builder, {node}, nodes);
+        scheduleInstallation(builder, {node}, nodes);
         builder.start({node});
     }
     builder.remove(leaving, Text::tr("is no longer in the plan"));
@@ -334,11 +340,11 @@ void scheduleRollingChange(ScheduleBuilder &builder, const NodesByNeed &nodes,
         builder.restart(node, restartReason(nodes.pending[node]));
     if (stopsAnyNode || builder.isAnyRunning())
         builder.announce(startingLast, Text::tr("starts"));
-    install(builder, nodes.updating + startingLast, nodes);
+    scheduleInstallation(builder, nodes.updating + startingLast, nodes);
     builder.start(startingLast);
 }
 
-void announceRunningNodes(ScheduleBuilder &builder, const NodesByNeed &nodes)
+void announceRunningNodes(ScheduleBuilder &builder, const NodesByAction &nodes)
 {
     for (const QString &node : builder.order()) {
         if (nodes.starting.contains(node) || nodes.restarting.contains(node))
@@ -353,7 +359,7 @@ void announceRunningNodes(ScheduleBuilder &builder, const NodesByNeed &nodes)
 
 /// Says which stopped nodes move before they start. Fails if a running node would have to move
 /// while all servers restart together, because its folder would then not be prepared beforehand.
-Result<> announceMoves(ScheduleBuilder &builder, const NodesByNeed &nodes, bool restartsTogether)
+Result<> announceMoves(ScheduleBuilder &builder, const NodesByAction &nodes, bool restartsTogether)
 {
     for (const QString &node : builder.order()) {
         const std::optional<FolderMove> move = nodes.pending[node].move;
@@ -367,7 +373,7 @@ Result<> announceMoves(ScheduleBuilder &builder, const NodesByNeed &nodes, bool 
     return {};
 }
 
-/// Adds the advice to each node whose administrator's password changes.
+/// Adds advice to the announcement of each node whose administrator's password changes.
 void announceAdminPasswordChange(Schedule &schedule, const QList<PendingChanges> &allPending)
 {
     for (const PendingChanges &pending : allPending) {
@@ -382,7 +388,8 @@ void announceAdminPasswordChange(Schedule &schedule, const QList<PendingChanges>
     }
 }
 
-/// Returns the former nodes that must stop. Explains why the others are left alone.
+/// Returns the former nodes that must stop, and announces why the other former nodes are not
+/// touched.
 QList<KnownNode> findLeavingNodes(ScheduleBuilder &builder, const QList<KnownNode> &formerNodes,
                                   const ClusterState &state)
 {
@@ -419,7 +426,7 @@ bool needsRecording(const ClusterPlan &plan, const ClusterState &state)
 QHash<QString, QList<AppliedBackup>> backupsToRestore(const ClusterState &state)
 {
     const QString deployment = lastAppliedDeployment(state);
-    QHash<QString, QList<AppliedBackup>> ofDeployment;
+    QHash<QString, QList<AppliedBackup>> deploymentBackups;
     QHash<QString, QList<AppliedBackup>> madeByHand;
     for (const NodeState &node : state.nodes) {
         const QList<AppliedBackup> &backups = node.history.backups;
@@ -431,9 +438,9 @@ QHash<QString, QList<AppliedBackup>> backupsToRestore(const ClusterState &state)
             (hasDeployment || backups.last().name > deployment))
             madeByHand.insert(node.node, {backups.last()});
         else if (hasDeployment)
-            ofDeployment.insert(node.node, {first, backups.end()});
+            deploymentBackups.insert(node.node, {first, backups.end()});
     }
-    return madeByHand.isEmpty() ? ofDeployment : madeByHand;
+    return madeByHand.isEmpty() ? deploymentBackups : madeByHand;
 }
 
 void announceRemovedNodes(ScheduleBuilder &builder, const ClusterState &state)
@@ -474,9 +481,10 @@ UndoneNodes sortForUndo(ScheduleBuilder &builder, const ClusterState &state)
             continue;
         }
         const NodeState &nodeState = builder.stateOf(node);
-        const QList<AppliedBackup> &all = nodeState.history.backups;
-        nodes.restoreTo[node] =
-            all.size() > backups.size() ? all[all.size() - backups.size() - 1].name : u"-"_s;
+        const QList<AppliedBackup> &allBackups = nodeState.history.backups;
+        nodes.restoreTo[node] = allBackups.size() > backups.size()
+                                    ? allBackups[allBackups.size() - backups.size() - 1].name
+                                    : u"-"_s;
         if (const auto moved =
                 std::ranges::find_if_not(backups, &QString::isEmpty, &AppliedBackup::previousHome);
             moved != backups.end())
@@ -519,7 +527,7 @@ Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
                           const ScheduleInput &input)
 {
     ScheduleBuilder builder(plan, state);
-    const Result<NodesByNeed> nodes = sortByNeed(builder, input.pending);
+    const Result<NodesByAction> nodes = groupNodesByAction(builder, input.pending);
     if (!nodes)
         return tl::unexpected(nodes.error());
     const QList<KnownNode> leaving = findLeavingNodes(builder, input.formerNodes, state);
@@ -536,13 +544,13 @@ Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
             announceMoves(builder, *nodes, input.testsPasswords && nodes->replacesPassword);
         !announced)
         return tl::unexpected(announced.error());
-    Schedule naming;
-    nameDeployment(naming, state);
-    Schedule result = builder.take(naming.resumesDeployment || !input.formerNodes.isEmpty() ||
-                                   needsRecording(plan, state));
+    Schedule scheduleIdentity;
+    assignDeploymentId(scheduleIdentity, state);
+    Schedule result = builder.take(scheduleIdentity.resumesDeployment ||
+                                   !input.formerNodes.isEmpty() || needsRecording(plan, state));
     announceAdminPasswordChange(result, input.pending);
-    result.deployment = naming.deployment;
-    result.resumesDeployment = naming.resumesDeployment;
+    result.deployment = scheduleIdentity.deployment;
+    result.resumesDeployment = scheduleIdentity.resumesDeployment;
     result.removedNodes = input.formerNodes;
     return result;
 }

@@ -14,7 +14,7 @@ namespace das {
 struct LockNode {};
 /// Installs the pending files, and unpacks the product pack first if necessary.
 struct InstallFiles {
-    bool needsRestart = true; ///< False if a running server has no use for the new files.
+    bool needsRestart = true; ///< False if a running server does not need to read the new files.
 };
 struct StartServer {
     /// True to wait only for the cluster port. The first node may not finish its start alone.
@@ -24,10 +24,10 @@ struct StartServer {
 struct StopServer {};
 /// Stops the server, changes its files and starts it, as one job on the host.
 struct RestartServer {
-    /// The nodes that do this node's work in the meantime.
+    /// The nodes that take over this node's roles during the restart.
     QStringList mustBeRunning = {};
-    /// The last backup that stays, or "-" for none. If it is empty, the pending files are
-    /// installed.
+    /// The name of the last backup that is kept when files are restored, or "-" to restore all
+    /// backups. If it is empty, the pending files are installed instead.
     QString restoreTo = {};
 };
 /// Restarts an indexer that has dropped out of its group, without changing its files. No schedule
@@ -62,27 +62,29 @@ struct NodeStep {
 /// Steps with the same kind of action that run in parallel. The cluster is checked between waves.
 using Wave = QList<NodeStep>;
 
-/// Tells the user what will happen to a node.
+/// A message that tells the user what a deployment will do with a node.
 struct Announcement {
     QString node;
-    int turn = 0; ///< The position in the order, from 1. It is 0 if the server is left as it is.
+    /// The node's position in the deployment order, from 1. It is 0 if the server is not touched.
+    int turn = 0;
     QString text;
 };
 
 struct Schedule {
-    QList<Wave> waves = {}; ///< Empty if there is nothing to do.
+    QList<Wave> waves = {}; ///< The waves in order. The list is empty if there is nothing to do.
     /// Sorted by turn. Empty for a first deployment, in which all nodes simply start in order.
     QList<Announcement> announcements = {};
     QList<KnownNode> removedNodes = {}; ///< The nodes that the history will no longer list.
     QString deployment = {};            ///< The ID of the deployment. Empty for an undo.
-    bool resumesDeployment = false;     ///< True if an earlier run has not finished it.
-    bool stopsServers = false;          ///< True if a running server stops, even for a restart.
+    bool resumesDeployment = false; ///< True if the schedule continues an unfinished deployment.
+    bool stopsServers = false;      ///< True if a running server stops, even for a restart.
 };
 
-/// What schedule() needs besides the plan and the state.
+/// The input of schedule(), besides the plan and the cluster's state.
 struct ScheduleInput {
     QList<PendingChanges> pending;
-    /// The nodes of nodesMissingFromPlan(). Those that `state` shows to be of this cluster stop.
+    /// The result of nodesMissingFromPlan(). These nodes are stopped if their state shows that they
+    /// belong to this cluster.
     QList<KnownNode> formerNodes = {};
     /// True if the database passwords are tested before any change. Only then may all servers stop
     /// at once for a new password.

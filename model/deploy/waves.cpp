@@ -9,7 +9,7 @@ namespace das {
 
 namespace {
 
-/// What an action means for node.sh and for the progress of its node.
+/// The node.sh arguments of an action, and its effect on the progress of the node.
 struct ActionDetails {
     QStringList arguments;
     QString activity;
@@ -89,7 +89,7 @@ struct DescribeAction {
     }
 };
 
-ActionDetails detailsOf(const NodeStep &step)
+ActionDetails actionDetails(const NodeStep &step)
 {
     return std::visit(DescribeAction(), step.action);
 }
@@ -123,7 +123,8 @@ QStringList lockArguments(DeploymentRun &run, const QString &node)
     return arguments;
 }
 
-/// Version 1.0 did not record the start command in its backups, so node.sh has to be told.
+/// Returns the start command for the restored files. Version 1.0 did not record it in its backups,
+/// so it must be passed to node.sh.
 QString previousStartCommand(const NodeState &state, const QStringList &arguments)
 {
     const qsizetype restoreTo = arguments.indexOf("--to"_L1);
@@ -132,7 +133,7 @@ QString previousStartCommand(const NodeState &state, const QStringList &argument
     return backup == state.history.backups.end() ? QString() : backup->startCommand;
 }
 
-AnsibleStep ansibleStepOf(DeploymentRun &run, const QString &node, const ActionDetails &details)
+AnsibleStep createAnsibleStep(DeploymentRun &run, const QString &node, const ActionDetails &details)
 {
     const NodeState &reviewed = *run.reviewedState.find(node);
     AnsibleStep step{run.inspector.node(node).ip, {}, details.arguments};
@@ -163,7 +164,7 @@ Result<QList<NodeOutput>> performSteps(DeploymentRun &run, const QList<AnsibleSt
 }
 
 /// Returns the running receiver that forms a pair with `node`, or an empty string.
-QString partnerOf(const DeploymentRun &run, const QString &node)
+QString findPartnerReceiver(const DeploymentRun &run, const QString &node)
 {
     const ClusterPlan &plan = run.work.plan;
     if (!isHaWorker(plan, *plan.node(node)))
@@ -180,14 +181,15 @@ QString partnerOf(const DeploymentRun &run, const QString &node)
 /// AwaitTakeover follows them. Its failure only costs some events, so it does not stop the run.
 Result<QList<NodeOutput>> performWave(DeploymentRun &run, const Wave &wave)
 {
-    run.showActivity(nodesOfWave(wave), detailsOf(wave.first()).activity);
+    run.showActivity(nodesOfWave(wave), actionDetails(wave.first()).activity);
     QList<AnsibleStep> steps;
     for (const NodeStep &step : wave)
-        steps.append(ansibleStepOf(run, step.node, detailsOf(step)));
+        steps.append(createAnsibleStep(run, step.node, actionDetails(step)));
     if (run.closesEventPorts && steps.first().arguments.first() == "restart"_L1) {
         steps.first().arguments.insert(1, u"--close-event-ports"_s);
-        if (const QString partner = partnerOf(run, wave.first().node); !partner.isEmpty())
-            steps.append(ansibleStepOf(run, partner, detailsOf({partner, AwaitTakeover{}})));
+        if (const QString partner = findPartnerReceiver(run, wave.first().node); !partner.isEmpty())
+            steps.append(
+                createAnsibleStep(run, partner, actionDetails({partner, AwaitTakeover{}})));
     }
     return performSteps(run, steps);
 }
@@ -197,7 +199,7 @@ void appendSentence(QString &text, const QString &sentence)
     text = text.isEmpty() ? sentence : text + u". "_s + sentence;
 }
 
-/// Adds the state in which a failed step has left the server, as it is observed now.
+/// Inspects the node after a failed step, and adds the state of its server to the remedy.
 void explainServerState(DeploymentRun &run, const QString &node, const NodeOutput &output)
 {
     if (output.exitCode < 0) {
@@ -222,7 +224,7 @@ void explainServerState(DeploymentRun &run, const QString &node, const NodeOutpu
 
 void recordOutput(DeploymentRun &run, const NodeStep &step, const NodeOutput &output)
 {
-    const ActionDetails details = detailsOf(step);
+    const ActionDetails details = actionDetails(step);
     const QList<PorcelainLine> lines = parsePorcelain(output.output);
     NodeProgress &progress = run.progressOf(step.node);
     if (output.failure) {
@@ -242,9 +244,10 @@ void recordOutput(DeploymentRun &run, const NodeStep &step, const NodeOutput &ou
     if (const QString seconds = porcelainValues(lines, "started_in"_L1).value(0);
         !seconds.isEmpty())
         progress.message = Text::tr("started in %1 s").arg(seconds);
-    if (const QString kept = porcelainValues(lines, "kept_folder"_L1).value(0); !kept.isEmpty())
+    if (const QString keptFolder = porcelainValues(lines, "kept_folder"_L1).value(0);
+        !keptFolder.isEmpty())
         progress.message =
-            Text::tr("its folder is now %1: delete it once nobody needs it").arg(kept);
+            Text::tr("its folder is now %1: delete it once nobody needs it").arg(keptFolder);
     if (porcelainValues(lines, "released_shards"_L1).contains("no"_L1))
         appendSentence(progress.message,
                        Text::tr("its server did not start to hand its index shards back: the next "
@@ -286,18 +289,19 @@ Result<> revertInstallation(DeploymentRun &run, const Wave &wave, const QList<No
 }
 
 /// Returns true if the nodes that take over from a restarting node are running now.
-bool areStandInsRunning(DeploymentRun &run, const NodeStep &step)
+bool areTakeoverNodesRunning(DeploymentRun &run, const NodeStep &step)
 {
     const auto *restart = std::get_if<RestartServer>(&step.action);
     if (restart == nullptr)
         return true;
     run.inspect(restart->mustBeRunning);
-    for (const QString &standIn : restart->mustBeRunning) {
-        if (const NodeState &state = *run.state.find(standIn); !state.failure && !state.isRunning())
+    for (const QString &takeoverNode : restart->mustBeRunning) {
+        if (const NodeState &state = *run.state.find(takeoverNode);
+            !state.failure && !state.isRunning())
             run.fail(step.node,
                      {Text::tr("It was not restarted, because %1 is not running and has to take "
                                "over in the meantime")
-                          .arg(standIn),
+                          .arg(takeoverNode),
                       Text::tr("Run the same command again to start that node first")});
     }
     return run.canContinue();
@@ -335,7 +339,7 @@ QStringList waitUntilJoined(DeploymentRun &run, const QStringList &started, cons
     awaited.removeIf([&](const QString &node) {
         return observed.members.contains(run.inspector.node(node).endpoint());
     });
-    run.inspect(awaited); // If the witness has joined them instead, their own logs show it.
+    run.inspect(awaited); // If the witness joined after these nodes, only their own logs show it.
     awaited.removeIf([&](const QString &node) {
         const NodeState &state = *run.state.find(node);
         return state.failure || state.members.contains(run.inspector.node(witness).endpoint());
@@ -347,16 +351,16 @@ Result<> checkJoined(DeploymentRun &run, const Wave &wave)
 {
     const QStringList started = nodesOfWave(wave);
     const QString witness = findWitness(run, started);
-    const QStringList alone = waitUntilJoined(run, started, witness);
+    const QStringList unjoinedNodes = waitUntilJoined(run, started, witness);
     const bool isObserved = run.result.outcome != DeploymentResult::Outcome::Failed;
     for (const QString &node : started) {
         NodeProgress &progress = run.progressOf(node);
-        if (alone.contains(node))
+        if (unjoinedNodes.contains(node))
             run.fail(node, notInClusterFailure(witness));
         else if (isObserved)
             progress.step = std::max(progress.step, DeploymentStep::Joined);
     }
-    if (alone.isEmpty() || run.isUndo() ||
+    if (unjoinedNodes.isEmpty() || run.isUndo() ||
         !std::holds_alternative<RestartServer>(wave.first().action))
         return {};
     const QString &node = wave.first().node;
@@ -370,7 +374,7 @@ Result<> checkJoined(DeploymentRun &run, const Wave &wave)
 
 Result<> runWave(DeploymentRun &run, const Wave &wave)
 {
-    if (!areStandInsRunning(run, wave.first()))
+    if (!areTakeoverNodesRunning(run, wave.first()))
         return {};
     const Result<QList<NodeOutput>> outputs = performWave(run, wave);
     if (!outputs)
@@ -378,7 +382,7 @@ Result<> runWave(DeploymentRun &run, const Wave &wave)
     for (qsizetype i = 0; i < wave.size(); ++i)
         recordOutput(run, wave[i], outputs->at(i));
     if (run.result.outcome != DeploymentResult::Outcome::Failed)
-        return detailsOf(wave.first()).startsServer ? checkJoined(run, wave) : Result<>();
+        return actionDetails(wave.first()).startsServer ? checkJoined(run, wave) : Result<>();
     return std::holds_alternative<InstallFiles>(wave.first().action)
                ? revertInstallation(run, wave, *outputs)
                : Result<>();
@@ -477,7 +481,7 @@ Result<> unlockNodes(DeploymentRun &run, bool isFinished)
         QStringList{u"unlock"_s} + (isFinished ? historyArguments(run) : QStringList()), {}};
     QList<AnsibleStep> steps;
     for (const QString &node : std::as_const(nodes))
-        steps.append(ansibleStepOf(run, node, unlock));
+        steps.append(createAnsibleStep(run, node, unlock));
     return performSteps(run, steps).map([&](const QList<NodeOutput> &outputs) {
         bool holdsLocks = nodes.size() != run.lockedNodes.size();
         for (qsizetype i = 0; i < nodes.size(); ++i) {
