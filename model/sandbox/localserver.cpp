@@ -24,17 +24,17 @@ constexpr int kServerStopTimeoutMs = 30'000;
 
 /// Makes the kernel send SIGTERM to `process` when the calling thread ends. The process also gets
 /// its own session, so that Ctrl-C reaches only this program, which stops its servers in order.
-void tieToThisThread(QProcess &process)
+void terminateWhenThreadEnds(QProcess &process)
 {
     process.setChildProcessModifier([parent = ::getpid()] {
         ::setsid();
         ::prctl(PR_SET_PDEATHSIG, SIGTERM);
-        if (::getppid() != parent) // The parent has ended before the request.
+        if (::getppid() != parent) // The parent process ended before prctl() took effect.
             ::_exit(1);
     });
 }
 
-QString lastLinesOf(const QByteArray &output)
+QString lastOutputLines(const QByteArray &output)
 {
     const QStringList lines = QString::fromUtf8(output).split(u'\n', Qt::SkipEmptyParts);
     return lines.mid(std::max<qsizetype>(0, lines.size() - 3)).join(u' ').simplified();
@@ -64,25 +64,26 @@ Result<> runToCompletion(const QString &program, const QStringList &arguments,
                          const CancelCheck &isCancelled)
 {
     QProcess process;
-    tieToThisThread(process);
+    terminateWhenThreadEnds(process);
     process.setProcessChannelMode(QProcess::MergedChannels);
     process.setStandardInputFile(QProcess::nullDevice());
     process.start(findProgram(program), arguments);
     if (!process.waitForStarted(-1))
         return fail(process.errorString(), program);
     while (!process.waitForFinished(kServerPollMs) && process.state() != QProcess::NotRunning) {
+        // Kill the whole process group, because a script has child processes.
         if (isCancelled && isCancelled())
-            ::kill(-pid_t(process.processId()), SIGKILL); // A script has child processes.
+            ::kill(-pid_t(process.processId()), SIGKILL);
     }
     if (process.exitStatus() == QProcess::NormalExit && process.exitCode() == 0)
         return {};
-    return fail(Text::tr("%1 has failed: %2").arg(program, lastLinesOf(process.readAll())));
+    return fail(Text::tr("%1 has failed: %2").arg(program, lastOutputLines(process.readAll())));
 }
 
 Result<> LocalServer::start(const LocalServerCommand &command, const CancelCheck &isCancelled)
 {
     m_logFile = command.logFile;
-    tieToThisThread(m_process);
+    terminateWhenThreadEnds(m_process);
     m_process.setProcessChannelMode(QProcess::MergedChannels);
     m_process.setStandardOutputFile(m_logFile);
     m_process.setWorkingDirectory(QFileInfo(m_logFile).absolutePath());
@@ -119,7 +120,7 @@ Result<> LocalServer::checkIsRunning()
         return {};
     return fail(Text::tr("%1 has ended: %2")
                     .arg(QFileInfo(m_process.program()).fileName(),
-                         lastLinesOf(readFile(m_logFile).value_or(QByteArray()))),
+                         lastOutputLines(readFile(m_logFile).value_or(QByteArray()))),
                 m_logFile);
 }
 

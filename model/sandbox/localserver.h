@@ -18,8 +18,9 @@ Result<> runToCompletion(const QString &program, const QStringList &arguments,
 struct LocalServerCommand {
     QString program; ///< The name of a program that does not daemonize.
     QStringList arguments;
-    int port = 0;    ///< The port on 127.0.0.1 at which the server will accept connections.
-    QString logFile; ///< Receives the output of the server, which runs in the folder of this file.
+    int port = 0; ///< The port on 127.0.0.1 at which the server will accept connections.
+    /// The file for the server's output. The server runs in the folder of this file.
+    QString logFile;
     /// True if the server counts as ready only when it sends something to a new connection.
     bool sendsGreeting = false;
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();

@@ -13,7 +13,8 @@
 namespace das {
 
 struct SandboxOptions {
-    QString folder; ///< Must be missing, be empty, or contain an earlier sandbox.
+    /// The sandbox folder. It must be missing, be empty, or contain an earlier sandbox.
+    QString folder;
     /// The zip from WSO2. If it is empty, a new sandbox uses the sample pack.
     QString pack = {};
     /// Receives a sentence at the beginning of each step.

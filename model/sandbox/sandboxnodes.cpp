@@ -45,7 +45,8 @@ Result<> SandboxNodes::watch(const ClusterWork &work, const QString &scriptFolde
     }
     m_watchdog.setProcessChannelMode(QProcess::MergedChannels);
     m_watchdog.setStandardOutputFile(scriptFolder + u"/stop.log"_s);
-    m_watchdog.setChildProcessModifier([] { ::setsid(); }); // Ctrl-C must not end it.
+    // A separate session protects the watchdog from Ctrl-C.
+    m_watchdog.setChildProcessModifier([] { ::setsid(); });
     m_watchdog.start(u"/bin/sh"_s, arguments);
     if (!m_watchdog.waitForStarted(-1))
         return fail(m_watchdog.errorString(), m_watchdog.program());

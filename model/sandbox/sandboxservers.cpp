@@ -18,7 +18,8 @@ struct RequiredProgram {
     QLatin1StringView debianPackage;
 };
 
-/// Unlike mariadb-server, these packages do not install a system service.
+/// The programs that the sandbox needs. Unlike mariadb-server, their packages install no system
+/// service.
 constexpr std::array kSandboxPrograms{
     RequiredProgram{"mariadbd"_L1, "mariadb-server-core"_L1},
     RequiredProgram{"mariadb-install-db"_L1, "mariadb-server-core"_L1},
