@@ -25,7 +25,7 @@ QString withPrepareThresholdZero(const QString &urlOptions)
     return (otherOptions.isEmpty() ? QString() : otherOptions + u'&') + u"prepareThreshold=0"_s;
 }
 
-/// Changes every place in the plan from which a JDBC URL of the server `target` is made.
+/// Adds prepareThreshold=0 to every JDBC URL of the plan that connects to the server `target`.
 void turnOffPreparedStatements(ClusterPlan &plan, const QString &target)
 {
     const auto changeUrl = [&target](QString &url) {

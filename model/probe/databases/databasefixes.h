@@ -17,7 +17,7 @@ inline constexpr QLatin1StringView kPrepareThresholdFixId{"prepare-threshold"};
 /// Creates the tables with prepareDatabases(). The plan stays unchanged.
 inline constexpr QLatin1StringView kCreateTablesFixId{"create-tables"};
 
-/// Returns the change of the plan that `fixId` stands for, or an empty Fix if it stands for none.
+/// Returns the plan fix with the ID `fixId`, or an empty Fix if that ID does not change the plan.
 /// `target` is the tested server as "host:port".
 Fix planFixForDatabaseTest(const QString &fixId, const QString &target);
 

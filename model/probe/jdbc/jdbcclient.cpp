@@ -48,8 +48,8 @@ QByteArray encodeJdbcHelperInput(const DatabaseConnection &server,
                                  const QList<PlannedDatasource> &datasources)
 {
     QStringList inputLines{server.driverClass, server.type->validationQuery};
-    for (const PlannedDatasource &earlierDatasource : datasources)
-        inputLines += {earlierDatasource.url, earlierDatasource.user, earlierDatasource.password};
+    for (const PlannedDatasource &datasource : datasources)
+        inputLines += {datasource.url, datasource.user, datasource.password};
     QByteArray input;
     for (const QString &value : inputLines + QStringList(QString()))
         input += value.toUtf8().toBase64() + '\n';
@@ -57,21 +57,21 @@ QByteArray encodeJdbcHelperInput(const DatabaseConnection &server,
 }
 
 CheckResult jdbcFailureResult(const ProbeRun &run, const QString &jar,
-                              const PlannedDatasource &earlierDatasource,
+                              const PlannedDatasource &datasource,
                               const QStringList &responseFields)
 {
     if (responseFields.value(1) == "UnsupportedClassVersionError"_L1)
         return {ProbeStatus::Failed,
                 Text::tr("%1 needs a newer Java than this computer has").arg(jar),
                 Text::tr("Choose a driver for the Java version of the nodes")};
-    return {ProbeStatus::Failed,
-            Text::tr("%1 cannot connect to %2 as %3: %4")
-                .arg(jar, earlierDatasource.database, earlierDatasource.user,
-                     run.redacted(responseFields.value(2))),
-            responseFields.value(2).contains("startup parameter: extra_float_digits"_L1)
-                ? Text::tr("Add ignore_startup_parameters = extra_float_digits to pgbouncer.ini")
-                : Text::tr("The servers will use the same driver, URL and user: %1")
-                      .arg(run.redacted(earlierDatasource.url))};
+    return {
+        ProbeStatus::Failed,
+        Text::tr("%1 cannot connect to %2 as %3: %4")
+            .arg(jar, datasource.database, datasource.user, run.redacted(responseFields.value(2))),
+        responseFields.value(2).contains("startup parameter: extra_float_digits"_L1)
+            ? Text::tr("Add ignore_startup_parameters = extra_float_digits to pgbouncer.ini")
+            : Text::tr("The servers will use the same driver, URL and user: %1")
+                  .arg(run.redacted(datasource.url))};
 }
 
 } // namespace

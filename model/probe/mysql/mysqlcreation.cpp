@@ -120,9 +120,9 @@ Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
     const Result<QStringList> scriptStatements = statements(server.needsStrictModeScript());
     if (!scriptStatements)
         return tl::unexpected(scriptStatements.error());
-    const bool addsKeys = server.requiresPrimaryKeys() && server.supportsInvisibleColumns();
+    const bool addsPrimaryKeys = server.requiresPrimaryKeys() && server.supportsInvisibleColumns();
     for (const QString &statement : *scriptStatements) {
-        if (session.query(addsKeys ? withPrimaryKey(statement) : statement))
+        if (session.query(addsPrimaryKeys ? withPrimaryKey(statement) : statement))
             continue;
         Error error =
             failWithFault(lastMySqlSessionFault(session, inputWithDatasourceUser, run)).value();

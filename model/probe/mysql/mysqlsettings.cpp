@@ -78,8 +78,8 @@ std::optional<CheckResult> findEncodingIssue(const ProbeInput &input, const MySq
 {
     const QString name = server.findSchemaName(database.name);
     const QString characterSet = server.schemas.value(name).characterSet;
-    const int characterBytesByCharset = server.characterBytesByCharset.value(characterSet, 1);
-    if (characterBytesByCharset <= 1 || hasTablesFromSqlScript(server, database))
+    const int bytesPerCharacter = server.characterBytesByCharset.value(characterSet, 1);
+    if (bytesPerCharacter <= 1 || hasTablesFromSqlScript(server, database))
         return {};
     const QString hint = Text::tr("Before it has tables: ALTER DATABASE %1 CHARACTER SET latin1")
                              .arg(u'`' + QString(name).replace(u'`', u"``"_s) + u'`');
@@ -92,7 +92,7 @@ std::optional<CheckResult> findEncodingIssue(const ProbeInput &input, const MySq
     if (willHaveVeryWideTables(input, database))
         return makeSizeLimitError(u"1118"_s);
     if (storesAnalyticsFileSystem(input, database) &&
-        kFilePathKeyCharacters * characterBytesByCharset > kMaxMyIsamKeyBytes)
+        kFilePathKeyCharacters * bytesPerCharacter > kMaxMyIsamKeyBytes)
         return makeSizeLimitError(u"1071"_s);
     // Spark scripts create tables whose keys span up to eight text columns. With a multi-byte
     // character set, MySQL rejects such keys as too long (error 1071).
@@ -102,8 +102,8 @@ std::optional<CheckResult> findEncodingIssue(const ProbeInput &input, const MySq
         return {};
     // With a multi-byte character set, the product's index keys exceed the 767-byte limit of older
     // servers. MySQL 5.5 with utf8 is an exception, because it shortens the keys automatically.
-    if (!server.supportsLongKeys() && (characterBytesByCharset > 3 || server.version.isMariaDb ||
-                                       server.version.isMySqlAtLeast(5, 6)))
+    if (!server.supportsLongKeys() &&
+        (bytesPerCharacter > 3 || server.version.isMariaDb || server.version.isMySqlAtLeast(5, 6)))
         return makeSizeLimitError(server.variables.contains(u"innodb_large_prefix"_s) &&
                                           !server.isVariableOn(u"innodb_large_prefix"_s)
                                       ? u"1071"_s

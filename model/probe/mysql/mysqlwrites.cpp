@@ -21,9 +21,9 @@ bool isMissingKeyError(unsigned code)
     return code == 3750 || code == 1173;
 }
 
-/// Returns whether the error says nothing about the nodes' writes: the table is locked by a backup
-/// (1205), or a privilege is missing (1044, 1142). checkPrivileges() reports those that the nodes
-/// need, and they need none for temporary tables.
+/// Returns whether the error does not show how the server treats the nodes' writes: a backup has
+/// locked the table (1205), or a privilege is missing (1044, 1142). checkPrivileges() reports the
+/// privileges that the nodes need; they need none for temporary tables.
 bool isInconclusiveError(unsigned code)
 {
     return code == 1205 || code == 1044 || code == 1142;
@@ -41,7 +41,7 @@ bool isGaleraMember(const MySqlServer &server)
     return server.isVariableOn(u"wsrep_on"_s) && !provider.isEmpty() && provider != "none"_L1;
 }
 
-/// Returns the statements of the test write, or an empty list if there is no place for one.
+/// Returns the statements of the test write, or an empty list if no safe write is possible.
 QStringList testWriteStatements(const ProbeInput &input, const MySqlServer &server)
 {
     const QString table = (server.tablesWithoutKey + server.tablesWithKey).value(0);
@@ -62,7 +62,7 @@ QStringList testWriteStatements(const ProbeInput &input, const MySqlServer &serv
 
 /// Returns whether the record stores on this server ask for MyISAM tables. In DAS 3.0.x all stores
 /// do, and in later versions one store for events does (facts: databases, kinds of table).
-bool storesAskForMyIsam(const ProbeInput &input)
+bool storesRequestMyIsam(const ProbeInput &input)
 {
     const bool isOnlyForEvents = productProfileOrDefault(input).traits.hasWriteOptimizedStore;
     return !input.plan.eventStore.innoDb &&
@@ -91,7 +91,7 @@ bool replacesMyIsam(const MySqlServer &server)
 
 QList<CheckResult> findNewMyIsamTableIssues(const ProbeInput &input, const MySqlServer &server)
 {
-    if (!storesAskForMyIsam(input) || replacesMyIsam(server))
+    if (!storesRequestMyIsam(input) || replacesMyIsam(server))
         return {};
     const auto issue = [](ProbeStatus status, const QString &summary) {
         return QList<CheckResult>{{status,

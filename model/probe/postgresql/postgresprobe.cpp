@@ -186,8 +186,8 @@ CheckResult testDriver(ProbeRun &run, const ProbeInput &input, const PostgresHan
     std::optional<CheckResult> jdbcResult =
         testWithJdbcDriver(run, input, missingDatabaseNames, relayPort);
     if (!jdbcResult) {
-        // The plan's databases may all be missing. The database of the sign-in can still show that
-        // the driver fails, but not that it connects to every datasource.
+        // If all databases of the plan are missing, test the database used for signing in. That can
+        // reveal a driver failure, but cannot prove that the driver connects to every datasource.
         jdbcResult =
             testWithJdbcDriver(run, withOnlyDatabase(input, handshake.database), {}, relayPort);
         if (jdbcResult && jdbcResult->status != ProbeStatus::Failed)

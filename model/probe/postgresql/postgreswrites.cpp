@@ -36,8 +36,9 @@ QStringList rolledBackWriteStatements(const DatabaseType &type, const PostgresSc
            QStringList{u"ROLLBACK"_s};
 }
 
-/// Returns the sessions of the trials. A pooler can have a different mode for each database and
-/// user, so each shared database is tried, and the first local registry.
+/// Returns the SQL sessions for the write and prepared statement tests. A pooler can use a
+/// different mode for each database and user, so every shared database and the first local registry
+/// are tested.
 QList<SqlSession> trialSessions(const DatabaseType &type, const PostgresServer &server)
 {
     QList<SqlSession> sessions;
@@ -78,7 +79,7 @@ void performPostgresTrials(const ProbeRun &run, const ProbeInput &input,
 {
     const DatabaseConnection &connection = input.plan.connection();
     QList<SqlSession> sessions = trialSessions(*connection.type, server);
-    // Before the plan's databases exist, the database of the sign-in reveals a pooler.
+    // If no database of the plan exists yet, the database used for signing in can reveal a pooler.
     if (server.databases.isEmpty() && server.users.contains(connection.user) &&
         urlOption(connection.urlOptions, u"prepareThreshold"_s) != "0"_L1)
         sessions.append({.database = handshake.database,

@@ -71,10 +71,10 @@ bool sharesServerConnections(StatementRunner &runner, const QSqlDatabase &first,
 
 bool survivesTransaction(StatementRunner &runner, const QSqlDatabase &database, bool isShared)
 {
-    const void *none = nullptr;
+    const void *nullArgument = nullptr;
     runner.run(database, u"BEGIN"_s);
     if (runner.error.isEmpty() &&
-        !callLibpq(database, "PQprepare", kStatementName, "SELECT 1", 0, none))
+        !callLibpq(database, "PQprepare", kStatementName, "SELECT 1", 0, nullArgument))
         runner.error = u"PQprepare failed"_s;
     // A pooler that manages prepared statements gives them its own names. If the name is unchanged,
     // the statement would pass to the next client, so it is removed before the transaction ends.
@@ -85,7 +85,8 @@ bool survivesTransaction(StatementRunner &runner, const QSqlDatabase &database, 
     if (isLost)
         runner.run(database, u"DEALLOCATE "_s + name);
     runner.run(database, u"COMMIT"_s);
-    return !isLost && callLibpq(database, "PQexecPrepared", kStatementName, 0, none, none, none, 0);
+    return !isLost && callLibpq(database, "PQexecPrepared", kStatementName, 0, nullArgument,
+                                nullArgument, nullArgument, 0);
 }
 
 } // namespace

@@ -53,12 +53,12 @@ QString wrongProtocolHint(const SvnTarget &target, const QByteArray &bytes)
     return Text::tr("Check scheme and port. svnserve usually has port 3690, web servers 80 or 443");
 }
 
-QString httpHeaderValue(const QString &statusLineAndHeaders, QLatin1StringView name)
+QString httpHeaderValue(const QString &httpHead, QLatin1StringView name)
 {
     const QRegularExpression headerPattern(u"^%1:[ \\t]*([^\\r\\n]*)"_s.arg(name),
                                            QRegularExpression::MultilineOption |
                                                QRegularExpression::CaseInsensitiveOption);
-    return headerPattern.match(statusLineAndHeaders).captured(1).trimmed();
+    return headerPattern.match(httpHead).captured(1).trimmed();
 }
 
 } // namespace
@@ -73,17 +73,17 @@ bool isSvnGreeting(const QByteArray &bytes)
 std::optional<HttpHead> parseHttpHead(const QByteArray &bytes)
 {
     static const QRegularExpression pattern(u"\\AHTTP/1\\.[01] (\\d{3})\\b"_s);
-    const QString statusLineAndHeaders = QString::fromLatin1(bytes);
-    const QRegularExpressionMatch match = pattern.match(statusLineAndHeaders);
-    if (!match.hasMatch() || !statusLineAndHeaders.contains(u"\r\n\r\n"_s))
+    const QString httpHead = QString::fromLatin1(bytes);
+    const QRegularExpressionMatch match = pattern.match(httpHead);
+    if (!match.hasMatch() || !httpHead.contains(u"\r\n\r\n"_s))
         return {};
     static const QRegularExpression basicAuthPattern(u"^WWW-Authenticate:.*\\bBasic\\b"_s,
                                                      QRegularExpression::MultilineOption |
                                                          QRegularExpression::CaseInsensitiveOption);
     const int status = match.captured(1).toInt();
-    return HttpHead{status, httpHeaderValue(statusLineAndHeaders, "Server"_L1),
-                    httpHeaderValue(statusLineAndHeaders, "Date"_L1),
-                    status == 401 && !statusLineAndHeaders.contains(basicAuthPattern)};
+    return HttpHead{status, httpHeaderValue(httpHead, "Server"_L1),
+                    httpHeaderValue(httpHead, "Date"_L1),
+                    status == 401 && !httpHead.contains(basicAuthPattern)};
 }
 
 QString extractSvnVersion(const QString &server)
@@ -137,10 +137,9 @@ ProbeResult<SvnHandshake> performSvnHandshake(const SvnTarget &target, ProbeRun 
         return tl::unexpected(socket.fault(protocol));
     if (hasExpectedPrefix && (target.scheme == "https"_L1 || isSvnGreeting(bytes)))
         return SvnHandshake{socket.address(), {}, {}};
-    if (const std::optional<HttpHead> statusLineAndHeaders = parseHttpHead(bytes);
-        hasExpectedPrefix && statusLineAndHeaders)
-        return SvnHandshake{socket.address(), *statusLineAndHeaders,
-                            QDateTime::currentDateTimeUtc()};
+    if (const std::optional<HttpHead> httpHead = parseHttpHead(bytes);
+        hasExpectedPrefix && httpHead)
+        return SvnHandshake{socket.address(), *httpHead, QDateTime::currentDateTimeUtc()};
     if (socket.hasBytes())
         bytes += socket.readSome(kProtocolDetectionByteCount);
     return tl::unexpected(ProbeFault{Text::tr("%1 does not use %2: %3")

@@ -132,10 +132,10 @@ svn_error_t *SvnTunnel::open(svn_stream_t **request, svn_stream_t **response,
                              int /*port*/, svn_cancel_func_t /*cancel*/, void * /*cancelBaton*/,
                              apr_pool_t *pool)
 {
-    auto &tunnelConnection = *static_cast<SvnTunnel *>(tunnel);
+    auto &svnTunnel = *static_cast<SvnTunnel *>(tunnel);
     // std::make_unique() cannot be used here, because ProbeSocket can be neither moved nor copied.
-    std::unique_ptr<Connection> connection(new Connection{
-        {tunnelConnection.m_run, tunnelConnection.m_target.host, tunnelConnection.m_target.port}});
+    std::unique_ptr<Connection> connection(
+        new Connection{{svnTunnel.m_run, svnTunnel.m_target.host, svnTunnel.m_target.port}});
     if (!connection->socket.connectToHost())
         return toSvnError(connection->socket);
     *response = svn_stream_create(connection.get(), pool);
@@ -145,7 +145,7 @@ svn_error_t *SvnTunnel::open(svn_stream_t **request, svn_stream_t **response,
     svn_stream_set_write(*request, &Connection::writeAll);
     *close = nullptr;
     *closeBaton = nullptr;
-    tunnelConnection.m_connections.push_back(std::move(connection));
+    svnTunnel.m_connections.push_back(std::move(connection));
     return SVN_NO_ERROR;
 }
 
