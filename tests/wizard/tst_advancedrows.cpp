@@ -20,7 +20,7 @@ private slots:
     void fields_show_the_plan()
     {
         test::WizardDriver driver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
-        open(driver);
+        showAdvancedRows(driver);
         QCOMPARE(driver.find<QLineEdit>(u"clusterDomainEdit"_s)->text(), u"wso2.qa.das.domain"_s);
         QCOMPARE(driver.find<QSpinBox>(u"sparkMasterCountEdit"_s)->value(), 2);
         QCOMPARE(driver.find<QLabel>(u"sparkAnalyzersLabel"_s)->text(), u"of 2 analyzers"_s);
@@ -32,7 +32,7 @@ private slots:
     void fields_change_the_plan()
     {
         test::WizardDriver driver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
-        open(driver);
+        showAdvancedRows(driver);
         driver.fill(u"clusterDomainEdit"_s, u"orders.domain"_s);
         driver.fill(u"sparkMasterCountEdit"_s, u"1"_s);
         driver.fill(u"sparkSymbolicLinkEdit"_s, u"/opt/das"_s);
@@ -45,11 +45,11 @@ private slots:
 
     void persistence_checkbox_is_shown_only_where_supported()
     {
-        test::WizardDriver older(samplePlan(Pattern::MinimumHa, u"wso2das-3.0.0"_s));
-        open(older);
-        QVERIFY(!older.find<QCheckBox>(u"persistenceCheck"_s)->isVisible());
+        test::WizardDriver olderProductDriver(samplePlan(Pattern::MinimumHa, u"wso2das-3.0.0"_s));
+        showAdvancedRows(olderProductDriver);
+        QVERIFY(!olderProductDriver.find<QCheckBox>(u"persistenceCheck"_s)->isVisible());
         test::WizardDriver driver(samplePlan(Pattern::MinimumHa, u"wso2ei-6.1.1"_s));
-        open(driver);
+        showAdvancedRows(driver);
         auto *box = driver.find<QCheckBox>(u"persistenceCheck"_s);
         QVERIFY(box->isVisible());
         QVERIFY(box->isChecked());
@@ -60,7 +60,7 @@ private slots:
     void secure_vault_checkbox_changes_the_plan()
     {
         test::WizardDriver driver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
-        open(driver);
+        showAdvancedRows(driver);
         auto *box = driver.find<QCheckBox>(u"secureVaultCheck"_s);
         QVERIFY(box->isVisible());
         QVERIFY(!box->isChecked());
@@ -71,7 +71,7 @@ private slots:
     void public_name_field_changes_the_plan()
     {
         test::WizardDriver driver(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
-        open(driver);
+        showAdvancedRows(driver);
         driver.fill(u"publicNameEdit"_s, u"das.example.com"_s);
         QCOMPARE(driver.session().plan().cluster.publicName, u"das.example.com"_s);
         driver.saveScreenshot(u"nodes-public-name"_s);
@@ -94,7 +94,7 @@ private slots:
     void undo_and_redo_restore_the_field_text()
     {
         test::WizardDriver driver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
-        open(driver);
+        showAdvancedRows(driver);
         driver.fill(u"clusterDomainEdit"_s, u"orders.domain"_s);
         auto *edit = driver.find<QLineEdit>(u"clusterDomainEdit"_s);
         edit->setFocus();
@@ -107,7 +107,7 @@ private slots:
     void empty_domain_is_an_error_of_the_page()
     {
         test::WizardDriver driver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
-        open(driver);
+        showAdvancedRows(driver);
         QVERIFY(driver.wizard().page(u"nodes"_s)->isComplete());
         driver.fill(u"clusterDomainEdit"_s, {});
         QVERIFY(!driver.wizard().page(u"nodes"_s)->isComplete());
@@ -125,7 +125,7 @@ private slots:
     }
 
 private:
-    static void open(test::WizardDriver &driver)
+    static void showAdvancedRows(test::WizardDriver &driver)
     {
         driver.wizard().goToField(u"cluster/domain"_s);
         QVERIFY(driver.find(u"clusterDomainEdit"_s)->isVisible());

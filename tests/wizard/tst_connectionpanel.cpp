@@ -38,11 +38,11 @@ constexpr auto Warned = ProbeStatus::Warned;
 constexpr auto Failed = ProbeStatus::Failed;
 constexpr auto Skipped = ProbeStatus::Skipped;
 
-const QString kButton = u"testConnectionButton"_s;
-const QString kStatus = u"testConnectionStatus"_s;
+const QString kTestButtonName = u"testConnectionButton"_s;
+const QString kStatusLabelName = u"testConnectionStatus"_s;
 
-/// What the pictures of the Databases page show.
-QList<FakeCheckResult> mysqlScript()
+/// Returns the simulated MySQL check results that the screenshots of the Databases page show.
+QList<FakeCheckResult> sampleMysqlResults()
 {
     return {{u"Server"_s, Passed, u"MySQL 5.7.44 on 192.0.2.53:3306"_s},
             {u"Sign-in"_s, Passed, u"root may create databases and tables"_s},
@@ -58,21 +58,22 @@ QList<FakeCheckResult> mysqlScript()
              {{u"advised"_s, 2200}}}};
 }
 
-ProbeTask mysqlTask(const QList<FakeCheckResult> &script, const ResultSemaphore &gate = {})
+ProbeTask mysqlTask(const QList<FakeCheckResult> &checkResults,
+                    const ResultSemaphore &resultSemaphore = {})
 {
-    return fakeProbeTask(u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s, script,
-                         gate);
+    return fakeProbeTask(u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
+                         checkResults, resultSemaphore);
 }
 
-ProbeTask memberTask(const QString &host, const QList<FakeCheckResult> &script)
+ProbeTask zookeeperTask(const QString &host, const QList<FakeCheckResult> &checkResults)
 {
     return fakeProbeTask(u"zookeeper"_s, host + u":2181"_s, u"eventStore/zookeeperQuorum"_s,
-                         script);
+                         checkResults);
 }
 
-/// The wizard on one of its pages, in whose plan these are the things to test.
-struct Window {
-    explicit Window(const QString &step, const QList<ProbeTask> &tasks)
+/// Shows the wizard page `step`, and replaces the connection tests of the plan with `tasks`.
+struct PanelFixture {
+    explicit PanelFixture(const QString &step, const QList<ProbeTask> &tasks)
         : driver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s))
     {
         ConnectionTests::of(driver.session()).setTaskFactory([tasks](const ProbeInput &) {
@@ -91,11 +92,11 @@ struct Window {
         QApplication::processEvents();
     }
     PlanPage *page() { return driver.wizard().page(driver.step()); }
-    QString button() { return driver.find<QPushButton>(kButton)->text().remove(u'&'); }
-    QString status() { return driver.find<QLabel>(kStatus)->text(); }
+    QString buttonText() { return driver.find<QPushButton>(kTestButtonName)->text().remove(u'&'); }
+    QString status() { return driver.find<QLabel>(kStatusLabelName)->text(); }
     bool hasResults() { return driver.find(u"testConnectionResults"_s)->isVisible(); }
-    /// The texts of the panel, each row in the order of its columns.
-    QStringList texts()
+    /// Returns the visible texts of the results panel, row by row and in column order.
+    QStringList resultTexts()
     {
         QStringList texts;
         for (const QLabel *label :
@@ -105,11 +106,11 @@ struct Window {
         }
         return texts;
     }
-    void test()
+    void runConnectionTest()
     {
-        driver.click(kButton);
+        driver.click(kTestButtonName);
         QTRY_VERIFY(ConnectionTests::of(driver.session()).counts().runningCount == 0);
-        QTRY_COMPARE(button(), u"Test again"_s);
+        QTRY_COMPARE(buttonText(), u"Test again"_s);
     }
     QString stepSummary(const QString &id)
     {
@@ -134,68 +135,70 @@ class TestConnectionPanel : public QObject {
 private slots:
     void each_state_has_its_button_and_status_text()
     {
-        const ResultSemaphore gate = std::make_shared<QSemaphore>();
-        Window window(u"databases"_s, {mysqlTask(mysqlScript(), gate)});
-        QCOMPARE(window.button(), u"Test connection"_s);
-        QCOMPARE(window.status(), u"Not tested"_s);
-        QVERIFY(!window.hasResults());
+        const ResultSemaphore resultSemaphore = std::make_shared<QSemaphore>();
+        PanelFixture fixture(u"databases"_s, {mysqlTask(sampleMysqlResults(), resultSemaphore)});
+        QCOMPARE(fixture.buttonText(), u"Test connection"_s);
+        QCOMPARE(fixture.status(), u"Not tested"_s);
+        QVERIFY(!fixture.hasResults());
 
-        gate->release(2);
-        window.driver.click(kButton);
-        QCOMPARE(window.button(), u"Stop test"_s);
-        QTRY_COMPARE(window.status(), u"Testing 2 of 4. You can keep working."_s);
-        QVERIFY(window.texts().contains(u"testing"_s));
-        QVERIFY(window.driver.isNextEnabled());
-        window.driver.saveScreenshot(u"databases-testing"_s);
+        resultSemaphore->release(2);
+        fixture.driver.click(kTestButtonName);
+        QCOMPARE(fixture.buttonText(), u"Stop test"_s);
+        QTRY_COMPARE(fixture.status(), u"Testing 2 of 4. You can keep working."_s);
+        QVERIFY(fixture.resultTexts().contains(u"testing"_s));
+        QVERIFY(fixture.driver.isNextEnabled());
+        fixture.driver.saveScreenshot(u"databases-testing"_s);
 
-        gate->release(2);
-        QTRY_COMPARE(window.button(), u"Test again"_s);
-        static const QRegularExpression tested(
+        resultSemaphore->release(2);
+        QTRY_COMPARE(fixture.buttonText(), u"Test again"_s);
+        static const QRegularExpression testedPattern(
             u"^Tested at \\d\\d:\\d\\d\\. The test changes nothing\\.$"_s);
-        QVERIFY2(tested.match(window.status()).hasMatch(), qPrintable(window.status()));
-        QVERIFY(window.texts().contains(u"The server allows 151, this cluster may open 2,100"_s));
-        QVERIFY(window.driver.isNextEnabled());
-        window.driver.saveScreenshot(u"databases-tested"_s);
+        QVERIFY2(testedPattern.match(fixture.status()).hasMatch(), qPrintable(fixture.status()));
+        QVERIFY(fixture.resultTexts().contains(
+            u"The server allows 151, this cluster may open 2,100"_s));
+        QVERIFY(fixture.driver.isNextEnabled());
+        fixture.driver.saveScreenshot(u"databases-tested"_s);
 
-        window.driver.fill(u"mysqlHostEdit"_s, u"192.0.2.54"_s);
-        QCOMPARE(window.button(), u"Test again"_s);
-        static const QRegularExpression changed(u"^Changed since the test at \\d\\d:\\d\\d$"_s);
-        QVERIFY2(changed.match(window.status()).hasMatch(), qPrintable(window.status()));
-        QVERIFY(window.hasResults());
-        QVERIFY(window.driver.isNextEnabled());
-        window.driver.saveScreenshot(u"databases-stale"_s);
+        fixture.driver.fill(u"mysqlHostEdit"_s, u"192.0.2.54"_s);
+        QCOMPARE(fixture.buttonText(), u"Test again"_s);
+        static const QRegularExpression changedPattern(
+            u"^Changed since the test at \\d\\d:\\d\\d$"_s);
+        QVERIFY2(changedPattern.match(fixture.status()).hasMatch(), qPrintable(fixture.status()));
+        QVERIFY(fixture.hasResults());
+        QVERIFY(fixture.driver.isNextEnabled());
+        fixture.driver.saveScreenshot(u"databases-stale"_s);
     }
 
     void unrelated_plan_change_keeps_the_test_result()
     {
-        Window window(u"databases"_s, {mysqlTask(mysqlScript())});
-        window.test();
-        const QString status = window.status();
-        window.driver.session().update(u"domain"_s,
-                                       [](ClusterPlan &plan) { plan.cluster.domain = u"x"_s; });
-        QCOMPARE(window.status(), status);
+        PanelFixture fixture(u"databases"_s, {mysqlTask(sampleMysqlResults())});
+        fixture.runConnectionTest();
+        const QString status = fixture.status();
+        fixture.driver.session().update(u"domain"_s,
+                                        [](ClusterPlan &plan) { plan.cluster.domain = u"x"_s; });
+        QCOMPARE(fixture.status(), status);
     }
 
     void stop_ends_the_test_immediately()
     {
-        Window window(u"databases"_s,
-                      {hangingTask(u"databases"_s, u"db:3306"_s, u"connections/main/host"_s)});
-        window.driver.click(kButton);
-        QCOMPARE(window.button(), u"Stop test"_s);
-        QElapsedTimer clock;
-        clock.start();
-        window.driver.click(kButton);
-        QCOMPARE(window.button(), u"Test again"_s);
-        QCOMPARE_LT(clock.elapsed(), 1000);
-        QVERIFY(window.texts().contains(u"not tested: stopped"_s));
-        QVERIFY(window.status().startsWith("Stopped at "_L1));
+        PanelFixture fixture(u"databases"_s, {hangingTask(u"databases"_s, u"db:3306"_s,
+                                                          u"connections/main/host"_s)});
+        fixture.driver.click(kTestButtonName);
+        QCOMPARE(fixture.buttonText(), u"Stop test"_s);
+        QElapsedTimer timer;
+        timer.start();
+        fixture.driver.click(kTestButtonName);
+        QCOMPARE(fixture.buttonText(), u"Test again"_s);
+        QCOMPARE_LT(timer.elapsed(), 1000);
+        QVERIFY(fixture.resultTexts().contains(u"not tested: stopped"_s));
+        QVERIFY(fixture.status().startsWith("Stopped at "_L1));
     }
 
     void button_is_disabled_when_there_is_nothing_to_test()
     {
-        Window window(u"databases"_s, {});
-        QVERIFY(!window.driver.find(kButton)->isEnabled());
-        QCOMPARE(window.status(), u"Nothing to test"_s);
+        PanelFixture fixture(u"databases"_s, {});
+        QVERIFY(!fixture.driver.find(kTestButtonName)->isEnabled());
+        QCOMPARE(fixture.status(), u"Nothing to test"_s);
     }
 
     void missing_password_is_requested_data()
@@ -212,18 +215,18 @@ private slots:
         QFETCH(const QString, step);
         QFETCH(const QString, probe);
         QFETCH(const QString, field);
-        Window window(step, {fakeProbeTask(probe, u"x:1"_s, {}, {{u"Server"_s}})});
-        window.driver.session().setSecrets({});
-        window.driver.click(kButton);
-        QCOMPARE(QApplication::focusWidget(), window.driver.find(field));
-        QCOMPARE(window.status(), u"Enter the password to test the connection."_s);
-        QVERIFY(!window.hasResults());
-        QVERIFY(window.driver.isNextEnabled());
-        window.driver.saveScreenshot(probe + u"-password"_s);
-        window.driver.fill(field, u"s3cret"_s);
-        QCOMPARE(window.status(), u"Not tested"_s);
-        window.test();
-        QVERIFY(window.hasResults());
+        PanelFixture fixture(step, {fakeProbeTask(probe, u"x:1"_s, {}, {{u"Server"_s}})});
+        fixture.driver.session().setSecrets({});
+        fixture.driver.click(kTestButtonName);
+        QCOMPARE(QApplication::focusWidget(), fixture.driver.find(field));
+        QCOMPARE(fixture.status(), u"Enter the password to test the connection."_s);
+        QVERIFY(!fixture.hasResults());
+        QVERIFY(fixture.driver.isNextEnabled());
+        fixture.driver.saveScreenshot(probe + u"-password"_s);
+        fixture.driver.fill(field, u"s3cret"_s);
+        QCOMPARE(fixture.status(), u"Not tested"_s);
+        fixture.runConnectionTest();
+        QVERIFY(fixture.hasResults());
     }
 
     void ctrl_t_tests_the_connections_of_the_page_data()
@@ -245,156 +248,162 @@ private slots:
         for (const QString &probe :
              {u"databases"_s, u"zookeeper"_s, u"hbase"_s, u"hdfs"_s, u"svn"_s, u"hosts"_s})
             tasks.append(fakeProbeTask(probe, u"x:1"_s, {}, {{u"Server"_s}}));
-        Window window(step, tasks);
-        QTest::keyClick(&window.driver.wizard(), Qt::Key_T, Qt::ControlModifier);
-        QStringList tested;
-        const auto findTested = [&window, &tested] {
-            tested.clear();
-            for (const ConnectionTest &test : ConnectionTests::of(window.driver.session()).tests())
+        PanelFixture fixture(step, tasks);
+        QTest::keyClick(&fixture.driver.wizard(), Qt::Key_T, Qt::ControlModifier);
+        QStringList testedProbes;
+        const auto collectTestedProbes = [&fixture, &testedProbes] {
+            testedProbes.clear();
+            for (const ConnectionTest &test : ConnectionTests::of(fixture.driver.session()).tests())
                 if (test.hasPassed())
-                    tested.append(test.task.probe);
-            return !tested.isEmpty() &&
-                   ConnectionTests::of(window.driver.session()).counts().runningCount == 0;
+                    testedProbes.append(test.task.probe);
+            return !testedProbes.isEmpty() &&
+                   ConnectionTests::of(fixture.driver.session()).counts().runningCount == 0;
         };
-        QTRY_VERIFY(findTested());
-        QTEST(tested, "probes");
+        QTRY_VERIFY(collectTestedProbes());
+        QTEST(testedProbes, "probes");
         if (step == "databases"_L1)
-            QVERIFY(window.driver.find(kButton)->isVisible());
+            QVERIFY(fixture.driver.find(kTestButtonName)->isVisible());
     }
 
     void missing_databases_are_created_on_request()
     {
-        Window window(u"databases"_s, {mysqlTask(mysqlScript())});
-        int created = 0;
-        window.page()->findChild<DatabaseCreation *>()->setDatabaseCreator(
-            [&created](const ProbeInput &input, const std::function<bool()> &) {
-                created += input.secrets.value(kDatabasePasswordName) == u"s3cret"_s ? 1 : 100;
+        PanelFixture fixture(u"databases"_s, {mysqlTask(sampleMysqlResults())});
+        int creationCount = 0;
+        fixture.page()->findChild<DatabaseCreation *>()->setDatabaseCreator(
+            [&creationCount](const ProbeInput &input, const std::function<bool()> &) {
+                creationCount +=
+                    input.secrets.value(kDatabasePasswordName) == u"s3cret"_s ? 1 : 100;
                 return Result<QStringList>(QStringList{u"metrics"_s});
             });
-        window.test();
-        window.driver.dialogs().shouldAcceptQuestions = false;
-        const QString create = u"createDatabasesButton"_s;
-        QCOMPARE(window.driver.find<QPushButton>(create)->text(), u"&Create 3 databases..."_s);
-        window.driver.click(create);
-        QCOMPARE(window.driver.dialogs().shownTexts,
+        fixture.runConnectionTest();
+        fixture.driver.dialogs().shouldAcceptQuestions = false;
+        const QString createButtonName = u"createDatabasesButton"_s;
+        QCOMPARE(fixture.driver.find<QPushButton>(createButtonName)->text(),
+                 u"&Create 3 databases..."_s);
+        fixture.driver.click(createButtonName);
+        QCOMPARE(fixture.driver.dialogs().shownTexts,
                  QStringList{u"Create 3 databases on 192.0.2.53?"_s});
-        QCOMPARE(window.button(), u"Test again"_s);
-        window.driver.dialogs().shouldAcceptQuestions = true;
-        window.driver.click(create);
-        QCOMPARE(window.status(), u"Creating the databases. You can keep working."_s);
-        QTRY_VERIFY(window.status().startsWith("Tested at"_L1)); // which shows what is there now
-        QCOMPARE(created, 1);
+        QCOMPARE(fixture.buttonText(), u"Test again"_s);
+        fixture.driver.dialogs().shouldAcceptQuestions = true;
+        fixture.driver.click(createButtonName);
+        QCOMPARE(fixture.status(), u"Creating the databases. You can keep working."_s);
+        // After the databases are created, the connection test runs again.
+        QTRY_VERIFY(fixture.status().startsWith("Tested at"_L1));
+        QCOMPARE(creationCount, 1);
     }
 
     void failed_database_creation_shows_the_error()
     {
-        Window window(u"databases"_s, {mysqlTask(mysqlScript())});
-        window.page()->findChild<DatabaseCreation *>()->setDatabaseCreator(
+        PanelFixture fixture(u"databases"_s, {mysqlTask(sampleMysqlResults())});
+        fixture.page()->findChild<DatabaseCreation *>()->setDatabaseCreator(
             [](const ProbeInput &, const std::function<bool()> &) {
                 return Result<QStringList>(fail(u"root may not create metrics"_s));
             });
-        window.test();
-        window.driver.click(u"createDatabasesButton"_s);
-        QTRY_COMPARE(window.status(), u"root may not create metrics"_s);
-        QVERIFY(window.hasResults());
+        fixture.runConnectionTest();
+        fixture.driver.click(u"createDatabasesButton"_s);
+        QTRY_COMPARE(fixture.status(), u"root may not create metrics"_s);
+        QVERIFY(fixture.hasResults());
     }
 
     void server_messages_are_shown_as_plain_text()
     {
-        const QString said = u"<b>bold</b> & <img src='x'>"_s;
-        Window window(u"event-store"_s, {memberTask(u"zk1"_s, {{u"Server"_s, Failed, said}})});
-        window.test();
+        const QString serverMessage = u"<b>bold</b> & <img src='x'>"_s;
+        PanelFixture fixture(u"event-store"_s,
+                             {zookeeperTask(u"zk1"_s, {{u"Server"_s, Failed, serverMessage}})});
+        fixture.runConnectionTest();
         for (const QLabel *label :
-             window.driver.find(u"testConnectionResults"_s)->findChildren<QLabel *>())
+             fixture.driver.find(u"testConnectionResults"_s)->findChildren<QLabel *>())
             QCOMPARE(label->textFormat(), Qt::PlainText);
-        QVERIFY(window.texts().contains(u"zk1:2181: "_s + said));
+        QVERIFY(fixture.resultTexts().contains(u"zk1:2181: "_s + serverMessage));
     }
 
     void suggested_setting_is_copied_to_the_clipboard()
     {
-        Window window(u"databases"_s, {mysqlTask(mysqlScript())});
-        window.test();
-        QCOMPARE(window.driver.find<QPushButton>(u"connectionFix2"_s)->text(), u"Copy setting"_s);
-        window.driver.click(u"connectionFix2"_s);
+        PanelFixture fixture(u"databases"_s, {mysqlTask(sampleMysqlResults())});
+        fixture.runConnectionTest();
+        QCOMPARE(fixture.driver.find<QPushButton>(u"connectionFix2"_s)->text(), u"Copy setting"_s);
+        fixture.driver.click(u"connectionFix2"_s);
         QCOMPARE(QApplication::clipboard()->text(), u"max_connections = 2200"_s);
-        QCOMPARE(window.status(), u"Copied: max_connections = 2200"_s);
+        QCOMPARE(fixture.status(), u"Copied: max_connections = 2200"_s);
     }
 
     void failed_test_is_counted_everywhere_until_it_is_outdated()
     {
-        Window window(u"event-store"_s,
-                      {memberTask(u"zk1"_s, {{u"Session"_s, Failed, u"No session"_s}})});
-        window.driver.session().markVisited(u"review"_s);
-        const QWidget *allIssues = window.driver.wizard().findChild<SidePanel *>()->issuesButton();
-        QCOMPARE(window.stepSummary(u"event-store"_s), u"Not tested"_s);
-        window.test();
-        QCOMPARE(window.stepSummary(u"event-store"_s), u"1 error"_s);
-        QCOMPARE(window.driver.reason(), u"1 error (you can continue)"_s);
-        QVERIFY(allIssues->accessibleDescription().startsWith(u"1 error"_s));
-        QVERIFY(window.driver.isNextEnabled());
-        window.goTo(u"review"_s);
-        QVERIFY(window.driver.reason().startsWith(u"1 error"_s));
+        PanelFixture fixture(u"event-store"_s,
+                             {zookeeperTask(u"zk1"_s, {{u"Session"_s, Failed, u"No session"_s}})});
+        fixture.driver.session().markVisited(u"review"_s);
+        const QWidget *issuesButton =
+            fixture.driver.wizard().findChild<SidePanel *>()->issuesButton();
+        QCOMPARE(fixture.stepSummary(u"event-store"_s), u"Not tested"_s);
+        fixture.runConnectionTest();
+        QCOMPARE(fixture.stepSummary(u"event-store"_s), u"1 error"_s);
+        QCOMPARE(fixture.driver.reason(), u"1 error (you can continue)"_s);
+        QVERIFY(issuesButton->accessibleDescription().startsWith(u"1 error"_s));
+        QVERIFY(fixture.driver.isNextEnabled());
+        fixture.goTo(u"review"_s);
+        QVERIFY(fixture.driver.reason().startsWith(u"1 error"_s));
 
-        window.driver.session().update(
+        fixture.driver.session().update(
             {}, [](ClusterPlan &plan) { plan.eventStore.zookeeperPort = 2182; });
-        QTRY_COMPARE(window.stepSummary(u"event-store"_s), u"Test outdated"_s);
-        QTRY_VERIFY(allIssues->accessibleDescription().startsWith(u"0 errors"_s));
+        QTRY_COMPARE(fixture.stepSummary(u"event-store"_s), u"Test outdated"_s);
+        QTRY_VERIFY(issuesButton->accessibleDescription().startsWith(u"0 errors"_s));
     }
 
     void enter_in_the_password_field_tests_again()
     {
-        Window window(u"databases"_s, {mysqlTask(mysqlScript())});
-        window.test();
-        auto *password = window.driver.find(u"mysqlPasswordEdit"_s);
+        PanelFixture fixture(u"databases"_s, {mysqlTask(sampleMysqlResults())});
+        fixture.runConnectionTest();
+        auto *password = fixture.driver.find(u"mysqlPasswordEdit"_s);
         password->setFocus();
         QTest::keyClick(password, Qt::Key_Return);
-        QCOMPARE(window.driver.step(), u"databases"_s);
-        QCOMPARE(window.button(), u"Stop test"_s);
+        QCOMPARE(fixture.driver.step(), u"databases"_s);
+        QCOMPARE(fixture.buttonText(), u"Stop test"_s);
     }
 
     void test_warning_is_counted_with_the_field_warnings()
     {
-        Window window(u"databases"_s, {mysqlTask({{u"Server"_s, Warned, u"Old"_s}})});
-        window.driver.session().update(
+        PanelFixture fixture(u"databases"_s, {mysqlTask({{u"Server"_s, Warned, u"Old"_s}})});
+        fixture.driver.session().update(
             u"user"_s, [](ClusterPlan &plan) { plan.connection().user = u"root"_s; });
-        const qsizetype before = countIssues(window.page()->pageIssues()).warnings;
-        window.test();
-        QCOMPARE(window.stepSummary(u"databases"_s),
-                 before == 0 ? u"1 warning"_s : u"%1 warnings"_s.arg(before + 1));
+        const qsizetype warningCountBefore = countIssues(fixture.page()->pageIssues()).warnings;
+        fixture.runConnectionTest();
+        QCOMPARE(fixture.stepSummary(u"databases"_s),
+                 warningCountBefore == 0 ? u"1 warning"_s
+                                         : u"%1 warnings"_s.arg(warningCountBefore + 1));
     }
 
     void accessible_status_includes_the_test_result()
     {
-        Window window(u"databases"_s, {mysqlTask(mysqlScript())});
-        window.test();
-        QCOMPARE(window.driver.find(kStatus)->accessibleName(),
-                 window.status() + u" The test failed."_s);
-        window.driver.fill(u"mysqlHostEdit"_s, u"db2"_s);
-        QCOMPARE(window.driver.find(kStatus)->accessibleName(), window.status());
+        PanelFixture fixture(u"databases"_s, {mysqlTask(sampleMysqlResults())});
+        fixture.runConnectionTest();
+        QCOMPARE(fixture.driver.find(kStatusLabelName)->accessibleName(),
+                 fixture.status() + u" The test failed."_s);
+        fixture.driver.fill(u"mysqlHostEdit"_s, u"db2"_s);
+        QCOMPARE(fixture.driver.find(kStatusLabelName)->accessibleName(), fixture.status());
     }
 
     void window_closes_immediately_while_tests_run()
     {
-        QElapsedTimer clock;
+        QElapsedTimer timer;
         {
             QList<ProbeTask> tasks;
             for (int i = 0; i < 20; ++i)
                 tasks.append(
                     hangingTask(u"databases"_s, QString::number(i), u"connections/main/host"_s));
-            Window window(u"databases"_s, tasks);
-            window.driver.click(kButton);
-            QCOMPARE(window.button(), u"Stop test"_s);
-            clock.start();
-            window.driver.session().undoStack().setClean();
-            window.driver.wizard().close();
-            QVERIFY(!window.driver.wizard().isVisible());
+            PanelFixture fixture(u"databases"_s, tasks);
+            fixture.driver.click(kTestButtonName);
+            QCOMPARE(fixture.buttonText(), u"Stop test"_s);
+            timer.start();
+            fixture.driver.session().undoStack().setClean();
+            fixture.driver.wizard().close();
+            QVERIFY(!fixture.driver.wizard().isVisible());
         }
-        QCOMPARE_LT(clock.elapsed(), 2000);
+        QCOMPARE_LT(timer.elapsed(), 2000);
     }
 
     void destroying_the_page_cancels_database_creation()
     {
-        QElapsedTimer clock;
+        QElapsedTimer timer;
         {
             PlanSession session;
             DatabaseCreation creation(session);
@@ -404,50 +413,51 @@ private slots:
                 return Result<QStringList>(QStringList());
             });
             creation.start();
-            clock.start();
+            timer.start();
         }
-        QCOMPARE_LT(clock.elapsed(), 2000);
+        QCOMPARE_LT(timer.elapsed(), 2000);
     }
 
     void event_store_has_a_row_for_each_target()
     {
-        Window window(
+        PanelFixture fixture(
             u"event-store"_s,
-            {memberTask(u"zk1"_s, {{u"Role"_s, Passed, u"ZooKeeper 3.4.6, leader"_s}}),
-             memberTask(u"zk2"_s, {{u"Role"_s, Passed, u"ZooKeeper 3.4.6, follower"_s}}),
-             memberTask(u"zk3"_s, {{u"Server"_s, Failed, u"zk3:2181 did not respond within 3 s"_s,
-                                    u"The quorum holds with two of three"_s}}),
+            {zookeeperTask(u"zk1"_s, {{u"Role"_s, Passed, u"ZooKeeper 3.4.6, leader"_s}}),
+             zookeeperTask(u"zk2"_s, {{u"Role"_s, Passed, u"ZooKeeper 3.4.6, follower"_s}}),
+             zookeeperTask(u"zk3"_s,
+                           {{u"Server"_s, Failed, u"zk3:2181 did not respond within 3 s"_s,
+                             u"The quorum holds with two of three"_s}}),
              fakeProbeTask(u"hbase"_s, u"master:60000"_s, u"eventStore/hbaseMaster"_s,
                            {{u"Version"_s, Passed, u"HBase 1.1.2"_s},
                             {u"Master"_s, Passed, u"The active master is master:60000"_s}}),
              fakeProbeTask(u"hdfs"_s, u"master:9000"_s, u"eventStore/hdfs"_s,
                            {{u"Safe mode"_s, Warned, u"master:9000 is in safe mode"_s,
                              u"Start DAS when it has left"_s}})});
-        window.test();
-        const QStringList texts = window.texts();
+        fixture.runConnectionTest();
+        const QStringList texts = fixture.resultTexts();
         for (const QString &text :
              {u"zk1:2181: ZooKeeper 3.4.6, leader"_s, u"zk3:2181 did not respond within 3 s"_s,
               u"The quorum holds with two of three"_s,
               u"HBase 1.1.2; The active master is master:60000"_s,
               u"master:9000 is in safe mode"_s})
             QVERIFY2(texts.contains(text), qPrintable(text + u" in "_s + texts.join(u'|')));
-        QCOMPARE(window.driver.reason(), u"1 error, 1 warning (you can continue)"_s);
-        window.driver.saveScreenshot(u"event-store-tested"_s);
+        QCOMPARE(fixture.driver.reason(), u"1 error, 1 warning (you can continue)"_s);
+        fixture.driver.saveScreenshot(u"event-store-tested"_s);
     }
 
     void mysql_event_store_hides_the_test_button()
     {
-        Window window(u"event-store"_s, {mysqlTask(mysqlScript())});
-        QVERIFY(window.driver.find(kButton)->isVisible());
-        window.driver.click(u"databaseRadio"_s);
-        QVERIFY(!window.driver.find(kButton)->isVisible());
-        window.page()->testConnections();
-        QCOMPARE(ConnectionTests::of(window.driver.session()).counts().runningCount, 0);
+        PanelFixture fixture(u"event-store"_s, {mysqlTask(sampleMysqlResults())});
+        QVERIFY(fixture.driver.find(kTestButtonName)->isVisible());
+        fixture.driver.click(u"databaseRadio"_s);
+        QVERIFY(!fixture.driver.find(kTestButtonName)->isVisible());
+        fixture.page()->testConnections();
+        QCOMPARE(ConnectionTests::of(fixture.driver.session()).counts().runningCount, 0);
     }
 
     void results_are_scrolled_into_view()
     {
-        Window window(
+        PanelFixture fixture(
             u"deployment-synchronizer"_s,
             {fakeProbeTask(u"svn"_s, u"http://svn.example.com/svn"_s, u"deploymentSync/url"_s,
                            {{u"Server"_s, Passed, u"svn.example.com:80 answers"_s},
@@ -456,12 +466,12 @@ private slots:
                             {u"Committing"_s, Failed, u"das may not commit"_s,
                              u"Give the account write access"_s},
                             {u"Version"_s, Skipped, u"Needs the right to commit"_s}})});
-        window.driver.wizard().resize(1024, 700);
-        window.driver.find(kButton)->setFocus();
-        window.test();
-        const QWidget *results = window.driver.find(u"testConnectionResults"_s);
+        fixture.driver.wizard().resize(1024, 700);
+        fixture.driver.find(kTestButtonName)->setFocus();
+        fixture.runConnectionTest();
+        const QWidget *results = fixture.driver.find(u"testConnectionResults"_s);
         QTRY_COMPARE(results->visibleRegion().boundingRect(), results->rect());
-        window.driver.saveScreenshot(u"synchronizer-tested"_s);
+        fixture.driver.saveScreenshot(u"synchronizer-tested"_s);
     }
 };
 

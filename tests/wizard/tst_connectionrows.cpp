@@ -19,18 +19,20 @@ constexpr auto Warned = ProbeStatus::Warned;
 constexpr auto Failed = ProbeStatus::Failed;
 constexpr auto Skipped = ProbeStatus::Skipped;
 
-ProbeTask mysqlTask(const QList<FakeCheckResult> &script)
+ProbeTask mysqlTask(const QList<FakeCheckResult> &checkResults)
 {
-    return fakeProbeTask(u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s, script);
+    return fakeProbeTask(u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
+                         checkResults);
 }
 
-ProbeTask memberTask(const QString &host, const QList<FakeCheckResult> &script)
+ProbeTask zookeeperTask(const QString &host, const QList<FakeCheckResult> &checkResults)
 {
     return fakeProbeTask(u"zookeeper"_s, host + u":2181"_s, u"eventStore/zookeeperQuorum"_s,
-                         script);
+                         checkResults);
 }
 
-ConnectionTest testOf(const ProbeTask &task, TestState state, const QList<ProbeStatus> &statuses)
+ConnectionTest createConnectionTest(const ProbeTask &task, TestState state,
+                                    const QList<ProbeStatus> &statuses)
 {
     ConnectionTest test{task, state, false, {}};
     for (qsizetype i = 0; i < statuses.size(); ++i) {
@@ -46,7 +48,7 @@ ConnectionTest testOf(const ProbeTask &task, TestState state, const QList<ProbeS
     return test;
 }
 
-QString lineOf(const ConnectionRow &row)
+QString formatRow(const ConnectionRow &row)
 {
     return QStringList{row.icon, row.statusText, row.title, row.text}.join(u'|');
 }
@@ -82,16 +84,16 @@ private slots:
         QFETCH(const TestState, state);
         QFETCH(const QList<ProbeStatus>, statuses);
         QStringList lines;
-        for (const ConnectionRow &row :
-             rowsPerCheck({testOf(mysqlTask({{u"A"_s}, {u"B"_s}, {u"C"_s}}), state, statuses)}))
-            lines.append(lineOf(row));
+        for (const ConnectionRow &row : rowsPerCheck({createConnectionTest(
+                 mysqlTask({{u"A"_s}, {u"B"_s}, {u"C"_s}}), state, statuses)}))
+            lines.append(formatRow(row));
         QTEST(lines, "rows");
     }
 
     void rows_of_a_stale_test_are_marked_outdated()
     {
-        ConnectionTest test =
-            testOf(mysqlTask({{u"A"_s}, {u"Connections"_s}}), TestState::Done, {Passed, Failed});
+        ConnectionTest test = createConnectionTest(mysqlTask({{u"A"_s}, {u"Connections"_s}}),
+                                                   TestState::Done, {Passed, Failed});
         test.reports[1].facts = {{u"advised"_s, 2200}};
         QCOMPARE(rowsPerCheck({test})[1].fixLabel, u"Copy setting"_s);
         test.isStale = true;
@@ -105,19 +107,20 @@ private slots:
 
     void target_has_a_row_for_each_problem()
     {
-        const ProbeTask task = memberTask(u"zk1"_s, {{u"A"_s}, {u"B"_s}, {u"C"_s}});
-        const auto lines = [&task](TestState state, const QList<ProbeStatus> &statuses) {
-            QStringList found;
-            for (const ConnectionRow &row : rowsGroupedByServer({testOf(task, state, statuses)}, 9))
-                found.append(lineOf(row));
-            return found;
+        const ProbeTask task = zookeeperTask(u"zk1"_s, {{u"A"_s}, {u"B"_s}, {u"C"_s}});
+        const auto rowsForState = [&task](TestState state, const QList<ProbeStatus> &statuses) {
+            QStringList formattedRows;
+            for (const ConnectionRow &row :
+                 rowsGroupedByServer({createConnectionTest(task, state, statuses)}, 9))
+                formattedRows.append(formatRow(row));
+            return formattedRows;
         };
-        QCOMPARE(lines(TestState::Done, {Passed, Passed, Skipped}),
+        QCOMPARE(rowsForState(TestState::Done, {Passed, Passed, Skipped}),
                  QStringList{u"ok|passed|ZooKeeper|zk1:2181: found 0; found 1"_s});
-        QCOMPARE(lines(TestState::Done, {Passed, Warned, Failed}),
+        QCOMPARE(rowsForState(TestState::Done, {Passed, Warned, Failed}),
                  (QStringList{u"warning|warning|ZooKeeper|zk1:2181: found 1"_s,
                               u"error|failed|ZooKeeper|zk1:2181: found 2"_s}));
-        QCOMPARE(lines(TestState::Running, {Passed}),
+        QCOMPARE(rowsForState(TestState::Running, {Passed}),
                  QStringList{u"running|testing|ZooKeeper|zk1:2181, testing"_s});
     }
 
@@ -142,8 +145,8 @@ private slots:
         QFETCH(const int, failing);
         QList<ConnectionTest> tests;
         for (int i = 0; i < 20; ++i)
-            tests.append(testOf(memberTask(u"h%1"_s.arg(i), {{u"A"_s}}), TestState::Done,
-                                {i < failing ? Failed : Passed}));
+            tests.append(createConnectionTest(zookeeperTask(u"h%1"_s.arg(i), {{u"A"_s}}),
+                                              TestState::Done, {i < failing ? Failed : Passed}));
         QStringList texts;
         for (const ConnectionRow &row : rowsGroupedByServer(tests, 4))
             texts.append(row.text);
@@ -152,7 +155,8 @@ private slots:
 
     void database_that_the_user_may_not_create_is_not_offered()
     {
-        ConnectionTest test = testOf(mysqlTask({{u"Databases"_s}}), TestState::Done, {Failed});
+        ConnectionTest test =
+            createConnectionTest(mysqlTask({{u"Databases"_s}}), TestState::Done, {Failed});
         test.reports[0].facts = {{u"missing"_s, QJsonArray{u"a"_s, u"b"_s}},
                                  {u"notCreatable"_s, QJsonArray{u"b"_s}}};
         QCOMPARE(rowsPerCheck({test})[0].databases, QStringList{u"a"_s});

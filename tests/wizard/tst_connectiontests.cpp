@@ -17,30 +17,32 @@ using test::ResultSemaphore;
 
 namespace {
 
-/// A session whose MySQL server and two ZooKeepers are scripts.
-struct Scene {
-    Scene()
+/// A session with simulated connection tests for one MySQL server and two ZooKeeper servers.
+struct SessionFixture {
+    SessionFixture()
     {
-        readScript();
+        installFakeTasks();
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
         plan.eventStore.zookeeperQuorum = {u"zk1"_s, u"zk2"_s};
         session.start(plan);
         session.setSecrets({{kDatabasePasswordName, u"s3cret"_s}});
     }
 
-    /// Lets the MySQL task make so many checks, then wait.
-    void useGate(int permits)
+    /// Lets the MySQL test run `permits` checks, and then blocks it until the semaphore is
+    /// released.
+    void pauseAfterChecks(int permits)
     {
-        gate = std::make_shared<QSemaphore>(permits);
-        readScript();
+        resultSemaphore = std::make_shared<QSemaphore>(permits);
+        installFakeTasks();
     }
-    void readScript()
+    void installFakeTasks()
     {
         tests().setTaskFactory([this](const ProbeInput &input) {
             QList<ProbeTask> tasks{
                 fakeProbeTask(u"databases"_s, input.plan.connection().host + u":3306"_s,
                               u"connections/main/host"_s,
-                              {{u"Server"_s, ProbeStatus::Passed}, {u"Sign-in"_s, signIn}}, gate)};
+                              {{u"Server"_s, ProbeStatus::Passed}, {u"Sign-in"_s, signInStatus}},
+                              resultSemaphore)};
             for (const QString &host : input.plan.eventStore.zookeeperQuorum)
                 tasks.append(fakeProbeTask(u"zookeeper"_s, host + u":2181"_s,
                                            u"eventStore/zookeeperQuorum"_s,
@@ -51,15 +53,15 @@ struct Scene {
 
     ConnectionTests &tests() { return ConnectionTests::of(session); }
     ConnectionTestCounts counts(const QStringList &probes = {}) { return tests().counts(probes); }
-    /// Tests and waits for the end.
-    void test(const QStringList &probes = {})
+    /// Starts the given connection tests and waits until they have finished.
+    void runTests(const QStringList &probes = {})
     {
         tests().start(probes);
         QTRY_COMPARE(counts().runningCount, 0);
     }
 
-    ResultSemaphore gate;
-    ProbeStatus signIn = ProbeStatus::Passed;
+    ResultSemaphore resultSemaphore;
+    ProbeStatus signInStatus = ProbeStatus::Passed;
     PlanSession session;
 };
 
@@ -71,48 +73,49 @@ class TestConnectionTests : public QObject {
 private slots:
     void new_targets_count_as_not_tested()
     {
-        Scene scene;
-        QCOMPARE(scene.counts().targetCount, 3);
-        QCOMPARE(scene.counts().notPassedCount, 3);
-        QCOMPARE(scene.counts().failedCount, 0);
-        QVERIFY(!scene.counts().lastTestEndedAt.isValid());
-        QVERIFY(scene.tests().reports().isEmpty());
+        SessionFixture fixture;
+        QCOMPARE(fixture.counts().targetCount, 3);
+        QCOMPARE(fixture.counts().notPassedCount, 3);
+        QCOMPARE(fixture.counts().failedCount, 0);
+        QVERIFY(!fixture.counts().lastTestEndedAt.isValid());
+        QVERIFY(fixture.tests().reports().isEmpty());
     }
 
     void reports_are_in_target_order()
     {
-        Scene scene;
-        scene.test();
-        const QList<ProbeReport> reports = scene.tests().reports();
+        SessionFixture fixture;
+        fixture.runTests();
+        const QList<ProbeReport> reports = fixture.tests().reports();
         QCOMPARE(reports.size(), 4);
         QCOMPARE(reports[0].title, u"Server"_s);
         QCOMPARE(reports[1].title, u"Sign-in"_s);
         QCOMPARE(reports[3].target, u"zk2:2181"_s);
-        QCOMPARE(scene.counts().notPassedCount, 0);
-        QVERIFY(scene.counts().lastTestEndedAt.isValid());
+        QCOMPARE(fixture.counts().notPassedCount, 0);
+        QVERIFY(fixture.counts().lastTestEndedAt.isValid());
     }
 
     void results_arrive_while_the_test_runs()
     {
-        Scene scene;
-        scene.useGate(1);
-        QSignalSpy changed(&scene.tests(), &ConnectionTests::changed);
-        scene.tests().start({u"databases"_s});
-        QTRY_COMPARE(scene.tests().tests({u"databases"_s}).first().reports.size(), 1);
-        QCOMPARE(scene.counts().runningCount, 1);
-        QVERIFY(scene.tests().reports().isEmpty()); // proves nothing yet
-        QTRY_COMPARE_GE(changed.size(), 2);
-        scene.gate->release();
-        QTRY_COMPARE(scene.counts().runningCount, 0);
-        QCOMPARE(scene.tests().reports().size(), 2);
+        SessionFixture fixture;
+        fixture.pauseAfterChecks(1);
+        QSignalSpy changedSpy(&fixture.tests(), &ConnectionTests::changed);
+        fixture.tests().start({u"databases"_s});
+        QTRY_COMPARE(fixture.tests().tests({u"databases"_s}).first().reports.size(), 1);
+        QCOMPARE(fixture.counts().runningCount, 1);
+        // Reports of a test that is still running are not published.
+        QVERIFY(fixture.tests().reports().isEmpty());
+        QTRY_COMPARE_GE(changedSpy.size(), 2);
+        fixture.resultSemaphore->release();
+        QTRY_COMPARE(fixture.counts().runningCount, 0);
+        QCOMPARE(fixture.tests().reports().size(), 2);
     }
 
     void only_the_requested_probes_run()
     {
-        Scene scene;
-        scene.test({u"zookeeper"_s});
-        QCOMPARE(scene.counts({u"zookeeper"_s}).notPassedCount, 0);
-        QCOMPARE(scene.counts({u"databases"_s}).notPassedCount, 1);
+        SessionFixture fixture;
+        fixture.runTests({u"zookeeper"_s});
+        QCOMPARE(fixture.counts({u"zookeeper"_s}).notPassedCount, 0);
+        QCOMPARE(fixture.counts({u"databases"_s}).notPassedCount, 1);
     }
 
     void counts_follow_the_report_status_data()
@@ -128,131 +131,138 @@ private slots:
     void counts_follow_the_report_status()
     {
         QFETCH(const ProbeStatus, status);
-        Scene scene;
-        scene.signIn = status;
-        scene.readScript();
-        scene.test({u"databases"_s});
-        QTEST(scene.counts({u"databases"_s}).notPassedCount, "notProved");
-        QTEST(scene.counts({u"databases"_s}).failedCount, "failed");
-        QTEST(scene.counts({u"databases"_s}).warnedCount, "warned");
+        SessionFixture fixture;
+        fixture.signInStatus = status;
+        fixture.installFakeTasks();
+        fixture.runTests({u"databases"_s});
+        QTEST(fixture.counts({u"databases"_s}).notPassedCount, "notProved");
+        QTEST(fixture.counts({u"databases"_s}).failedCount, "failed");
+        QTEST(fixture.counts({u"databases"_s}).warnedCount, "warned");
     }
 
     void changing_an_input_makes_its_test_stale_data()
     {
         using Change = std::function<void(PlanSession &)>;
-        const auto plan = [](const PlanSession::PlanEdit &change) {
+        const auto changePlan = [](const PlanSession::PlanEdit &change) {
             return Change([change](PlanSession &session) { session.update(u"change"_s, change); });
         };
         QTest::addColumn<Change>("change");
         QTest::addColumn<bool>("mysql");
         QTest::addColumn<bool>("zookeeper");
-        QTest::newRow("the host") << plan([](ClusterPlan &p) { p.connection().host = u"db2"_s; })
-                                  << true << false;
-        QTest::newRow("a database")
-            << plan([](ClusterPlan &p) { p.nodes[0].database = u"other"_s; }) << true << false;
-        QTest::newRow("the password") << Change([](PlanSession &s) {
-            s.setSecrets({{kDatabasePasswordName, u"other"_s}});
+        QTest::newRow("the host") << changePlan([](ClusterPlan &editedPlan) {
+            editedPlan.connection().host = u"db2"_s;
         }) << true << false;
-        QTest::newRow("the quorum")
-            << plan([](ClusterPlan &p) { p.eventStore.zookeeperPort = 2182; }) << false << true;
+        QTest::newRow("a database") << changePlan([](ClusterPlan &editedPlan) {
+            editedPlan.nodes[0].database = u"other"_s;
+        }) << true << false;
+        QTest::newRow("the password") << Change([](PlanSession &editedSession) {
+            editedSession.setSecrets({{kDatabasePasswordName, u"other"_s}});
+        }) << true << false;
+        QTest::newRow("the quorum") << changePlan([](ClusterPlan &editedPlan) {
+            editedPlan.eventStore.zookeeperPort = 2182;
+        }) << false << true;
         QTest::newRow("the cluster's domain")
-            << plan([](ClusterPlan &p) { p.cluster.domain = u"other"_s; }) << false << false;
+            << changePlan([](ClusterPlan &editedPlan) { editedPlan.cluster.domain = u"other"_s; })
+            << false << false;
         QTest::newRow("the folder of a node")
-            << plan([](ClusterPlan &p) { p.nodes[0].home = u"/opt/x"_s; }) << false << false;
+            << changePlan([](ClusterPlan &editedPlan) { editedPlan.nodes[0].home = u"/opt/x"_s; })
+            << false << false;
     }
     void changing_an_input_makes_its_test_stale()
     {
         QFETCH(const std::function<void(PlanSession &)>, change);
-        Scene scene;
-        scene.test();
-        change(scene.session);
-        QTEST(scene.counts({u"databases"_s}).isStale, "mysql");
-        QTEST(scene.counts({u"zookeeper"_s}).isStale, "zookeeper");
-        const int expected = (scene.counts({u"databases"_s}).isStale ? 1 : 0) +
-                             (scene.counts({u"zookeeper"_s}).isStale ? 2 : 0);
-        QCOMPARE(scene.counts().notPassedCount, expected);
+        SessionFixture fixture;
+        fixture.runTests();
+        change(fixture.session);
+        QTEST(fixture.counts({u"databases"_s}).isStale, "mysql");
+        QTEST(fixture.counts({u"zookeeper"_s}).isStale, "zookeeper");
+        const int expectedNotPassedCount = (fixture.counts({u"databases"_s}).isStale ? 1 : 0) +
+                                           (fixture.counts({u"zookeeper"_s}).isStale ? 2 : 0);
+        QCOMPARE(fixture.counts().notPassedCount, expectedNotPassedCount);
     }
 
     void undo_makes_a_stale_test_valid_again()
     {
-        Scene scene;
-        scene.test();
-        scene.session.update(u"change"_s, [](ClusterPlan &p) { p.connection().host = u"db2"_s; });
-        QVERIFY(scene.counts().isStale);
-        QCOMPARE(scene.tests().tests({u"databases"_s}).first().reports.size(), 2);
-        scene.session.undoStack().undo();
-        QVERIFY(!scene.counts().isStale);
-        QCOMPARE(scene.counts().notPassedCount, 0);
+        SessionFixture fixture;
+        fixture.runTests();
+        fixture.session.update(
+            u"change"_s, [](ClusterPlan &editedPlan) { editedPlan.connection().host = u"db2"_s; });
+        QVERIFY(fixture.counts().isStale);
+        QCOMPARE(fixture.tests().tests({u"databases"_s}).first().reports.size(), 2);
+        fixture.session.undoStack().undo();
+        QVERIFY(!fixture.counts().isStale);
+        QCOMPARE(fixture.counts().notPassedCount, 0);
     }
 
     void host_name_test_counts_only_after_it_fails()
     {
-        Scene scene;
-        scene.tests().setTaskFactory([](const ProbeInput &) {
+        SessionFixture fixture;
+        fixture.tests().setTaskFactory([](const ProbeInput &) {
             return QList<ProbeTask>{
                 fakeProbeTask(u"hosts"_s, u"a"_s, u"nodes/0/ip"_s, {{u"Name"_s}}),
                 fakeProbeTask(u"hosts"_s, u"b"_s, u"nodes/1/ip"_s,
                               {{u"Name"_s, ProbeStatus::Failed}})};
         });
-        QCOMPARE(scene.counts().notPassedCount, 0);
-        scene.test();
-        QCOMPARE(scene.counts().notPassedCount, 1);
+        QCOMPARE(fixture.counts().notPassedCount, 0);
+        fixture.runTests();
+        QCOMPARE(fixture.counts().notPassedCount, 1);
     }
 
     void every_test_run_creates_new_tasks()
     {
-        Scene scene;
-        int made = 0;
-        scene.tests().setTaskFactory([&made](const ProbeInput &) {
-            ++made;
+        SessionFixture fixture;
+        int factoryCallCount = 0;
+        fixture.tests().setTaskFactory([&factoryCallCount](const ProbeInput &) {
+            ++factoryCallCount;
             return QList<ProbeTask>{
                 fakeProbeTask(u"hosts"_s, u"a"_s, u"nodes/0/ip"_s, {{u"Name"_s}})};
         });
-        scene.test();
-        const int before = made;
-        scene.test();
-        QCOMPARE(made, before + 1);
+        fixture.runTests();
+        const int callCountBefore = factoryCallCount;
+        fixture.runTests();
+        QCOMPARE(factoryCallCount, callCountBefore + 1);
     }
 
     void targets_removed_from_the_plan_are_dropped()
     {
-        Scene scene;
-        scene.test();
-        scene.session.update(u"change"_s,
-                             [](ClusterPlan &p) { p.eventStore.zookeeperQuorum.clear(); });
-        QTRY_COMPARE(scene.counts().targetCount, 1);
-        QCOMPARE(scene.counts().notPassedCount, 0);
+        SessionFixture fixture;
+        fixture.runTests();
+        fixture.session.update(u"change"_s, [](ClusterPlan &editedPlan) {
+            editedPlan.eventStore.zookeeperQuorum.clear();
+        });
+        QTRY_COMPARE(fixture.counts().targetCount, 1);
+        QCOMPARE(fixture.counts().notPassedCount, 0);
     }
 
     void starting_another_plan_clears_the_results()
     {
-        Scene scene;
-        scene.test();
-        scene.session.start(scene.session.plan());
-        QVERIFY(!scene.counts().lastTestEndedAt.isValid());
-        QCOMPARE(scene.counts().notPassedCount, 3);
+        SessionFixture fixture;
+        fixture.runTests();
+        fixture.session.start(fixture.session.plan());
+        QVERIFY(!fixture.counts().lastTestEndedAt.isValid());
+        QCOMPARE(fixture.counts().notPassedCount, 3);
     }
 
     void probe_does_not_start_without_its_password()
     {
-        Scene scene;
-        scene.session.setSecrets({});
-        QCOMPARE(scene.tests().missingPasswordNames(), QStringList{u"mysql.password"_s});
-        scene.test();
-        QCOMPARE(scene.counts({u"databases"_s}).notPassedCount, 1);
-        QVERIFY(!scene.counts({u"databases"_s}).lastTestEndedAt.isValid());
-        QCOMPARE(scene.counts({u"zookeeper"_s}).notPassedCount, 0);
+        SessionFixture fixture;
+        fixture.session.setSecrets({});
+        QCOMPARE(fixture.tests().missingPasswordNames(), QStringList{u"mysql.password"_s});
+        fixture.runTests();
+        QCOMPARE(fixture.counts({u"databases"_s}).notPassedCount, 1);
+        QVERIFY(!fixture.counts({u"databases"_s}).lastTestEndedAt.isValid());
+        QCOMPARE(fixture.counts({u"zookeeper"_s}).notPassedCount, 0);
     }
 
     void stop_keeps_the_reports_so_far()
     {
-        Scene scene;
-        scene.useGate(1);
-        scene.tests().start({u"databases"_s});
-        QTRY_COMPARE(scene.tests().tests({u"databases"_s}).first().reports.size(), 1);
-        scene.tests().stop();
-        QCOMPARE(scene.counts().runningCount, 0);
-        const ConnectionTest test = scene.tests().tests({u"databases"_s}).first();
+        SessionFixture fixture;
+        fixture.pauseAfterChecks(1);
+        fixture.tests().start({u"databases"_s});
+        QTRY_COMPARE(fixture.tests().tests({u"databases"_s}).first().reports.size(), 1);
+        fixture.tests().stop();
+        QCOMPARE(fixture.counts().runningCount, 0);
+        const ConnectionTest test = fixture.tests().tests({u"databases"_s}).first();
         QVERIFY(test.state == TestState::Stopped);
         QCOMPARE(test.reports.size(), 1);
         QVERIFY(!test.hasPassed());
@@ -260,24 +270,25 @@ private slots:
 
     void start_restarts_a_running_test_only_if_its_input_changed()
     {
-        Scene scene;
-        scene.useGate(1);
-        scene.tests().start({u"databases"_s});
-        const auto reports = [&scene] {
-            return scene.tests().tests({u"databases"_s}).first().reports.size();
+        SessionFixture fixture;
+        fixture.pauseAfterChecks(1);
+        fixture.tests().start({u"databases"_s});
+        const auto reportCount = [&fixture] {
+            return fixture.tests().tests({u"databases"_s}).first().reports.size();
         };
-        QTRY_COMPARE(reports(), 1);
-        scene.tests().start({u"databases"_s});
-        QCOMPARE(reports(), 1);
-        scene.session.update(u"change"_s, [](ClusterPlan &p) { p.connection().host = u"db2"_s; });
-        scene.tests().start({u"databases"_s});
-        QCOMPARE(reports(), 0);
-        QVERIFY(!scene.counts().isStale);
+        QTRY_COMPARE(reportCount(), 1);
+        fixture.tests().start({u"databases"_s});
+        QCOMPARE(reportCount(), 1);
+        fixture.session.update(
+            u"change"_s, [](ClusterPlan &editedPlan) { editedPlan.connection().host = u"db2"_s; });
+        fixture.tests().start({u"databases"_s});
+        QCOMPARE(reportCount(), 0);
+        QVERIFY(!fixture.counts().isStale);
     }
 
     void session_is_destroyed_immediately_while_tests_run()
     {
-        QElapsedTimer clock;
+        QElapsedTimer timer;
         {
             PlanSession session;
             ConnectionTests &tests = ConnectionTests::of(session);
@@ -290,9 +301,9 @@ private slots:
             session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
             tests.start();
             QCOMPARE(tests.counts().runningCount, 20);
-            clock.start();
+            timer.start();
         }
-        QCOMPARE_LT(clock.elapsed(), 2000);
+        QCOMPARE_LT(timer.elapsed(), 2000);
     }
 };
 

@@ -22,23 +22,23 @@ using test::WizardDriver;
 
 namespace {
 
-/// Path below the folder and bytes of every file.
+/// Returns the content of every file below `folder`, by relative path.
 QMap<QString, QByteArray> readFilesBelow(const QString &folder)
 {
     QMap<QString, QByteArray> files;
-    QDirIterator found(folder, QDir::Files | QDir::Hidden, QDirIterator::Subdirectories);
-    while (found.hasNext()) {
-        QFile file(found.next());
+    QDirIterator iterator(folder, QDir::Files | QDir::Hidden, QDirIterator::Subdirectories);
+    while (iterator.hasNext()) {
+        QFile file(iterator.next());
         if (file.open(QIODevice::ReadOnly))
             files.insert(QDir(folder).relativeFilePath(file.fileName()), file.readAll());
     }
     return files;
 }
 
-/// A wizard with the sample plan and its pack, on Write.
-class SampleWizard {
+/// A wizard with the sample plan and its product pack, showing the Deploy page.
+class SampleWizardFixture {
 public:
-    SampleWizard()
+    SampleWizardFixture()
     {
         const test::CliRun run = test::runCliCommand({u"sample"_s, u"--out"_s, m_folder.path()});
         QCOMPARE(run.exitCode, 0);
@@ -50,7 +50,7 @@ public:
     QString path(const QString &name) const { return m_folder.filePath(name); }
     QString headline() { return driver.find<QLabel>(u"writeHeadline"_s)->text(); }
     DeployPage *page() { return qobject_cast<DeployPage *>(driver.wizard().page(u"write"_s)); }
-    void givePasswords()
+    void enterPasswords()
     {
         driver.fill(u"writeDatabasePasswordEdit"_s, u"mysql-pass"_s);
         driver.fill(u"writeSvnPasswordEdit"_s, u"svn-pass"_s);
@@ -63,13 +63,13 @@ public:
 
 class PaintCounter : public QObject {
 public:
-    int paints = 0;
+    int paintCount = 0;
 
 protected:
     bool eventFilter(QObject * /*watched*/, QEvent *event) override
     {
         if (event->type() == QEvent::Paint)
-            ++paints;
+            ++paintCount;
         return false;
     }
 };
@@ -82,156 +82,157 @@ class TestDeployPage : public QObject {
 private slots:
     void bundles_equal_those_from_the_command_line()
     {
-        SampleWizard sample;
+        SampleWizardFixture fixture;
         const QAbstractItemModelTester tester(
-            sample.driver.find<QTableView>(u"bundlesTable"_s)->model());
-        sample.driver.fill(u"writeFolderEdit"_s, sample.path(u"wizard"_s));
-        sample.givePasswords();
-        QTRY_VERIFY(sample.page()->isComplete());
-        sample.driver.saveScreenshot(u"write-ready"_s);
-        QVERIFY(!sample.page()->validatePage());
-        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 bundles created"_s,
+            fixture.driver.find<QTableView>(u"bundlesTable"_s)->model());
+        fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"wizard"_s));
+        fixture.enterPasswords();
+        QTRY_VERIFY(fixture.page()->isComplete());
+        fixture.driver.saveScreenshot(u"write-ready"_s);
+        QVERIFY(!fixture.page()->validatePage());
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles created"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        sample.driver.saveScreenshot(u"write-done"_s);
-        QVERIFY(sample.page()->validatePage());
+        fixture.driver.saveScreenshot(u"write-done"_s);
+        QVERIFY(fixture.page()->validatePage());
 
-        QFile secrets(sample.path(u"secrets.json"_s));
+        QFile secrets(fixture.path(u"secrets.json"_s));
         QVERIFY(secrets.open(QIODevice::WriteOnly));
         secrets.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner);
         secrets.write(R"({"mysql.password":"mysql-pass","svn.password":"svn-pass"})");
         secrets.close();
         const test::CliRun run =
-            test::runCliCommand({u"bundle"_s, sample.plan, u"--out"_s, sample.path(u"cli"_s),
+            test::runCliCommand({u"bundle"_s, fixture.plan, u"--out"_s, fixture.path(u"cli"_s),
                                  u"--secrets"_s, secrets.fileName()});
         QVERIFY2(run.exitCode == 0, run.err.constData());
-        const QMap<QString, QByteArray> written = readFilesBelow(sample.path(u"wizard"_s));
-        QCOMPARE_GT(written.size(), 7);
-        QCOMPARE(written, readFilesBelow(sample.path(u"cli"_s)));
+        const QMap<QString, QByteArray> wizardFiles = readFilesBelow(fixture.path(u"wizard"_s));
+        QCOMPARE_GT(wizardFiles.size(), 7);
+        QCOMPARE(wizardFiles, readFilesBelow(fixture.path(u"cli"_s)));
     }
 
-    void whole_packs_equal_those_from_the_command_line()
+    void full_bundles_equal_those_from_the_command_line()
     {
-        SampleWizard sample;
-        sample.driver.fill(u"writeFolderEdit"_s, sample.path(u"wizard"_s));
-        sample.givePasswords();
-        sample.driver.find<QCheckBox>(u"wholePacksCheck"_s)->click();
-        QTRY_VERIFY(sample.page()->isComplete());
-        sample.page()->validatePage();
-        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 bundles created"_s,
+        SampleWizardFixture fixture;
+        fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"wizard"_s));
+        fixture.enterPasswords();
+        fixture.driver.find<QCheckBox>(u"wholePacksCheck"_s)->click();
+        QTRY_VERIFY(fixture.page()->isComplete());
+        fixture.page()->validatePage();
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles created"_s,
                                   test::kBackgroundWorkTimeoutMs);
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "mysql-pass");
         qputenv("DAS_SETUP_SVN_PASSWORD", "svn-pass");
         const test::CliRun run = test::runCliCommand(
-            {u"bundle"_s, sample.plan, u"--out"_s, sample.path(u"cli"_s), u"--full"_s});
+            {u"bundle"_s, fixture.plan, u"--out"_s, fixture.path(u"cli"_s), u"--full"_s});
         qunsetenv("DAS_SETUP_MYSQL_PASSWORD");
         qunsetenv("DAS_SETUP_SVN_PASSWORD");
         QVERIFY2(run.exitCode == 0, run.err.constData());
-        QCOMPARE(readFilesBelow(sample.path(u"wizard"_s)), readFilesBelow(sample.path(u"cli"_s)));
+        QCOMPARE(readFilesBelow(fixture.path(u"wizard"_s)), readFilesBelow(fixture.path(u"cli"_s)));
     }
 
-    void whole_packs_need_a_zip_as_source()
+    void full_bundles_need_a_zip_as_source()
     {
-        SampleWizard sample;
-        auto *whole = sample.driver.find<QCheckBox>(u"wholePacksCheck"_s);
-        QVERIFY(whole->isEnabled());
-        sample.driver.session().update(
-            u"source"_s, [&](ClusterPlan &plan) { plan.source = sample.m_folder.path(); });
-        QTRY_VERIFY(!whole->isEnabled());
-        QVERIFY(whole->text().contains(u"requires the pack's zip"_s));
+        SampleWizardFixture fixture;
+        auto *wholePacksBox = fixture.driver.find<QCheckBox>(u"wholePacksCheck"_s);
+        QVERIFY(wholePacksBox->isEnabled());
+        fixture.driver.session().update(
+            u"source"_s, [&](ClusterPlan &plan) { plan.source = fixture.m_folder.path(); });
+        QTRY_VERIFY(!wholePacksBox->isEnabled());
+        QVERIFY(wholePacksBox->text().contains(u"requires the pack's zip"_s));
     }
 
     void files_of_another_plan_are_replaced_only_after_confirmation()
     {
         const QString privateFile = u"receiver1.zip"_s;
-        SampleWizard sample;
-        const QString out = sample.path(u"out"_s);
-        ClusterPlan plan = sample.driver.session().plan();
-        plan.source = sample.driver.session().resolvePath(plan.source);
+        SampleWizardFixture fixture;
+        const QString outputFolder = fixture.path(u"out"_s);
+        ClusterPlan plan = fixture.driver.session().plan();
+        plan.source = fixture.driver.session().resolvePath(plan.source);
         plan.security = {}; // The test replaces all secrets, including the generated ones.
-        sample.driver.fill(u"writeFolderEdit"_s, out);
-        const auto create = [&](const QString &password) {
-            sample.driver.session().setSecrets(
+        fixture.driver.fill(u"writeFolderEdit"_s, outputFolder);
+        const auto createBundles = [&](const QString &password) {
+            fixture.driver.session().setSecrets(
                 {{kDatabasePasswordName, password}, {kSvnPasswordName, password}});
-            QTRY_VERIFY(sample.page()->isComplete());
-            QVERIFY(!sample.page()->validatePage());
-            QTRY_VERIFY_WITH_TIMEOUT(!sample.page()->blocksNavigation(),
+            QTRY_VERIFY(fixture.page()->isComplete());
+            QVERIFY(!fixture.page()->validatePage());
+            QTRY_VERIFY_WITH_TIMEOUT(!fixture.page()->blocksNavigation(),
                                      test::kBackgroundWorkTimeoutMs);
         };
-        const QStringList &questions = sample.driver.dialogs().confirmations;
+        const QStringList &questions = fixture.driver.dialogs().confirmations;
 
-        sample.driver.session().start(plan, true);
-        create(u"first"_s);
-        create(u"corrected"_s);
+        fixture.driver.session().start(plan, true);
+        createBundles(u"first"_s);
+        createBundles(u"corrected"_s);
         QCOMPARE(questions.size(), 0);
-        QFile file(out + u'/' + privateFile);
+        QFile file(outputFolder + u'/' + privateFile);
         QVERIFY(file.open(QIODevice::Append) && file.write("# first\n") > 0);
         file.close();
-        const QMap<QString, QByteArray> first = readFilesBelow(out);
+        const QMap<QString, QByteArray> firstFiles = readFilesBelow(outputFolder);
 
-        sample.driver.session().start(plan, true); // Another new plan for the same hosts.
-        sample.driver.dialogs().shouldAcceptQuestions = false;
-        create(u"second"_s);
+        fixture.driver.session().start(plan, true); // Start another new plan for the same hosts.
+        fixture.driver.dialogs().shouldAcceptQuestions = false;
+        createBundles(u"second"_s);
         QCOMPARE(questions.size(), 1);
-        QCOMPARE(readFilesBelow(out), first);
+        QCOMPARE(readFilesBelow(outputFolder), firstFiles);
 
-        sample.driver.dialogs().shouldAcceptQuestions = true;
-        create(u"second"_s);
-        const QMap<QString, QByteArray> second = readFilesBelow(out);
-        QVERIFY(second[privateFile] != first[privateFile]);
-        QCOMPARE(second[privateFile + u'~'], first[privateFile]);
+        fixture.driver.dialogs().shouldAcceptQuestions = true;
+        createBundles(u"second"_s);
+        const QMap<QString, QByteArray> secondFiles = readFilesBelow(outputFolder);
+        QVERIFY(secondFiles[privateFile] != firstFiles[privateFile]);
+        QCOMPARE(secondFiles[privateFile + u'~'], firstFiles[privateFile]);
     }
 
     void bundle_of_unknown_origin_is_replaced_only_after_confirmation()
     {
-        SampleWizard sample;
-        QVERIFY(QFile::copy(sample.plan, sample.path(u"receiver1.zip"_s)));
-        sample.driver.fill(u"writeFolderEdit"_s, sample.m_folder.path());
-        sample.givePasswords();
-        QTRY_VERIFY(sample.page()->isComplete());
-        sample.page()->validatePage();
-        QCOMPARE(sample.driver.dialogs().confirmations.size(), 1);
-        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 bundles created"_s,
+        SampleWizardFixture fixture;
+        QVERIFY(QFile::copy(fixture.plan, fixture.path(u"receiver1.zip"_s)));
+        fixture.driver.fill(u"writeFolderEdit"_s, fixture.m_folder.path());
+        fixture.enterPasswords();
+        QTRY_VERIFY(fixture.page()->isComplete());
+        fixture.page()->validatePage();
+        QCOMPARE(fixture.driver.dialogs().confirmations.size(), 1);
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles created"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        QVERIFY(QFileInfo::exists(sample.path(u"receiver1.zip~"_s)));
+        QVERIFY(QFileInfo::exists(fixture.path(u"receiver1.zip~"_s)));
     }
 
     void missing_passwords_are_requested()
     {
-        SampleWizard sample;
-        sample.driver.fill(u"writeFolderEdit"_s, sample.path(u"out"_s));
-        QTRY_VERIFY(sample.driver.find(u"writeDatabasePasswordEdit"_s)->isVisible());
-        QVERIFY(!sample.driver.isNextEnabled());
-        QVERIFY(sample.driver.reason().contains(u"Enter the MySQL"_s));
-        QVERIFY(!sample.page()->validatePage());
-        QVERIFY(!QFileInfo::exists(sample.path(u"out"_s)));
-        sample.givePasswords();
-        QTRY_VERIFY(sample.page()->isComplete());
-        QVERIFY(sample.driver.find(u"writeDatabasePasswordEdit"_s)->isVisible());
+        SampleWizardFixture fixture;
+        fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"out"_s));
+        QTRY_VERIFY(fixture.driver.find(u"writeDatabasePasswordEdit"_s)->isVisible());
+        QVERIFY(!fixture.driver.isNextEnabled());
+        QVERIFY(fixture.driver.reason().contains(u"Enter the MySQL"_s));
+        QVERIFY(!fixture.page()->validatePage());
+        QVERIFY(!QFileInfo::exists(fixture.path(u"out"_s)));
+        fixture.enterPasswords();
+        QTRY_VERIFY(fixture.page()->isComplete());
+        QVERIFY(fixture.driver.find(u"writeDatabasePasswordEdit"_s)->isVisible());
     }
 
     void failure_names_the_file_and_leaves_the_page_usable()
     {
-        SampleWizard sample;
-        QFile inTheWay(sample.path(u"file"_s));
-        QVERIFY(inTheWay.open(QIODevice::WriteOnly));
-        sample.driver.fill(u"writeFolderEdit"_s, sample.path(u"file/out"_s));
-        sample.givePasswords();
-        QTRY_VERIFY(sample.page()->isComplete());
-        sample.page()->validatePage();
-        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"The bundles were not created"_s,
+        SampleWizardFixture fixture;
+        QFile blockingFile(fixture.path(u"file"_s));
+        QVERIFY(blockingFile.open(QIODevice::WriteOnly));
+        fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"file/out"_s));
+        fixture.enterPasswords();
+        QTRY_VERIFY(fixture.page()->isComplete());
+        fixture.page()->validatePage();
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"The bundles were not created"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        QVERIFY(sample.driver.find<QLabel>(u"writeDetail"_s)->text().contains(u"file/out"_s));
-        sample.driver.saveScreenshot(u"write-failed"_s);
-        sample.driver.fill(u"writeFolderEdit"_s, sample.path(u"out"_s));
-        QTRY_VERIFY(sample.page()->isComplete());
-        sample.page()->validatePage();
-        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 bundles created"_s,
+        QVERIFY(fixture.driver.find<QLabel>(u"writeDetail"_s)->text().contains(u"file/out"_s));
+        fixture.driver.saveScreenshot(u"write-failed"_s);
+        fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"out"_s));
+        QTRY_VERIFY(fixture.page()->isComplete());
+        fixture.page()->validatePage();
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles created"_s,
                                   test::kBackgroundWorkTimeoutMs);
     }
 
     void spinner_animates_while_a_bundle_is_packed()
     {
-        // A table of its own: the page sets its rows anew whenever it learns of something.
+        // The test uses a separate table, because the page resets its rows whenever its state
+        // changes.
         DeployModel model(u"Bundle"_s, {});
         model.setRows({{u"receiver1.zip"_s}, {u"receiver2.zip"_s}, {u"dashboard.zip"_s}});
         QTableView table;
@@ -242,72 +243,72 @@ private slots:
         QVERIFY(QTest::qWaitForWindowExposed(&table));
         PaintCounter counter;
         table.viewport()->installEventFilter(&counter);
-        QTRY_VERIFY(counter.paints >= 3);
+        QTRY_VERIFY(counter.paintCount >= 3);
     }
 
     void stopping_leaves_no_output_folder()
     {
-        SampleWizard sample;
-        sample.driver.fill(u"writeFolderEdit"_s, sample.path(u"out"_s));
-        sample.givePasswords();
-        QTRY_VERIFY(sample.page()->isComplete());
-        sample.page()->validatePage();
-        QVERIFY(sample.page()->blocksNavigation());
-        QTest::mouseClick(sample.page()->findChild<QWidget *>(u"stopWritingButton"_s),
+        SampleWizardFixture fixture;
+        fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"out"_s));
+        fixture.enterPasswords();
+        QTRY_VERIFY(fixture.page()->isComplete());
+        fixture.page()->validatePage();
+        QVERIFY(fixture.page()->blocksNavigation());
+        QTest::mouseClick(fixture.page()->findChild<QWidget *>(u"stopWritingButton"_s),
                           Qt::LeftButton);
-        QTRY_VERIFY(!sample.page()->blocksNavigation());
-        QCOMPARE(sample.headline(), u"Stopped. Nothing was created"_s);
-        QVERIFY(!QFileInfo::exists(sample.path(u"out"_s)));
-        QTRY_VERIFY(sample.page()->isComplete());
+        QTRY_VERIFY(!fixture.page()->blocksNavigation());
+        QCOMPARE(fixture.headline(), u"Stopped. Nothing was created"_s);
+        QVERIFY(!QFileInfo::exists(fixture.path(u"out"_s)));
+        QTRY_VERIFY(fixture.page()->isComplete());
     }
 
     void output_folder_is_opened_and_remembered()
     {
-        SampleWizard sample;
-        sample.driver.dialogs().path = sample.path(u"out"_s);
-        sample.driver.click(u"chooseFolderButton"_s);
-        QCOMPARE(sample.driver.find<QLineEdit>(u"writeFolderEdit"_s)->text(),
-                 sample.path(u"out"_s));
-        sample.givePasswords();
-        QTRY_VERIFY(sample.page()->isComplete());
-        sample.page()->validatePage();
-        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 bundles created"_s,
+        SampleWizardFixture fixture;
+        fixture.driver.dialogs().path = fixture.path(u"out"_s);
+        fixture.driver.click(u"chooseFolderButton"_s);
+        QCOMPARE(fixture.driver.find<QLineEdit>(u"writeFolderEdit"_s)->text(),
+                 fixture.path(u"out"_s));
+        fixture.enterPasswords();
+        QTRY_VERIFY(fixture.page()->isComplete());
+        fixture.page()->validatePage();
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles created"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        QUrl opened;
-        sample.page()->setFolderOpener([&opened](const QUrl &url) { opened = url; });
-        sample.driver.click(u"openFolderButton"_s);
-        QCOMPARE(opened.toLocalFile(), sample.path(u"out"_s));
-        sample.driver.click(u"writeAlternativeButton"_s);
-        auto *runbook = sample.driver.wizard().findChild<QTextBrowser *>();
+        QUrl openedUrl;
+        fixture.page()->setFolderOpener([&openedUrl](const QUrl &url) { openedUrl = url; });
+        fixture.driver.click(u"openFolderButton"_s);
+        QCOMPARE(openedUrl.toLocalFile(), fixture.path(u"out"_s));
+        fixture.driver.click(u"writeAlternativeButton"_s);
+        auto *runbook = fixture.driver.wizard().findChild<QTextBrowser *>();
         QVERIFY(runbook != nullptr && runbook->toPlainText().contains(u"receiver1"_s));
         runbook->window()->close();
-        // Each plan has its own folder.
-        const QString other = sample.path(u"other.dasplan"_s);
-        QVERIFY(QFile::copy(sample.plan, other));
+        // The output folder is remembered separately for each plan.
+        const QString otherPlanFile = fixture.path(u"other.dasplan"_s);
+        QVERIFY(QFile::copy(fixture.plan, otherPlanFile));
         for (const auto &[plan, folder] :
-             {std::pair(other, QDir::homePath() + u"/das-setup/other/bundles"_s),
-              std::pair(sample.plan, sample.path(u"out"_s))}) {
-            QVERIFY_OK(sample.driver.session().open(plan));
-            QVERIFY(sample.driver.wizard().goToStep(u"write"_s));
-            QCOMPARE(sample.driver.find<QLineEdit>(u"writeFolderEdit"_s)->text(), folder);
+             {std::pair(otherPlanFile, QDir::homePath() + u"/das-setup/other/bundles"_s),
+              std::pair(fixture.plan, fixture.path(u"out"_s))}) {
+            QVERIFY_OK(fixture.driver.session().open(plan));
+            QVERIFY(fixture.driver.wizard().goToStep(u"write"_s));
+            QCOMPARE(fixture.driver.find<QLineEdit>(u"writeFolderEdit"_s)->text(), folder);
         }
     }
 
     void plan_change_marks_the_bundles_as_outdated()
     {
-        SampleWizard sample;
-        sample.driver.fill(u"writeFolderEdit"_s, sample.path(u"out"_s));
-        sample.givePasswords();
-        QTRY_VERIFY(sample.page()->isComplete());
-        sample.page()->validatePage();
-        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 bundles created"_s,
+        SampleWizardFixture fixture;
+        fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"out"_s));
+        fixture.enterPasswords();
+        QTRY_VERIFY(fixture.page()->isComplete());
+        fixture.page()->validatePage();
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles created"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        sample.driver.session().update(u"domain"_s,
-                                       [](ClusterPlan &plan) { plan.cluster.domain = u"other"_s; });
-        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(),
+        fixture.driver.session().update(
+            u"domain"_s, [](ClusterPlan &plan) { plan.cluster.domain = u"other"_s; });
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(),
                                   u"7 bundles and the cluster folder will be created"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        auto *table = sample.driver.find<QTableView>(u"bundlesTable"_s);
+        auto *table = fixture.driver.find<QTableView>(u"bundlesTable"_s);
         QVERIFY(table->model()
                     ->index(0, DeployModel::StateColumn)
                     .data()

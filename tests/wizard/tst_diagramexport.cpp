@@ -12,14 +12,14 @@ namespace das {
 
 namespace {
 
-constexpr int kNodes = 200;
+constexpr int kNodeCount = 200;
 
-ClusterPlan manyNodes()
+ClusterPlan planWithManyNodes()
 {
     const ClusterPlan sample = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     ClusterPlan plan = sample;
     plan.nodes.clear();
-    for (int i = 0; i < kNodes; ++i) {
+    for (int i = 0; i < kNodeCount; ++i) {
         NodePlan node = sample.nodes[i % sample.nodes.size()];
         node.id = u"node"_s + QString::number(i + 1);
         node.ip = u"10.20.0.%1"_s.arg(i + 1);
@@ -30,7 +30,7 @@ ClusterPlan manyNodes()
     return plan;
 }
 
-DiagramSheet sheetOf(const ClusterPlan &plan)
+DiagramSheet createDiagramSheet(const ClusterPlan &plan)
 {
     return {plan,
             nullptr,
@@ -46,14 +46,14 @@ class TestDiagramExport : public QObject {
 private slots:
     void svg_and_png_are_the_same_bytes_each_time()
     {
-        const DiagramSheet sheet = sheetOf(manyNodes());
+        const DiagramSheet sheet = createDiagramSheet(planWithManyNodes());
         QCOMPARE(exported(ExportFormat::Svg, sheet), exported(ExportFormat::Svg, sheet));
         QCOMPARE(exported(ExportFormat::Png, sheet), exported(ExportFormat::Png, sheet));
     }
 
     void svg_is_well_formed()
     {
-        QXmlStreamReader xml(exported(ExportFormat::Svg, sheetOf(manyNodes())));
+        QXmlStreamReader xml(exported(ExportFormat::Svg, createDiagramSheet(planWithManyNodes())));
         while (!xml.atEnd())
             xml.readNext();
         QVERIFY2(!xml.hasError(), qPrintable(xml.errorString()));
@@ -61,13 +61,14 @@ private slots:
 
     void png_is_double_size_on_a_white_background()
     {
-        const QImage image = QImage::fromData(exported(ExportFormat::Png, sheetOf(manyNodes())));
+        const QImage image =
+            QImage::fromData(exported(ExportFormat::Png, createDiagramSheet(planWithManyNodes())));
         QCOMPARE(image.size(), QSize(2246, 1588));
         QCOMPARE(image.pixelColor(2, 2), QColor(Qt::white));
-        bool hasInk = false;
-        for (int x = 0; x < image.width() && !hasInk; ++x)
-            hasInk = image.pixelColor(x, image.height() / 3) != QColor(Qt::white);
-        QVERIFY(hasInk);
+        bool hasNonWhitePixel = false;
+        for (int x = 0; x < image.width() && !hasNonWhitePixel; ++x)
+            hasNonWhitePixel = image.pixelColor(x, image.height() / 3) != QColor(Qt::white);
+        QVERIFY(hasNonWhitePixel);
     }
 };
 

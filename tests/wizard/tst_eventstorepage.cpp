@@ -13,7 +13,7 @@
 using namespace das;
 using namespace Qt::StringLiterals;
 
-using Screen = test::ShownPageFixture<EventStorePage>;
+using PageFixture = test::ShownPageFixture<EventStorePage>;
 
 class TestEventStorePage : public QObject {
     Q_OBJECT
@@ -63,56 +63,56 @@ void TestEventStorePage::visible_fields_depend_on_store_and_product()
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.product = product;
     plan.eventStore.kind = isHBase ? EventStoreKind::HBase : EventStoreKind::Database;
-    const Screen screen(plan);
-    QCOMPARE(screen.find<QRadioButton>("hbaseRadio")->isChecked(), isHBase);
-    QCOMPARE(screen.find<QRadioButton>("databaseRadio")->isChecked(), !isHBase);
-    QCOMPARE(screen.find<QLineEdit>("zookeeperQuorumEdit")->isVisible(), showsQuorum);
-    QCOMPARE(screen.find<QLineEdit>("hdfsEdit")->isVisible(), showsHdfs);
-    QVERIFY(!screen.find<QLineEdit>("dfsDataDirEdit")->isVisible());
-    QCOMPARE(screen.page->focusField(u"eventStore/hbaseMaster"_s), isHBase);
-    QCOMPARE(screen.find<QLineEdit>("dfsDataDirEdit")->isVisible(), showsHdfs);
-    QCOMPARE(screen.find<QLineEdit>("eventStoreDatabaseEdit")->isVisible(), !isHBase);
+    const PageFixture fixture(plan);
+    QCOMPARE(fixture.find<QRadioButton>("hbaseRadio")->isChecked(), isHBase);
+    QCOMPARE(fixture.find<QRadioButton>("databaseRadio")->isChecked(), !isHBase);
+    QCOMPARE(fixture.find<QLineEdit>("zookeeperQuorumEdit")->isVisible(), showsQuorum);
+    QCOMPARE(fixture.find<QLineEdit>("hdfsEdit")->isVisible(), showsHdfs);
+    QVERIFY(!fixture.find<QLineEdit>("dfsDataDirEdit")->isVisible());
+    QCOMPARE(fixture.page->focusField(u"eventStore/hbaseMaster"_s), isHBase);
+    QCOMPARE(fixture.find<QLineEdit>("dfsDataDirEdit")->isVisible(), showsHdfs);
+    QCOMPARE(fixture.find<QLineEdit>("eventStoreDatabaseEdit")->isVisible(), !isHBase);
 }
 
 void TestEventStorePage::choosing_mysql_sets_a_default_database_name()
 {
-    Screen screen;
-    const ClusterPlan before = screen.session.plan();
-    screen.click("databaseRadio");
-    QVERIFY(screen.session.plan().eventStore.kind == EventStoreKind::Database);
-    QCOMPARE(screen.session.plan().databases.eventStore.name, u"analytics_event_store"_s);
-    QCOMPARE(screen.page->status().summary, u"MySQL"_s);
-    screen.session.undoStack().undo();
-    QVERIFY(screen.session.plan() == before);
-    QVERIFY(screen.find<QRadioButton>("hbaseRadio")->isChecked());
+    PageFixture fixture;
+    const ClusterPlan planBefore = fixture.session.plan();
+    fixture.click("databaseRadio");
+    QVERIFY(fixture.session.plan().eventStore.kind == EventStoreKind::Database);
+    QCOMPARE(fixture.session.plan().databases.eventStore.name, u"analytics_event_store"_s);
+    QCOMPARE(fixture.page->status().summary, u"MySQL"_s);
+    fixture.session.undoStack().undo();
+    QVERIFY(fixture.session.plan() == planBefore);
+    QVERIFY(fixture.find<QRadioButton>("hbaseRadio")->isChecked());
 }
 
 void TestEventStorePage::choosing_mysql_keeps_an_existing_database_name()
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.databases.eventStore.name = u"mine"_s;
-    const Screen screen(plan);
-    screen.click("databaseRadio");
-    QCOMPARE(screen.session.plan().databases.eventStore.name, u"mine"_s);
+    const PageFixture fixture(plan);
+    fixture.click("databaseRadio");
+    QCOMPARE(fixture.session.plan().databases.eventStore.name, u"mine"_s);
 }
 
 void TestEventStorePage::quorum_text_is_split_into_host_names()
 {
-    const Screen screen;
-    screen.fill("zookeeperQuorumEdit", u"zk1,zk2; zk3"_s);
-    QCOMPARE(screen.session.plan().eventStore.zookeeperQuorum,
+    const PageFixture fixture;
+    fixture.fill("zookeeperQuorumEdit", u"zk1,zk2; zk3"_s);
+    QCOMPARE(fixture.session.plan().eventStore.zookeeperQuorum,
              QStringList({u"zk1"_s, u"zk2"_s, u"zk3"_s}));
-    QCOMPARE(screen.find<QLineEdit>("zookeeperQuorumEdit")->text(), u"zk1, zk2, zk3"_s);
+    QCOMPARE(fixture.find<QLineEdit>("zookeeperQuorumEdit")->text(), u"zk1, zk2, zk3"_s);
 }
 
 void TestEventStorePage::reload_keeps_the_quorum_text_being_typed()
 {
-    const Screen screen;
-    auto *edit = screen.find<QLineEdit>("zookeeperQuorumEdit");
+    const PageFixture fixture;
+    auto *edit = fixture.find<QLineEdit>("zookeeperQuorumEdit");
     edit->setFocus();
     edit->selectAll();
     QTest::keyClicks(edit, u"zk1, "_s);
-    screen.page->reload();
+    fixture.page->reload();
     QCOMPARE(edit->text(), u"zk1, "_s);
 }
 
@@ -120,19 +120,19 @@ void TestEventStorePage::error_opens_the_advanced_section()
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.eventStore.dfsDataDir = u"relative"_s;
-    const Screen screen(plan);
-    QTRY_VERIFY(screen.find<QLineEdit>("dfsDataDirEdit")->isVisible());
+    const PageFixture fixture(plan);
+    QTRY_VERIFY(fixture.find<QLineEdit>("dfsDataDirEdit")->isVisible());
 }
 
 void TestEventStorePage::typing_changes_the_plan()
 {
-    const Screen screen;
-    screen.click("advancedButton");
-    screen.fill("hbaseMasterEdit", u"master:16000"_s);
-    screen.fill("hdfsEdit", u"hdfs://master:8020"_s);
-    screen.fill("dfsDataDirEdit", u"/data"_s);
-    screen.find<QSpinBox>("zookeeperPortEdit")->setValue(2182);
-    const EventStorePlan &store = screen.session.plan().eventStore;
+    const PageFixture fixture;
+    fixture.click("advancedButton");
+    fixture.fill("hbaseMasterEdit", u"master:16000"_s);
+    fixture.fill("hdfsEdit", u"hdfs://master:8020"_s);
+    fixture.fill("dfsDataDirEdit", u"/data"_s);
+    fixture.find<QSpinBox>("zookeeperPortEdit")->setValue(2182);
+    const EventStorePlan &store = fixture.session.plan().eventStore;
     QCOMPARE(store.hbaseMaster, u"master:16000"_s);
     QCOMPARE(store.hdfs, u"hdfs://master:8020"_s);
     QCOMPARE(store.dfsDataDir, u"/data"_s);
@@ -141,13 +141,14 @@ void TestEventStorePage::typing_changes_the_plan()
 
 void TestEventStorePage::hosts_table_shows_the_services_of_each_host()
 {
-    Screen screen;
-    const QAbstractItemModel *model = screen.find<PlanTable>("hostsTable")->model();
+    PageFixture fixture;
+    const QAbstractItemModel *model = fixture.find<PlanTable>("hostsTable")->model();
     QCOMPARE(model->rowCount(), 3);
     QCOMPARE(model->index(0, 2).data().toString(), u"ZooKeeper, HBase master, NameNode"_s);
     QCOMPARE(model->index(2, 2).data().toString(), u"ZooKeeper"_s);
-    // The plan may call a host by its address; master and HDFS of a new plan follow the quorum.
-    screen.session.update(u"x"_s, [](ClusterPlan &plan) {
+    // The plan may refer to a host by its IP address. In a new plan, the HBase master and the HDFS
+    // address are derived from the ZooKeeper quorum.
+    fixture.session.update(u"x"_s, [](ClusterPlan &plan) {
         plan.eventStore.zookeeperQuorum = {plan.hosts[2].address};
     });
     QCOMPARE(model->index(1, 2).data().toString(), QString());
@@ -156,13 +157,13 @@ void TestEventStorePage::hosts_table_shows_the_services_of_each_host()
 
 void TestEventStorePage::missing_host_name_or_address_is_reported()
 {
-    Screen screen;
-    screen.session.update(u"x"_s, [](ClusterPlan &plan) {
+    PageFixture fixture;
+    fixture.session.update(u"x"_s, [](ClusterPlan &plan) {
         plan.hosts = {{u"master1"_s, QString()}, HostEntry()};
     });
-    screen.session.revealMissingValueIssues();
+    fixture.session.revealMissingValueIssues();
     QStringList messages;
-    for (const Issue &issue : screen.session.issuesForSettings({u"hosts"_s}))
+    for (const Issue &issue : fixture.session.issuesForSettings({u"hosts"_s}))
         messages.append(issue.message);
     QCOMPARE(messages, (QStringList{u"A line under Host names has no name"_s,
                                     u"The address of master1 is missing"_s}));
@@ -170,59 +171,59 @@ void TestEventStorePage::missing_host_name_or_address_is_reported()
 
 void TestEventStorePage::hosts_are_edited_in_place()
 {
-    Screen screen;
-    QAbstractItemModel *model = screen.find<PlanTable>("hostsTable")->model();
+    PageFixture fixture;
+    QAbstractItemModel *model = fixture.find<PlanTable>("hostsTable")->model();
     QVERIFY(model->setData(model->index(1, 1), u" 10.0.0.1 "_s));
     QVERIFY(model->setData(model->index(1, 0), u"slave"_s));
     QVERIFY(!model->setData(model->index(1, 2), u"x"_s));
     const HostEntry expected{u"slave"_s, u"10.0.0.1"_s};
-    QVERIFY(screen.session.plan().hosts[1] == expected);
-    screen.session.undoStack().undo();
-    QCOMPARE(screen.session.plan().hosts[1].name, u"hbase2.example.com"_s);
+    QVERIFY(fixture.session.plan().hosts[1] == expected);
+    fixture.session.undoStack().undo();
+    QCOMPARE(fixture.session.plan().hosts[1].name, u"hbase2.example.com"_s);
 }
 
 void TestEventStorePage::add_host_opens_an_empty_row()
 {
-    const Screen screen;
-    screen.click("addHostButton");
-    QCOMPARE(screen.session.plan().hosts.size(), 4);
-    auto *editor = screen.find<PlanTable>("hostsTable")->findChild<QLineEdit *>();
+    const PageFixture fixture;
+    fixture.click("addHostButton");
+    QCOMPARE(fixture.session.plan().hosts.size(), 4);
+    auto *editor = fixture.find<PlanTable>("hostsTable")->findChild<QLineEdit *>();
     QVERIFY(editor != nullptr);
     QTest::keyClicks(editor, u"slave3"_s);
     QTest::keyClick(editor, Qt::Key_Enter);
-    QTRY_COMPARE(screen.session.plan().hosts[3].name, u"slave3"_s);
+    QTRY_COMPARE(fixture.session.plan().hosts[3].name, u"slave3"_s);
 }
 
 void TestEventStorePage::remove_deletes_the_selected_hosts()
 {
-    Screen screen;
-    auto *table = screen.find<PlanTable>("hostsTable");
-    QVERIFY(!screen.find<QAbstractButton>("removeHostButton")->isEnabled());
+    PageFixture fixture;
+    auto *table = fixture.find<PlanTable>("hostsTable");
+    QVERIFY(!fixture.find<QAbstractButton>("removeHostButton")->isEnabled());
     table->selectRow(1);
-    screen.click("removeHostButton");
-    QCOMPARE(screen.session.plan().hosts.size(), 2);
-    QCOMPARE(screen.session.plan().hosts[1].name, u"hbase3.example.com"_s);
+    fixture.click("removeHostButton");
+    QCOMPARE(fixture.session.plan().hosts.size(), 2);
+    QCOMPARE(fixture.session.plan().hosts[1].name, u"hbase3.example.com"_s);
     table->selectAll();
     QTest::keyClick(table, Qt::Key_Delete);
-    QVERIFY(screen.session.plan().hosts.isEmpty());
-    screen.session.undoStack().undo();
-    QCOMPARE(screen.session.plan().hosts.size(), 2);
+    QVERIFY(fixture.session.plan().hosts.isEmpty());
+    fixture.session.undoStack().undo();
+    QCOMPARE(fixture.session.plan().hosts.size(), 2);
 }
 
 void TestEventStorePage::button_adds_the_missing_host_names()
 {
-    Screen screen;
-    auto *button = screen.find<QAbstractButton>("addMissingHostsButton");
+    PageFixture fixture;
+    auto *button = fixture.find<QAbstractButton>("addMissingHostsButton");
     QVERIFY(!button->isVisible());
-    screen.session.update(u"x"_s, [](ClusterPlan &plan) {
+    fixture.session.update(u"x"_s, [](ClusterPlan &plan) {
         plan.hosts.removeFirst();
         plan.eventStore.zookeeperQuorum.append(u"zk9"_s);
     });
     QVERIFY(button->isVisible());
-    screen.click("addMissingHostsButton");
-    QCOMPARE(screen.session.plan().hosts.size(), 4);
-    QCOMPARE(screen.session.plan().hosts[2].name, u"hbase1.example.com"_s);
-    QCOMPARE(screen.session.plan().hosts[3].name, u"zk9"_s);
+    fixture.click("addMissingHostsButton");
+    QCOMPARE(fixture.session.plan().hosts.size(), 4);
+    QCOMPARE(fixture.session.plan().hosts[2].name, u"hbase1.example.com"_s);
+    QCOMPARE(fixture.session.plan().hosts[3].name, u"zk9"_s);
     QVERIFY(!button->isVisible());
 }
 
@@ -238,14 +239,14 @@ void TestEventStorePage::missing_host_names_exclude_ip_addresses()
 
 void TestEventStorePage::paste_adds_and_updates_hosts()
 {
-    Screen screen;
+    PageFixture fixture;
     QGuiApplication::clipboard()->setText(u"10.0.0.1 hbase2.example.com\n10.0.0.2\tnew1\n"_s);
-    auto *table = screen.find<PlanTable>("hostsTable");
+    auto *table = fixture.find<PlanTable>("hostsTable");
     QTest::keySequence(table, QKeySequence::Paste);
-    QCOMPARE(screen.session.plan().hosts.size(), 4);
-    QCOMPARE(screen.session.plan().hosts[1].address, u"10.0.0.1"_s);
-    QCOMPARE(screen.session.plan().hosts[3].name, u"new1"_s);
-    QCOMPARE(screen.session.undoStack().count(), 1);
+    QCOMPARE(fixture.session.plan().hosts.size(), 4);
+    QCOMPARE(fixture.session.plan().hosts[1].address, u"10.0.0.1"_s);
+    QCOMPARE(fixture.session.plan().hosts[3].name, u"new1"_s);
+    QCOMPARE(fixture.session.undoStack().count(), 1);
 }
 
 void TestEventStorePage::hosts_text_is_parsed_data()
@@ -272,10 +273,10 @@ void TestEventStorePage::hosts_text_is_parsed()
 {
     QFETCH(const QString, text);
     QFETCH(const QStringList, hosts);
-    QStringList found;
+    QStringList parsedHosts;
     for (const HostEntry &host : parseHostEntries(text))
-        found.append(host.name + u'=' + host.address);
-    QCOMPARE(found, hosts);
+        parsedHosts.append(host.name + u'=' + host.address);
+    QCOMPARE(parsedHosts, hosts);
 }
 
 void TestEventStorePage::hosts_model_stays_consistent()
@@ -294,11 +295,11 @@ void TestEventStorePage::hosts_model_stays_consistent()
 
 void TestEventStorePage::tab_visits_the_fields_from_top_to_bottom()
 {
-    const Screen screen;
+    const PageFixture fixture;
     QStringList names;
-    for (const QWidget *stop : screen.page->tabStops())
-        if (stop->isVisible() && stop->isEnabled() && stop->focusProxy() == nullptr)
-            names.append(stop->objectName());
+    for (const QWidget *tabStop : fixture.page->tabStops())
+        if (tabStop->isVisible() && tabStop->isEnabled() && tabStop->focusProxy() == nullptr)
+            names.append(tabStop->objectName());
     names.removeAll(QString());
     QCOMPARE(names.join(u' '),
              u"hbaseRadio databaseRadio zookeeperQuorumEdit zookeeperPortEdit "
@@ -307,11 +308,11 @@ void TestEventStorePage::tab_visits_the_fields_from_top_to_bottom()
 
 void TestEventStorePage::focus_field_selects_the_host_row()
 {
-    const Screen screen;
-    QVERIFY(screen.page->focusField(u"hosts/hbase3.example.com"_s));
-    QCOMPARE(screen.find<PlanTable>("hostsTable")->currentIndex().row(), 2);
-    QVERIFY(!screen.page->focusField(u"hosts/unknown"_s));
-    QVERIFY(screen.page->focusField(u"eventStore/hdfs"_s));
+    const PageFixture fixture;
+    QVERIFY(fixture.page->focusField(u"hosts/hbase3.example.com"_s));
+    QCOMPARE(fixture.find<PlanTable>("hostsTable")->currentIndex().row(), 2);
+    QVERIFY(!fixture.page->focusField(u"hosts/unknown"_s));
+    QVERIFY(fixture.page->focusField(u"eventStore/hdfs"_s));
 }
 
 QTEST_MAIN(TestEventStorePage)

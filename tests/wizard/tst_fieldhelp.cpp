@@ -18,14 +18,14 @@ namespace das {
 
 namespace {
 
-struct Driver : test::WizardDriver {
-    Driver() : test::WizardDriver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s))
+struct AllPagesDriver : test::WizardDriver {
+    AllPagesDriver() : test::WizardDriver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s))
     {
         for (const QString &id : wizard().stepIds())
             session().markVisited(id);
     }
 
-    QString help()
+    QString requestHelp()
     {
         dialogs().shownTexts.clear();
         QTest::keyClick(&wizard(), Qt::Key_F1);
@@ -35,7 +35,7 @@ struct Driver : test::WizardDriver {
 
 bool isInput(const QWidget &widget)
 {
-    // The line inside of a spin box is a part of that.
+    // The line edit inside a spin box does not count as a separate input.
     return (qobject_cast<const QLineEdit *>(&widget) != nullptr &&
             qobject_cast<const QAbstractSpinBox *>(widget.parent()) == nullptr) ||
            qobject_cast<const QAbstractSpinBox *>(&widget) != nullptr ||
@@ -44,17 +44,17 @@ bool isInput(const QWidget &widget)
            qobject_cast<const QListWidget *>(&widget) != nullptr;
 }
 
-/// Titles of the columns that can be changed and are not explained.
+/// Returns the titles of the editable columns that have no help text.
 QStringList columnsWithoutHelp(const QTableView &table)
 {
     const QAbstractItemModel &model = *table.model();
     QStringList titles;
     for (int column = 0; column < model.columnCount(); ++column) {
         const Qt::ItemFlags flags = model.index(0, column).flags();
-        const bool isChangeable =
+        const bool isEditable =
             table.editTriggers() != QAbstractItemView::NoEditTriggers &&
             (flags.testFlag(Qt::ItemIsEditable) || flags.testFlag(Qt::ItemIsUserCheckable));
-        if (isChangeable &&
+        if (isEditable &&
             model.headerData(column, Qt::Horizontal, Qt::WhatsThisRole).toString().isEmpty())
             titles.append(model.headerData(column, Qt::Horizontal).toString());
     }
@@ -69,20 +69,20 @@ class TestFieldHelp : public QObject {
 private slots:
     void every_input_has_help()
     {
-        Driver driver;
-        int inputs = 0;
+        AllPagesDriver driver;
+        int inputCount = 0;
         for (const QString &id : driver.wizard().stepIds()) {
             for (const QWidget *widget : driver.wizard().page(id)->findChildren<QWidget *>()) {
                 if (!isInput(*widget))
                     continue;
-                ++inputs;
+                ++inputCount;
                 QVERIFY2(!widget->whatsThis().isEmpty(),
                          qPrintable(id + u' ' + widget->objectName()));
                 QVERIFY2(!widget->toolTip().isEmpty() && !widget->accessibleDescription().isEmpty(),
                          qPrintable(id + u' ' + widget->objectName()));
             }
         }
-        QVERIFY2(inputs >= 30, qPrintable(QString::number(inputs)));
+        QVERIFY2(inputCount >= 30, qPrintable(QString::number(inputCount)));
     }
 
     void tool_tip_is_plain_text_in_short_lines()
@@ -98,35 +98,35 @@ private slots:
 
     void every_editable_column_has_help()
     {
-        Driver driver;
-        int tables = 0;
+        AllPagesDriver driver;
+        int tableCount = 0;
         for (const QString &id : driver.wizard().stepIds()) {
             for (const QTableView *table : driver.wizard().page(id)->findChildren<QTableView *>()) {
                 QCOMPARE(columnsWithoutHelp(*table), QStringList());
-                ++tables;
+                ++tableCount;
             }
         }
-        QVERIFY2(tables >= 5, qPrintable(QString::number(tables)));
+        QVERIFY2(tableCount >= 5, qPrintable(QString::number(tableCount)));
     }
 
     void f1_explains_the_page_and_the_fields_on_screen()
     {
-        Driver driver;
+        AllPagesDriver driver;
         for (const QString &id : driver.wizard().stepIds()) {
             QVERIFY(driver.wizard().goToStep(id));
             const PlanPage *page = driver.wizard().page(id);
             QVERIFY(page->helpText() != page->PlanPage::helpText());
-            const QString help = driver.help();
+            const QString help = driver.requestHelp();
             QVERIFY2(help.startsWith(page->heading() + u": "_s + page->helpText()),
                      qPrintable(help));
         }
         driver.wizard().goToStep(u"databases"_s);
-        QVERIFY(driver.help().contains(u"\nHost: The host of the database server"_s));
-        QVERIFY(driver.help().contains(u"\nDatabase: The name of the database"_s));
-        QVERIFY(!driver.help().contains(u"\nURL: "_s));
+        QVERIFY(driver.requestHelp().contains(u"\nHost: The host of the database server"_s));
+        QVERIFY(driver.requestHelp().contains(u"\nDatabase: The name of the database"_s));
+        QVERIFY(!driver.requestHelp().contains(u"\nURL: "_s));
         driver.click(u"editUrlButton"_s);
-        QVERIFY(driver.help().contains(u"\nURL: The JDBC URL"_s));
-        QVERIFY(!driver.help().contains(u"\nHost: "_s));
+        QVERIFY(driver.requestHelp().contains(u"\nURL: The JDBC URL"_s));
+        QVERIFY(!driver.requestHelp().contains(u"\nHost: "_s));
     }
 
     void help_text_is_shown_verbatim()
@@ -151,35 +151,37 @@ private slots:
         Dialogs dialogs(&window);
         dialogs.showHelp(u"Databases"_s, {}, {});
         auto *view = window.findChild<QTextBrowser *>(u"helpText"_s);
-        QTextCursor end(view->document());
-        end.movePosition(QTextCursor::End);
-        QStringList links{end.charFormat().anchorHref()};
-        for (qsizetype i = 0; i < links.size(); ++i) { // grows
+        QTextCursor endCursor(view->document());
+        endCursor.movePosition(QTextCursor::End);
+        QStringList links{endCursor.charFormat().anchorHref()};
+        // The list of links grows while the loop runs.
+        for (qsizetype i = 0; i < links.size(); ++i) {
             view->setSource(view->source().resolved(QUrl(links[i])));
             QVERIFY2(view->toPlainText().size() > 200, qPrintable(links[i]));
             if (i > 0)
                 continue;
             for (QTextBlock block = view->document()->begin(); block.isValid();
                  block = block.next())
-                for (const QTextLayout::FormatRange &part : block.textFormats())
-                    if (part.format.isAnchor())
-                        links.append(
-                            view->source().resolved(QUrl(part.format.anchorHref())).toString());
+                for (const QTextLayout::FormatRange &formatRange : block.textFormats())
+                    if (formatRange.format.isAnchor())
+                        links.append(view->source()
+                                         .resolved(QUrl(formatRange.format.anchorHref()))
+                                         .toString());
         }
         QVERIFY(links.size() > 8);
     }
 
     void focused_field_comes_first_in_the_help()
     {
-        Driver driver;
+        AllPagesDriver driver;
         driver.wizard().goToField(u"cluster/domain"_s);
         driver.find(u"sparkSymbolicLinkEdit"_s)->setFocus();
-        QCOMPARE(driver.help().section(u'\n', 1, 1).section(u':', 0, 0), u"Symbolic link"_s);
+        QCOMPARE(driver.requestHelp().section(u'\n', 1, 1).section(u':', 0, 0), u"Symbolic link"_s);
     }
 
     void issue_replaces_the_accessible_help_until_it_is_fixed()
     {
-        Driver driver;
+        AllPagesDriver driver;
         driver.wizard().goToField(u"cluster/domain"_s);
         const auto *domain = driver.find<QLineEdit>(u"clusterDomainEdit"_s);
         const QString help = domain->accessibleDescription();

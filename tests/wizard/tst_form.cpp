@@ -19,13 +19,13 @@ namespace das {
 
 namespace {
 
-/// A form with the domain of the sample plan, on the screen.
+/// A visible form with two fields of the sample plan: the cluster domain and the database host.
 struct DomainForm {
     DomainForm() : form(session)
     {
         session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
-        edit = form.addRow()->addLineEdit({u"cluster/domain"_s, u"clusterDomainEdit"_s});
-        other = form.addRow()->addLineEdit({u"connections/*/host"_s, u"hostEdit"_s});
+        domainEdit = form.addRow()->addLineEdit({u"cluster/domain"_s, u"clusterDomainEdit"_s});
+        hostEdit = form.addRow()->addLineEdit({u"connections/*/host"_s, u"hostEdit"_s});
         form.resize(800, 300);
         form.load(session.plan());
         form.show();
@@ -39,8 +39,8 @@ struct DomainForm {
 
     PlanSession session;
     Form form;
-    QLineEdit *edit = nullptr;
-    QLineEdit *other = nullptr;
+    QLineEdit *domainEdit = nullptr;
+    QLineEdit *hostEdit = nullptr;
     FieldIssue *issue = nullptr;
     bool isActive = false;
 };
@@ -53,82 +53,82 @@ class TestForm : public QObject {
 private slots:
     void typing_changes_the_plan_in_one_undo_step()
     {
-        DomainForm under;
-        QVERIFY(under.isActive);
-        under.edit->setFocus();
-        under.edit->selectAll();
-        QTest::keyClicks(under.edit, u"abc"_s);
-        QCOMPARE(under.session.plan().cluster.domain, u"abc"_s);
-        QCOMPARE(under.session.undoStack().count(), 1);
+        DomainForm fixture;
+        QVERIFY(fixture.isActive);
+        fixture.domainEdit->setFocus();
+        fixture.domainEdit->selectAll();
+        QTest::keyClicks(fixture.domainEdit, u"abc"_s);
+        QCOMPARE(fixture.session.plan().cluster.domain, u"abc"_s);
+        QCOMPARE(fixture.session.undoStack().count(), 1);
     }
 
     void label_is_buddy_and_accessible_name_of_the_field()
     {
-        const DomainForm under;
-        QCOMPARE(under.edit->accessibleName(), u"Cluster domain"_s);
-        const QList<QLabel *> labels = under.form.findChildren<QLabel *>();
+        const DomainForm fixture;
+        QCOMPARE(fixture.domainEdit->accessibleName(), u"Cluster domain"_s);
+        const QList<QLabel *> labels = fixture.form.findChildren<QLabel *>();
         QVERIFY(std::ranges::any_of(
-            labels, [&](const QLabel *label) { return label->buddy() == under.edit; }));
+            labels, [&](const QLabel *label) { return label->buddy() == fixture.domainEdit; }));
     }
 
     void loading_an_unchanged_value_keeps_the_cursor_position()
     {
-        DomainForm under;
-        under.edit->setFocus();
-        under.edit->setCursorPosition(2);
-        under.form.load(under.session.plan());
-        QCOMPARE(under.edit->cursorPosition(), 2);
+        DomainForm fixture;
+        fixture.domainEdit->setFocus();
+        fixture.domainEdit->setCursorPosition(2);
+        fixture.form.load(fixture.session.plan());
+        QCOMPARE(fixture.domainEdit->cursorPosition(), 2);
     }
 
     void issue_appears_after_a_typing_pause_and_disappears_immediately()
     {
-        DomainForm under;
-        const QString help = under.edit->accessibleDescription();
-        under.edit->setFocus();
-        under.edit->selectAll();
-        QTest::keyClick(under.edit, Qt::Key_Delete);
-        QVERIFY(under.issue->isHidden());
-        QTRY_VERIFY(under.issue->isVisible());
-        QCOMPARE(under.edit->actions().size(), 1);
-        QVERIFY(under.edit->accessibleDescription() != help);
-        QTest::keyClicks(under.edit, u"a"_s);
-        QVERIFY(under.issue->isHidden());
-        QCOMPARE(under.edit->actions().size(), 0);
-        QCOMPARE(under.edit->accessibleDescription(), help);
+        DomainForm fixture;
+        const QString help = fixture.domainEdit->accessibleDescription();
+        fixture.domainEdit->setFocus();
+        fixture.domainEdit->selectAll();
+        QTest::keyClick(fixture.domainEdit, Qt::Key_Delete);
+        QVERIFY(fixture.issue->isHidden());
+        QTRY_VERIFY(fixture.issue->isVisible());
+        QCOMPARE(fixture.domainEdit->actions().size(), 1);
+        QVERIFY(fixture.domainEdit->accessibleDescription() != help);
+        QTest::keyClicks(fixture.domainEdit, u"a"_s);
+        QVERIFY(fixture.issue->isHidden());
+        QCOMPARE(fixture.domainEdit->actions().size(), 0);
+        QCOMPARE(fixture.domainEdit->accessibleDescription(), help);
     }
 
     void issue_appears_at_once_when_the_field_is_left()
     {
-        DomainForm under;
-        under.edit->setFocus();
-        under.edit->selectAll();
-        QTest::keyClick(under.edit, Qt::Key_Delete);
-        QTest::keyClick(under.edit, Qt::Key_Tab);
-        QVERIFY(under.issue->isVisible());
-        QVERIFY(under.issue->y() > under.edit->y());
+        DomainForm fixture;
+        fixture.domainEdit->setFocus();
+        fixture.domainEdit->selectAll();
+        QTest::keyClick(fixture.domainEdit, Qt::Key_Delete);
+        QTest::keyClick(fixture.domainEdit, Qt::Key_Tab);
+        QVERIFY(fixture.issue->isVisible());
+        QVERIFY(fixture.issue->y() > fixture.domainEdit->y());
     }
 
     void fix_resolves_the_issue_and_focuses_the_changed_field()
     {
-        DomainForm under;
-        under.session.update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
-        under.form.load(under.session.plan());
-        QVERIFY(under.issue->isVisible());
-        under.other->setFocus();
-        QTest::mouseClick(under.issue->findChild<QPushButton *>(), Qt::LeftButton);
-        QVERIFY(!under.session.plan().cluster.domain.isEmpty());
-        QCOMPARE(under.edit->text(), under.session.plan().cluster.domain);
-        QVERIFY(under.issue->isHidden());
-        QVERIFY(under.edit->hasFocus());
+        DomainForm fixture;
+        fixture.session.update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
+        fixture.form.load(fixture.session.plan());
+        QVERIFY(fixture.issue->isVisible());
+        fixture.hostEdit->setFocus();
+        QTest::mouseClick(fixture.issue->findChild<QPushButton *>(), Qt::LeftButton);
+        QVERIFY(!fixture.session.plan().cluster.domain.isEmpty());
+        QCOMPARE(fixture.domainEdit->text(), fixture.session.plan().cluster.domain);
+        QVERIFY(fixture.issue->isHidden());
+        QVERIFY(fixture.domainEdit->hasFocus());
     }
 
     void why_button_shows_the_fact_behind_the_rule()
     {
-        DomainForm under;
-        under.session.update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
-        under.form.load(under.session.plan());
-        QTest::mouseClick(under.issue->findChild<QToolButton *>(u"whyButton"_s), Qt::LeftButton);
-        const auto *text = under.form.window()->findChild<QTextBrowser *>(u"helpText"_s);
+        DomainForm fixture;
+        fixture.session.update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
+        fixture.form.load(fixture.session.plan());
+        QTest::mouseClick(fixture.issue->findChild<QToolButton *>(u"whyButton"_s), Qt::LeftButton);
+        const auto *text = fixture.form.window()->findChild<QTextBrowser *>(u"helpText"_s);
         QVERIFY(text != nullptr && text->isVisible());
         QVERIFY(text->toPlainText().contains("The domain is the cluster's name."_L1));
         QVERIFY(text->toPlainText().contains("Read: "_L1));
@@ -146,10 +146,10 @@ private slots:
     {
         QFETCH(const QString, where);
         QFETCH(const bool, isFound);
-        DomainForm under;
-        under.edit->setFocus();
-        QCOMPARE(under.form.focusField(where), isFound);
-        QCOMPARE(under.other->hasFocus(), isFound);
+        DomainForm fixture;
+        fixture.domainEdit->setFocus();
+        QCOMPARE(fixture.form.focusField(where), isFound);
+        QCOMPARE(fixture.hostEdit->hasFocus(), isFound);
     }
 
     void every_kind_of_field_reads_and_writes()
@@ -158,9 +158,10 @@ private slots:
         session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
         Form form(session);
         FormRow *row = form.addRow();
-        QSpinBox *number = row->addSpinBox(u"connections/*/port"_s, u"portEdit"_s);
-        QCheckBox *check = row->addCheckBox(u"deploymentSync/appendTenantId"_s, u"appendCheck"_s);
-        QComboBox *choice = row->addComboBox(
+        QSpinBox *portSpinBox = row->addSpinBox(u"connections/*/port"_s, u"portEdit"_s);
+        QCheckBox *checkBox =
+            row->addCheckBox(u"deploymentSync/appendTenantId"_s, u"appendCheck"_s);
+        QComboBox *comboBox = row->addComboBox(
             {.fieldKey = u"eventStore/kind"_s,
              .objectName = u"storeChoice"_s,
              .choices =
@@ -173,14 +174,14 @@ private slots:
                      plan.eventStore.kind = static_cast<EventStoreKind>(value);
                  }});
         form.load(session.plan());
-        QCOMPARE(number->value(), 3306);
-        QVERIFY(check->isChecked());
-        QCOMPARE(choice->currentText(), u"HBase"_s);
+        QCOMPARE(portSpinBox->value(), 3306);
+        QVERIFY(checkBox->isChecked());
+        QCOMPARE(comboBox->currentText(), u"HBase"_s);
         QVERIFY(!session.isModified());
-        number->setValue(3307);
-        check->click();
-        choice->setCurrentIndex(1);
-        emit choice->activated(1);
+        portSpinBox->setValue(3307);
+        checkBox->click();
+        comboBox->setCurrentIndex(1);
+        emit comboBox->activated(1);
         QCOMPARE(session.plan().connection().port, 3307);
         QVERIFY(!session.plan().deploymentSync.appendTenantId);
         QCOMPARE(session.plan().eventStore.kind, EventStoreKind::Database);
@@ -193,9 +194,10 @@ private slots:
         plan.connection().port = 70000;
         session.start(plan);
         Form form(session);
-        const QSpinBox *number = form.addRow()->addSpinBox(u"connections/*/port"_s, u"portEdit"_s);
+        const QSpinBox *portSpinBox =
+            form.addRow()->addSpinBox(u"connections/*/port"_s, u"portEdit"_s);
         form.load(session.plan());
-        QCOMPARE(number->value(), 70000);
+        QCOMPARE(portSpinBox->value(), 70000);
         QVERIFY(!session.isModified());
     }
 };

@@ -23,8 +23,8 @@ ClusterPlan planWithOwnPassword()
 }
 
 /// Shows the Security tab of a new plan.
-struct SecurityScene {
-    explicit SecurityScene(KeyringReply::Kind keyringStatus = KeyringReply::Done)
+struct SecurityTabFixture {
+    explicit SecurityTabFixture(KeyringReply::Kind keyringStatus = KeyringReply::Done)
     {
         keyring.replyStatus = keyringStatus;
         passwords().setKeyring(keyring);
@@ -47,7 +47,7 @@ struct SecurityScene {
     }
 
     QTemporaryDir folder;
-    FakeKeyring keyring; // It must outlive the session.
+    FakeKeyring keyring; // The keyring must outlive the session.
     ShownPageFixture<NodesPage> screen{planWithOwnPassword()};
 };
 
@@ -59,32 +59,32 @@ class TestGeneratedPasswords : public QObject {
 private slots:
     void each_new_plan_gets_its_own_password()
     {
-        SecurityScene scene;
-        const QString first = scene.password();
-        QCOMPARE(first.size(), 20);
-        QCOMPARE(scene.screen.find<QLineEdit>("adminPasswordEdit")->text(), first);
-        scene.screen.click("adminPasswordCopyButton");
-        QCOMPARE(QGuiApplication::clipboard()->text(), first);
-        scene.screen.session.start(planWithOwnPassword());
-        QCOMPARE(scene.password().size(), 20);
-        QVERIFY(scene.password() != first);
+        SecurityTabFixture fixture;
+        const QString firstPassword = fixture.password();
+        QCOMPARE(firstPassword.size(), 20);
+        QCOMPARE(fixture.screen.find<QLineEdit>("adminPasswordEdit")->text(), firstPassword);
+        fixture.screen.click("adminPasswordCopyButton");
+        QCOMPARE(QGuiApplication::clipboard()->text(), firstPassword);
+        fixture.screen.session.start(planWithOwnPassword());
+        QCOMPARE(fixture.password().size(), 20);
+        QVERIFY(fixture.password() != firstPassword);
     }
 
     void keyring_keeps_the_password_when_the_hosts_change()
     {
-        SecurityScene scene;
-        const QString password = scene.password();
-        PlanSession &session = scene.screen.session;
-        QVERIFY_OK(session.save(scene.planFile()));
-        QVERIFY_OK(scene.finishSaving());
+        SecurityTabFixture fixture;
+        const QString password = fixture.password();
+        PlanSession &session = fixture.screen.session;
+        QVERIFY_OK(session.save(fixture.planFile()));
+        QVERIFY_OK(fixture.finishSaving());
         session.update({}, [](ClusterPlan &plan) { plan.nodes[0].ip = u"192.0.2.99"_s; });
-        QVERIFY_OK(session.save(scene.planFile()));
-        QVERIFY_OK(session.open(scene.planFile()));
-        QTRY_COMPARE(scene.password(), password);
-        QCOMPARE(scene.keyring.entries.values(), QStringList{password});
-        QCOMPARE(QDir(scene.folder.path()).entryList(QDir::Files),
+        QVERIFY_OK(session.save(fixture.planFile()));
+        QVERIFY_OK(session.open(fixture.planFile()));
+        QTRY_COMPARE(fixture.password(), password);
+        QCOMPARE(fixture.keyring.entries.values(), QStringList{password});
+        QCOMPARE(QDir(fixture.folder.path()).entryList(QDir::Files),
                  QStringList{u"orders.dasplan"_s});
-        QVERIFY(!readFile(scene.planFile())->contains(password.toUtf8()));
+        QVERIFY(!readFile(fixture.planFile())->contains(password.toUtf8()));
     }
 
     void private_file_replaces_an_unusable_keyring_data()
@@ -97,65 +97,66 @@ private slots:
     void private_file_replaces_an_unusable_keyring()
     {
         QFETCH(int, status);
-        SecurityScene scene{KeyringReply::Kind(status)};
-        scene.screen.fill("adminPasswordEdit", u"Typed-Passw0rd"_s);
-        QVERIFY_OK(scene.screen.session.save(scene.planFile()));
-        QVERIFY_OK(scene.finishSaving());
-        const QString file = scene.folder.filePath(u"orders.secrets.json"_s);
+        SecurityTabFixture fixture{KeyringReply::Kind(status)};
+        fixture.screen.fill("adminPasswordEdit", u"Typed-Passw0rd"_s);
+        QVERIFY_OK(fixture.screen.session.save(fixture.planFile()));
+        QVERIFY_OK(fixture.finishSaving());
+        const QString file = fixture.folder.filePath(u"orders.secrets.json"_s);
         // readSecretsFile() refuses a file that other users can access.
-        QCOMPARE(readSecretsFile(file).value(), (Secrets{{kAdminPasswordName, scene.password()}}));
-        QVERIFY(scene.passwords().storageText(kAdminPasswordName).contains(file));
-        QVERIFY_OK(scene.screen.session.open(scene.planFile()));
-        QCOMPARE(scene.password(), u"Typed-Passw0rd"_s);
+        QCOMPARE(readSecretsFile(file).value(),
+                 (Secrets{{kAdminPasswordName, fixture.password()}}));
+        QVERIFY(fixture.passwords().storageText(kAdminPasswordName).contains(file));
+        QVERIFY_OK(fixture.screen.session.open(fixture.planFile()));
+        QCOMPARE(fixture.password(), u"Typed-Passw0rd"_s);
     }
 
     void copy_of_a_plan_gets_the_password_too()
     {
-        SecurityScene scene;
-        const QString password = scene.password();
+        SecurityTabFixture fixture;
+        const QString password = fixture.password();
         for (const QString &name : {u"orders"_s, u"copy"_s}) {
-            QVERIFY_OK(scene.screen.session.save(scene.planFile(name)));
-            QVERIFY_OK(scene.finishSaving());
+            QVERIFY_OK(fixture.screen.session.save(fixture.planFile(name)));
+            QVERIFY_OK(fixture.finishSaving());
         }
-        QCOMPARE(scene.keyring.entries.values(), (QStringList{password, password}));
+        QCOMPARE(fixture.keyring.entries.values(), (QStringList{password, password}));
     }
 
     void opened_plan_gets_no_new_password_until_the_user_asks()
     {
-        SecurityScene scene(KeyringReply::NoKeyring);
-        QVERIFY_OK(scene.screen.session.save(scene.planFile()));
-        QVERIFY_OK(scene.finishSaving());
-        auto *generate = scene.screen.find<QAction>("adminPasswordEditGenerate");
-        QVERIFY(!generate->isVisible());
-        QVERIFY(QFile::copy(scene.planFile(), scene.planFile(u"colleague"_s)));
-        QVERIFY_OK(scene.screen.session.open(scene.planFile(u"colleague"_s)));
+        SecurityTabFixture fixture(KeyringReply::NoKeyring);
+        QVERIFY_OK(fixture.screen.session.save(fixture.planFile()));
+        QVERIFY_OK(fixture.finishSaving());
+        auto *generateAction = fixture.screen.find<QAction>("adminPasswordEditGenerate");
+        QVERIFY(!generateAction->isVisible());
+        QVERIFY(QFile::copy(fixture.planFile(), fixture.planFile(u"colleague"_s)));
+        QVERIFY_OK(fixture.screen.session.open(fixture.planFile(u"colleague"_s)));
         QCoreApplication::processEvents();
-        QCOMPARE(scene.password(), QString());
-        QVERIFY(generate->isVisible());
-        generate->trigger();
-        QCOMPARE(scene.password().size(), 20);
+        QCOMPARE(fixture.password(), QString());
+        QVERIFY(generateAction->isVisible());
+        generateAction->trigger();
+        QCOMPARE(fixture.password().size(), 20);
     }
 
     void turning_the_password_off_and_on_restores_it()
     {
-        SecurityScene scene;
-        const QString password = scene.password();
-        QVERIFY_OK(scene.screen.session.save(scene.planFile()));
-        QVERIFY_OK(scene.finishSaving());
-        scene.screen.find<QAbstractButton>("ownAdminPasswordCheck")->click();
-        QCOMPARE(scene.password(), QString());
-        QVERIFY(!scene.screen.find<QLineEdit>("adminPasswordEdit")->isVisible());
-        scene.screen.session.undoStack().undo();
-        QTRY_COMPARE(scene.password(), password);
+        SecurityTabFixture fixture;
+        const QString password = fixture.password();
+        QVERIFY_OK(fixture.screen.session.save(fixture.planFile()));
+        QVERIFY_OK(fixture.finishSaving());
+        fixture.screen.find<QAbstractButton>("ownAdminPasswordCheck")->click();
+        QCOMPARE(fixture.password(), QString());
+        QVERIFY(!fixture.screen.find<QLineEdit>("adminPasswordEdit")->isVisible());
+        fixture.screen.session.undoStack().undo();
+        QTRY_COMPARE(fixture.password(), password);
     }
 
     void saving_fails_without_a_place_for_the_password()
     {
-        SecurityScene scene(KeyringReply::NoKeyring);
-        QVERIFY_ERROR(scene.finishSaving(), u"Save the plan first"_s);
-        QVERIFY(QDir(scene.folder.path()).mkdir(u"orders.secrets.json"_s));
-        QVERIFY_OK(scene.screen.session.save(scene.planFile()));
-        QVERIFY_ERROR(scene.finishSaving(), u"orders.secrets.json"_s);
+        SecurityTabFixture fixture(KeyringReply::NoKeyring);
+        QVERIFY_ERROR(fixture.finishSaving(), u"Save the plan first"_s);
+        QVERIFY(QDir(fixture.folder.path()).mkdir(u"orders.secrets.json"_s));
+        QVERIFY_OK(fixture.screen.session.save(fixture.planFile()));
+        QVERIFY_ERROR(fixture.finishSaving(), u"orders.secrets.json"_s);
     }
 };
 

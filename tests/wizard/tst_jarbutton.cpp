@@ -22,10 +22,11 @@ private slots:
         QVERIFY(QDir::home().mkdir(u"Downloads"_s));
         const QString file = driver.files().path(u"saved.dasplan"_s);
         QVERIFY_OK(driver.session().save(file));
-        QVERIFY_OK(driver.session().open(file)); // only a new plan takes jars by itself
+        // Reopen the plan, because only a new plan picks up jars automatically.
+        QVERIFY_OK(driver.session().open(file));
         QVERIFY(driver.wizard().goToStep(u"review"_s));
-        QTRY_VERIFY(
-            !driver.session().packs().jars.jarByPlanPath.isEmpty()); // the first look is over
+        // Wait until the first search for jars has finished.
+        QTRY_VERIFY(!driver.session().packs().jars.jarByPlanPath.isEmpty());
 
         driver.dialogs().shouldAcceptQuestions = false;
         driver.click(u"downloadJarsButton"_s);

@@ -22,12 +22,14 @@ namespace das {
 
 namespace {
 
-/// More than a text cursor has.
-constexpr int kVisible = 24;
-constexpr int kBackgroundWorkTimeoutMs = 60000; // ms
-constexpr int kFrame = 3;                       ///< a focus frame may stand round its widget
+/// The number of pixels that must change when a widget gets the focus. A text cursor alone changes
+/// fewer.
+constexpr int kMinimumChangedPixels = 24;
+constexpr int kBackgroundWorkTimeoutMs = 60000;
+/// The focus frame may extend this many pixels beyond its widget.
+constexpr int kFocusFrameMargin = 3;
 
-/// With two database servers, each of which has a tab.
+/// Returns the sample plan with two database servers, so that the Databases page shows tabs.
 ClusterPlan planWithTabs()
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
@@ -36,48 +38,49 @@ ClusterPlan planWithTabs()
     return plan;
 }
 
-struct Driver : test::WizardDriver {
-    Driver() : test::WizardDriver(planWithTabs())
+struct AllPagesDriver : test::WizardDriver {
+    AllPagesDriver() : test::WizardDriver(planWithTabs())
     {
         for (const QString &id : wizard().stepIds())
             session().markVisited(id);
         wizard().resize(1400, 1000);
     }
 
-    /// Calls `look` with every page, and with every tab of a page.
-    void walk(const std::function<void(const QString &place)> &look)
+    /// Shows every page, and every tab of each page, and calls `inspect` with its name.
+    void visitPagesAndTabs(const std::function<void(const QString &pageName)> &inspect)
     {
         for (const QString &id : wizard().stepIds()) {
             wizard().goToStep(id);
             const PlanPage *page = wizard().page(id);
             QVERIFY(QTest::qWaitFor([page] { return page->status().state != StepState::Running; },
                                     kBackgroundWorkTimeoutMs));
-            look(id);
+            inspect(id);
             for (QTabBar *tabs : wizard().page(id)->findChildren<QTabBar *>()) {
                 for (int tab = 1; tabs->isVisible() && tab < tabs->count(); ++tab) {
                     tabs->setCurrentIndex(tab);
-                    look(id + u' ' + tabs->tabText(tab));
+                    inspect(id + u' ' + tabs->tabText(tab));
                 }
             }
         }
     }
 
-    QImage picture(const QWidget &widget)
+    QImage grabWidget(const QWidget &widget)
     {
-        const QRect place(widget.mapTo(&wizard(), QPoint()), widget.size());
+        const QRect bounds(widget.mapTo(&wizard(), QPoint()), widget.size());
         return wizard()
-            .grab(place.adjusted(-kFrame, -kFrame, kFrame, kFrame))
+            .grab(bounds.adjusted(-kFocusFrameMargin, -kFocusFrameMargin, kFocusFrameMargin,
+                                  kFocusFrameMargin))
             .toImage()
             .convertToFormat(QImage::Format_RGB32);
     }
 };
 
-int differences(const QImage &one, const QImage &other)
+int countDifferentPixels(const QImage &firstImage, const QImage &secondImage)
 {
     int count = 0;
-    for (int y = 0; y < one.height(); ++y) {
-        for (int x = 0; x < one.width(); ++x)
-            count += one.pixel(x, y) == other.pixel(x, y) ? 0 : 1;
+    for (int y = 0; y < firstImage.height(); ++y) {
+        for (int x = 0; x < firstImage.width(); ++x)
+            count += firstImage.pixel(x, y) == secondImage.pixel(x, y) ? 0 : 1;
     }
     return count;
 }
@@ -88,45 +91,45 @@ bool isTabStop(const QWidget &widget)
            (widget.focusPolicy() & Qt::TabFocus) == Qt::TabFocus && widget.focusProxy() == nullptr;
 }
 
-/// What answers to the mouse, without the parts of other widgets.
+/// Returns true if `widget` responds to the mouse and is not an internal part of another widget.
 bool isMouseTarget(const QWidget &widget)
 {
     const QWidget *parent = widget.parentWidget();
-    const auto *tool = qobject_cast<const QToolButton *>(&widget);
-    if (tool != nullptr && qobject_cast<const QLineEdit *>(parent) != nullptr &&
-        tool->defaultAction()->objectName().isEmpty())
-        return false; // a sign in a line, which does nothing
-    const bool isPart = qobject_cast<const QAbstractSpinBox *>(parent) != nullptr ||
-                        qobject_cast<const QTabBar *>(parent) != nullptr ||
-                        qobject_cast<const QTableView *>(parent) != nullptr ||
-                        qobject_cast<const QHeaderView *>(&widget) != nullptr;
-    return !isPart && (qobject_cast<const QAbstractButton *>(&widget) != nullptr ||
-                       qobject_cast<const QLineEdit *>(&widget) != nullptr ||
-                       qobject_cast<const QAbstractSpinBox *>(&widget) != nullptr ||
-                       qobject_cast<const QComboBox *>(&widget) != nullptr ||
-                       qobject_cast<const QAbstractItemView *>(&widget) != nullptr ||
-                       qobject_cast<const QPlainTextEdit *>(&widget) != nullptr ||
-                       qobject_cast<const QTabBar *>(&widget) != nullptr);
+    const auto *toolButton = qobject_cast<const QToolButton *>(&widget);
+    if (toolButton != nullptr && qobject_cast<const QLineEdit *>(parent) != nullptr &&
+        toolButton->defaultAction()->objectName().isEmpty())
+        return false; // This button is only a status icon inside a line edit.
+    const bool isInternalPart = qobject_cast<const QAbstractSpinBox *>(parent) != nullptr ||
+                                qobject_cast<const QTabBar *>(parent) != nullptr ||
+                                qobject_cast<const QTableView *>(parent) != nullptr ||
+                                qobject_cast<const QHeaderView *>(&widget) != nullptr;
+    return !isInternalPart && (qobject_cast<const QAbstractButton *>(&widget) != nullptr ||
+                               qobject_cast<const QLineEdit *>(&widget) != nullptr ||
+                               qobject_cast<const QAbstractSpinBox *>(&widget) != nullptr ||
+                               qobject_cast<const QComboBox *>(&widget) != nullptr ||
+                               qobject_cast<const QAbstractItemView *>(&widget) != nullptr ||
+                               qobject_cast<const QPlainTextEdit *>(&widget) != nullptr ||
+                               qobject_cast<const QTabBar *>(&widget) != nullptr);
 }
 
-bool hasKey(const QWidget &widget)
+bool hasShortcut(const QWidget &widget)
 {
     if (const auto *button = qobject_cast<const QAbstractButton *>(&widget);
         button != nullptr && !button->shortcut().isEmpty())
         return true;
-    const auto *tool = qobject_cast<const QToolButton *>(&widget);
-    return tool != nullptr && tool->defaultAction() != nullptr &&
-           !tool->defaultAction()->shortcut().isEmpty();
+    const auto *toolButton = qobject_cast<const QToolButton *>(&widget);
+    return toolButton != nullptr && toolButton->defaultAction() != nullptr &&
+           !toolButton->defaultAction()->shortcut().isEmpty();
 }
 
-QString nameOf(const QWidget &widget)
+QString describeWidget(const QWidget &widget)
 {
     return QLatin1StringView(widget.metaObject()->className()) + u' ' + widget.objectName();
 }
 
 } // namespace
 
-/// Everything by keyboard, and always to be seen where one is.
+/// Checks that the keyboard can reach every control, and that the focus is always visible.
 class TestKeyboard : public QObject {
     Q_OBJECT
 
@@ -144,28 +147,28 @@ void TestKeyboard::initTestCase()
 
 void TestKeyboard::tab_reaches_every_clickable_widget()
 {
-    Driver driver;
-    QStringList unreached;
-    int reached = 0;
-    driver.walk([&](const QString &place) {
-        QSet<const QWidget *> stops;
+    AllPagesDriver driver;
+    QStringList unreachableWidgets;
+    int tabStopCount = 0;
+    driver.visitPagesAndTabs([&](const QString &pageName) {
+        QSet<const QWidget *> tabStops;
         driver.find(u"stepList"_s)->setFocus();
-        for (const QWidget *at = QApplication::focusWidget(); !stops.contains(at);
-             at = QApplication::focusWidget()) {
-            stops.insert(at);
+        for (const QWidget *focused = QApplication::focusWidget(); !tabStops.contains(focused);
+             focused = QApplication::focusWidget()) {
+            tabStops.insert(focused);
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
         }
-        reached += static_cast<int>(stops.size());
+        tabStopCount += static_cast<int>(tabStops.size());
         for (const QWidget *widget : driver.wizard().findChildren<QWidget *>()) {
             const auto *radio = qobject_cast<const QRadioButton *>(widget);
-            const bool hasArrows = radio != nullptr && !radio->isChecked();
+            const bool isReachedByArrowKeys = radio != nullptr && !radio->isChecked();
             if (widget->isVisible() && widget->isEnabled() && isMouseTarget(*widget) &&
-                !hasArrows && !hasKey(*widget) && !stops.contains(widget))
-                unreached.append(place + u": "_s + nameOf(*widget));
+                !isReachedByArrowKeys && !hasShortcut(*widget) && !tabStops.contains(widget))
+                unreachableWidgets.append(pageName + u": "_s + describeWidget(*widget));
         }
     });
-    QVERIFY2(unreached.isEmpty(), qPrintable(unreached.join(u'\n')));
-    QVERIFY2(reached > 120, qPrintable(QString::number(reached)));
+    QVERIFY2(unreachableWidgets.isEmpty(), qPrintable(unreachableWidgets.join(u'\n')));
+    QVERIFY2(tabStopCount > 120, qPrintable(QString::number(tabStopCount)));
 }
 
 void TestKeyboard::focus_is_visible_data()
@@ -179,28 +182,30 @@ void TestKeyboard::focus_is_visible()
 {
     QFETCH(const QPalette, palette);
     QApplication::setPalette(palette);
-    Driver driver;
-    QStringList unseen;
-    int seen = 0;
-    driver.walk([&](const QString &place) {
+    AllPagesDriver driver;
+    QStringList widgetsWithoutFocusMark;
+    int checkedWidgetCount = 0;
+    driver.visitPagesAndTabs([&](const QString &pageName) {
         for (QWidget *widget : driver.wizard().findChildren<QWidget *>()) {
             if (!isTabStop(*widget) || widget->visibleRegion().isEmpty())
                 continue;
-            QWidget *elsewhere = driver.find(u"stepList"_s);
-            if (elsewhere == widget)
-                elsewhere = driver.find(u"planButton"_s);
+            QWidget *otherWidget = driver.find(u"stepList"_s);
+            if (otherWidget == widget)
+                otherWidget = driver.find(u"planButton"_s);
             widget->setFocus(Qt::ShortcutFocusReason);
-            const QImage with = driver.picture(*widget);
-            elsewhere->setFocus(Qt::ShortcutFocusReason);
-            const int count = differences(with, driver.picture(*widget));
-            ++seen;
-            if (count < kVisible)
-                unseen.append(u"%1: %2 %3"_s.arg(place, nameOf(*widget)).arg(count));
+            const QImage focusedImage = driver.grabWidget(*widget);
+            otherWidget->setFocus(Qt::ShortcutFocusReason);
+            const int changedPixelCount =
+                countDifferentPixels(focusedImage, driver.grabWidget(*widget));
+            ++checkedWidgetCount;
+            if (changedPixelCount < kMinimumChangedPixels)
+                widgetsWithoutFocusMark.append(
+                    u"%1: %2 %3"_s.arg(pageName, describeWidget(*widget)).arg(changedPixelCount));
         }
     });
-    unseen.removeDuplicates();
-    QVERIFY2(unseen.isEmpty(), qPrintable(unseen.join(u'\n')));
-    QVERIFY2(seen > 120, qPrintable(QString::number(seen)));
+    widgetsWithoutFocusMark.removeDuplicates();
+    QVERIFY2(widgetsWithoutFocusMark.isEmpty(), qPrintable(widgetsWithoutFocusMark.join(u'\n')));
+    QVERIFY2(checkedWidgetCount > 120, qPrintable(QString::number(checkedWidgetCount)));
 }
 
 } // namespace das

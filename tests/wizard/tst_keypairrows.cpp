@@ -19,7 +19,7 @@ namespace {
 
 constexpr int kKeytoolTimeoutMs = 120'000;
 
-ClusterPlan pairWithKeystore(const QString &keystore)
+ClusterPlan planWithKeystore(const QString &keystore)
 {
     ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
     plan.security.keystore = keystore;
@@ -27,8 +27,8 @@ ClusterPlan pairWithKeystore(const QString &keystore)
 }
 
 /// Shows the Security tab of a saved plan.
-struct KeyPairScene {
-    explicit KeyPairScene(const QString &keystore) : screen(pairWithKeystore(keystore))
+struct KeyPairFixture {
+    explicit KeyPairFixture(const QString &keystore) : screen(planWithKeystore(keystore))
     {
         screen.page->focusField(u"security/keystore"_s);
         QVERIFY_OK(screen.session.save(path(u"orders.dasplan"_s)));
@@ -42,7 +42,7 @@ struct KeyPairScene {
         return std::ranges::count(screen.session.issues(), id, &Issue::id) > 0;
     }
     /// Requests the changes as the Review page does, and waits until the keystore is inspected.
-    bool review()
+    bool requestReview()
     {
         PlannedChanges::of(screen.session).request();
         return QTest::qWaitFor(
@@ -62,83 +62,83 @@ class TestKeyPairRows : public QObject {
 private slots:
     void new_plan_gets_its_key_pair_at_the_review()
     {
-        KeyPairScene scene(createDefaultPlan().security.keystore);
-        PlanSession &session = scene.screen.session;
-        QVERIFY(scene.screen.find<QCheckBox>("ownKeyPairCheck")->isChecked());
-        QVERIFY(!scene.hasIssue(u"keystore.pending"_s));
+        KeyPairFixture fixture(createDefaultPlan().security.keystore);
+        PlanSession &session = fixture.screen.session;
+        QVERIFY(fixture.screen.find<QCheckBox>("ownKeyPairCheck")->isChecked());
+        QVERIFY(!fixture.hasIssue(u"keystore.pending"_s));
         QVERIFY(!ClusterKeys::of(session).reasonNotReady().isEmpty());
-        QVERIFY(scene.review());
+        QVERIFY(fixture.requestReview());
         QCOMPARE(ClusterKeys::of(session).reasonNotReady(), u""_s);
         QCOMPARE(planFromJson(readFile(session.filePath()).value(), {}).value().security.keystore,
                  u"orders.jks"_s);
         const QString password =
             readSecretsBeside(session.filePath()).value().value(kKeystorePasswordName);
-        QVERIFY(hasJksPassword(readFile(scene.path(u"orders.jks"_s)).value(), password));
+        QVERIFY(hasJksPassword(readFile(fixture.path(u"orders.jks"_s)).value(), password));
         QVERIFY(std::ranges::any_of(
-            scene.screen.page->findChildren<QLabel *>(), [](const QLabel *label) {
+            fixture.screen.page->findChildren<QLabel *>(), [](const QLabel *label) {
                 return label->isVisible() &&
                        label->text().contains("-file orders-certificate.pem"_L1);
             }));
         QVERIFY_OK(session.open(session.filePath()));
-        QCOMPARE(scene.keystore(), scene.path(u"orders.jks"_s));
+        QCOMPARE(fixture.keystore(), fixture.path(u"orders.jks"_s));
         QCOMPARE(session.secrets().value(kKeystorePasswordName), password);
     }
 
     void turning_off_or_undoing_creates_no_second_key()
     {
-        KeyPairScene scene(kNewKeystore);
-        QVERIFY(scene.review());
-        scene.screen.session.undoStack().undo();
-        QCOMPARE(scene.keystore(), kNewKeystore);
-        QVERIFY(scene.review());
-        auto *box = scene.screen.find<QCheckBox>("ownKeyPairCheck");
+        KeyPairFixture fixture(kNewKeystore);
+        QVERIFY(fixture.requestReview());
+        fixture.screen.session.undoStack().undo();
+        QCOMPARE(fixture.keystore(), kNewKeystore);
+        QVERIFY(fixture.requestReview());
+        auto *box = fixture.screen.find<QCheckBox>("ownKeyPairCheck");
         box->click();
-        QCOMPARE(scene.keystore(), u""_s);
+        QCOMPARE(fixture.keystore(), u""_s);
         box->click();
-        QCOMPARE(scene.keystore(), scene.path(u"orders.jks"_s));
-        QCOMPARE(scene.keystoreFiles(), QStringList{u"orders.jks"_s});
+        QCOMPARE(fixture.keystore(), fixture.path(u"orders.jks"_s));
+        QCOMPARE(fixture.keystoreFiles(), QStringList{u"orders.jks"_s});
     }
 
     void renewal_adds_the_name_of_a_changed_node()
     {
-        KeyPairScene scene(kNewKeystore);
-        QVERIFY(scene.review());
-        scene.screen.session.update(
+        KeyPairFixture fixture(kNewKeystore);
+        QVERIFY(fixture.requestReview());
+        fixture.screen.session.update(
             {}, [](ClusterPlan &plan) { plan.nodes[0].hostName = u"new.example.com"_s; });
-        QVERIFY(scene.hasIssue(u"keystore.names"_s));
-        scene.screen.click("renewCertificateButton");
-        QTRY_VERIFY_WITH_TIMEOUT(!scene.hasIssue(u"keystore.names"_s), kKeytoolTimeoutMs);
+        QVERIFY(fixture.hasIssue(u"keystore.names"_s));
+        fixture.screen.click("renewCertificateButton");
+        QTRY_VERIFY_WITH_TIMEOUT(!fixture.hasIssue(u"keystore.names"_s), kKeytoolTimeoutMs);
     }
 
     void own_keystore_is_checked_with_its_password()
     {
-        KeyPairScene scene({});
-        const Result<KeyPair> own =
-            provideKeyPair(scene.screen.session.plan(), scene.path(u"own"_s), u"Own-Secret"_s,
+        KeyPairFixture fixture({});
+        const Result<KeyPair> ownKeyPair =
+            provideKeyPair(fixture.screen.session.plan(), fixture.path(u"own"_s), u"Own-Secret"_s,
                            CertificateRenewal::Keep);
-        QVERIFY_OK(own);
-        scene.screen.dialogs.path = own->keystore;
-        scene.screen.click("chooseKeystoreButton");
-        scene.screen.fill("keystorePasswordEdit", u"wrong"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(scene.hasIssue(u"keystore.unusable"_s), kKeytoolTimeoutMs);
-        QVERIFY(readSecretsBeside(scene.screen.session.filePath()).value().isEmpty());
-        scene.screen.fill("keystorePasswordEdit", u"Own-Secret"_s);
-        QVERIFY(scene.review());
-        QVERIFY(!scene.hasIssue(u"keystore.unusable"_s));
-        QCOMPARE(scene.keystoreFiles(), QStringList{u"own.jks"_s});
+        QVERIFY_OK(ownKeyPair);
+        fixture.screen.dialogs.path = ownKeyPair->keystore;
+        fixture.screen.click("chooseKeystoreButton");
+        fixture.screen.fill("keystorePasswordEdit", u"wrong"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.hasIssue(u"keystore.unusable"_s), kKeytoolTimeoutMs);
+        QVERIFY(readSecretsBeside(fixture.screen.session.filePath()).value().isEmpty());
+        fixture.screen.fill("keystorePasswordEdit", u"Own-Secret"_s);
+        QVERIFY(fixture.requestReview());
+        QVERIFY(!fixture.hasIssue(u"keystore.unusable"_s));
+        QCOMPARE(fixture.keystoreFiles(), QStringList{u"own.jks"_s});
     }
 
     void without_keytool_the_box_is_off_and_says_why()
     {
         const QByteArray searchPath = qgetenv("PATH");
-        const auto restore = qScopeGuard([&searchPath] { qputenv("PATH", searchPath); });
+        const auto pathRestorer = qScopeGuard([&searchPath] { qputenv("PATH", searchPath); });
         qputenv("PATH", "/nonexistent");
         qunsetenv("JAVA_HOME");
-        const KeyPairScene scene(createDefaultPlan().security.keystore);
-        const auto *box = scene.screen.find<QCheckBox>("ownKeyPairCheck");
+        const KeyPairFixture fixture(createDefaultPlan().security.keystore);
+        const auto *box = fixture.screen.find<QCheckBox>("ownKeyPairCheck");
         QVERIFY(!box->isChecked() && !box->isEnabled());
         QVERIFY(std::ranges::any_of(
-            scene.screen.page->findChildren<QLabel *>(), [](const QLabel *label) {
+            fixture.screen.page->findChildren<QLabel *>(), [](const QLabel *label) {
                 return label->isVisible() && label->text().contains("keytool is missing"_L1);
             }));
     }

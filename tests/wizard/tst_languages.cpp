@@ -1,5 +1,5 @@
-// The window in every language: all of it, with room for it, and without a key that means two
-// things.
+// Checks the window in every language: each text can be translated, no text is clipped, and no
+// shortcut key is used twice on a page.
 #include "connections/connectiontests.h"
 #include "export/samplepackzip.h"
 #include "page/planpage.h"
@@ -22,13 +22,13 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr QSize kUsual(1180, 800);
-constexpr QSize kSmallScreen(1024, 700);
+constexpr QSize kDefaultWindowSize(1180, 800);
+constexpr QSize kSmallWindowSize(1024, 700);
 
-/// The pages of the sample plan, one after the other.
-class Walk {
+/// Shows the pages of the wizard one after the other, with the sample plan.
+class PageWalker {
 public:
-    Walk()
+    PageWalker()
     {
         ConnectionTests::of(session).setTaskFactory(
             [](const ProbeInput &) { return QList<ProbeTask>(); });
@@ -37,39 +37,39 @@ public:
         session.start(plan);
     }
 
-    template <typename Look>
-    void visit(Look look)
+    template <typename Inspector>
+    void visitPages(Inspector inspect)
     {
         WizardWindow window(session);
         SetupWizard &wizard = window.wizard();
-        wizard.resize(kUsual);
+        wizard.resize(kDefaultWindowSize);
         wizard.show();
         for (const QString &id : wizard.stepIds()) {
             session.markVisited(id);
             QVERIFY(wizard.goToStep(id));
             QTRY_VERIFY(wizard.page(id)->status().state != StepState::Running);
-            QTest::qWait(0); // lets layouts settle
-            look(wizard, id);
+            QTest::qWait(0); // Let the layouts settle.
+            inspect(wizard, id);
         }
         wizard.goToField(u"cluster/domain"_s);
         QTest::qWait(0);
-        look(wizard, u"nodes"_s);
+        inspect(wizard, u"nodes"_s);
     }
 
     test::TemporarySettings settings;
     PlanSession session;
 };
 
-QString describe(const QString &page, const QList<test::WindowText> &texts)
+QString describeTexts(const QString &page, const QList<test::WindowText> &texts)
 {
     QString lines;
-    for (const test::WindowText &each : texts)
-        lines += page + u": "_s + each.place + u": "_s + each.text + u'\n';
+    for (const test::WindowText &windowText : texts)
+        lines += page + u": "_s + windowText.place + u": "_s + windowText.text + u'\n';
     return lines;
 }
 
-/// Fails with every line; QVERIFY2 would show only the first ones.
-void report(const QString &lines)
+/// Prints `lines` and fails the test, unless they are empty. QVERIFY2 would truncate a long list.
+void failIfNotEmpty(const QString &lines)
 {
     if (lines.isEmpty())
         return;
@@ -78,13 +78,16 @@ void report(const QString &lines)
     QFAIL("see the lines above");
 }
 
-/// Names and values that stand in every language: of products, files, keys, people and machines.
-bool isValue(const QString &text, const QString &plan)
+/// Returns true if `text` is the same in every language, such as the name of a product, file, key,
+/// user or host.
+bool isLanguageNeutral(const QString &text, const QString &plan)
 {
-    static const QRegularExpression words(u"[A-Za-z]{2,} [a-z]{2,}|^[A-Z]?[a-z]{3,}$"_s);
-    static const QStringList names{u"Subversion"_s, u"Ansible"_s, u"Spark"_s, u"HBase master"_s,
-                                   u"Hazelcast"_s,  u"sample"_s,  u"Oracle"_s};
-    return !words.match(text).hasMatch() || names.contains(text) || plan.contains(text);
+    static const QRegularExpression prosePattern(u"[A-Za-z]{2,} [a-z]{2,}|^[A-Z]?[a-z]{3,}$"_s);
+    static const QStringList productNames{u"Subversion"_s,   u"Ansible"_s,   u"Spark"_s,
+                                          u"HBase master"_s, u"Hazelcast"_s, u"sample"_s,
+                                          u"Oracle"_s};
+    return !prosePattern.match(text).hasMatch() || productNames.contains(text) ||
+           plan.contains(text);
 }
 
 /// Removes the shortcut from each of our texts that is not translated yet. Such a text is shown in
@@ -115,51 +118,52 @@ private slots:
 
     void every_text_can_be_translated()
     {
-        test::PseudoTranslator pseudo;
-        QVERIFY(QCoreApplication::installTranslator(&pseudo));
-        Walk walk;
-        const QString plan = QString::fromUtf8(planToJson(walk.session.plan()));
-        QString missing;
-        int seen = 0;
-        walk.visit([&](SetupWizard &wizard, const QString &page) {
-            QList<test::WindowText> plain;
-            for (const test::WindowText &each : test::textsOf(wizard)) {
-                seen += each.text.contains(test::kPseudoOpeningBracket) ? 1 : 0;
-                if (!each.text.contains(test::kPseudoOpeningBracket) && !isValue(each.text, plan))
-                    plain.append(each);
+        test::PseudoTranslator pseudoTranslator;
+        QVERIFY(QCoreApplication::installTranslator(&pseudoTranslator));
+        PageWalker walker;
+        const QString plan = QString::fromUtf8(planToJson(walker.session.plan()));
+        QString untranslatedReport;
+        int translatedCount = 0;
+        walker.visitPages([&](SetupWizard &wizard, const QString &page) {
+            QList<test::WindowText> untranslatedTexts;
+            for (const test::WindowText &windowText : test::textsOf(wizard)) {
+                translatedCount += windowText.text.contains(test::kPseudoOpeningBracket) ? 1 : 0;
+                if (!windowText.text.contains(test::kPseudoOpeningBracket) &&
+                    !isLanguageNeutral(windowText.text, plan))
+                    untranslatedTexts.append(windowText);
             }
-            missing += describe(page, plain);
+            untranslatedReport += describeTexts(page, untranslatedTexts);
         });
-        report(missing);
-        QVERIFY(seen > 500);
+        failIfNotEmpty(untranslatedReport);
+        QVERIFY(translatedCount > 500);
     }
 
-    void translated_texts_are_not_clipped_data() { addLanguages(); }
+    void translated_texts_are_not_clipped_data() { addLanguageRows(); }
     void translated_texts_are_not_clipped()
     {
         QFETCH(QString, code);
-        test::PseudoTranslator pseudo;
+        test::PseudoTranslator pseudoTranslator;
         if (code.isEmpty())
-            QVERIFY(QCoreApplication::installTranslator(&pseudo));
-        Walk walk;
+            QVERIFY(QCoreApplication::installTranslator(&pseudoTranslator));
+        PageWalker walker;
         QSettings().setValue(u"window/language"_s, code.isEmpty() ? u"en"_s : code);
         applySavedLanguage();
-        QString cut;
-        walk.visit([&cut](SetupWizard &wizard, const QString &page) {
-            for (const QSize &size : {kUsual, kSmallScreen, wizard.minimumSize()}) {
+        QString clippedReport;
+        walker.visitPages([&clippedReport](SetupWizard &wizard, const QString &page) {
+            for (const QSize &size : {kDefaultWindowSize, kSmallWindowSize, wizard.minimumSize()}) {
                 wizard.resize(size);
-                QTest::qWait(0); // lets layouts settle
-                cut += describe(page, test::truncatedTexts(wizard));
+                QTest::qWait(0); // Let the layouts settle.
+                clippedReport += describeTexts(page, test::truncatedTexts(wizard));
             }
         });
-        report(cut);
+        failIfNotEmpty(clippedReport);
     }
 
-    void shortcuts_are_unique_on_each_page_data() { addLanguages(); }
+    void shortcuts_are_unique_on_each_page_data() { addLanguageRows(); }
     void shortcuts_are_unique_on_each_page()
     {
         QFETCH(QString, code);
-        Walk walk;
+        PageWalker walker;
         QSettings().setValue(u"window/language"_s, code);
         applySavedLanguage();
         UntranslatedShortcutRemover remover;
@@ -167,32 +171,32 @@ private slots:
             QVERIFY(remover.load(u":/das/das-setup_%1.qm"_s.arg(code)));
             QVERIFY(QCoreApplication::installTranslator(&remover));
         }
-        QString shared;
-        walk.visit([&shared](SetupWizard &wizard, const QString &page) {
-            shared += describe(page, test::duplicateMnemonics(wizard));
+        QString duplicatesReport;
+        walker.visitPages([&duplicatesReport](SetupWizard &wizard, const QString &page) {
+            duplicatesReport += describeTexts(page, test::duplicateMnemonics(wizard));
         });
-        report(shared);
+        failIfNotEmpty(duplicatesReport);
     }
 
     void language_can_be_changed_while_the_window_is_open()
     {
-        Walk walk;
-        WizardWindow window(walk.session);
+        PageWalker walker;
+        WizardWindow window(walker.session);
         window.wizard().show();
-        walk.session.markVisited(u"nodes"_s);
+        walker.session.markVisited(u"nodes"_s);
         QVERIFY(window.wizard().goToStep(u"nodes"_s));
-        walk.session.update(u"change"_s, [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
-        const ClusterPlan before = walk.session.plan();
-        const QString english = walk.session.issues().first().message;
+        walker.session.update(u"change"_s, [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
+        const ClusterPlan planBefore = walker.session.plan();
+        const QString englishMessage = walker.session.issues().first().message;
         const QString heading = window.wizard().page(u"databases"_s)->heading();
 
         emit window.wizard().languageChosen(u"de"_s);
         QTRY_VERIFY(window.wizard().page(u"databases"_s)->heading() != heading);
         QCOMPARE(window.wizard().currentStepId(), u"nodes"_s);
         QVERIFY(window.wizard().isVisible());
-        QVERIFY(walk.session.plan() == before);
-        QVERIFY(walk.session.undoStack().canUndo());
-        QVERIFY(walk.session.issues().first().message != english);
+        QVERIFY(walker.session.plan() == planBefore);
+        QVERIFY(walker.session.undoStack().canUndo());
+        QVERIFY(walker.session.issues().first().message != englishMessage);
         QCOMPARE(savedLanguageCode(), u"de"_s);
 
         window.setLanguage(u"ar"_s);
@@ -212,10 +216,10 @@ private slots:
 
     void diff_stays_left_to_right_in_a_right_to_left_language()
     {
-        Walk walk;
+        PageWalker walker;
         QSettings().setValue(u"window/language"_s, u"ar"_s);
         applySavedLanguage();
-        walk.visit([](SetupWizard &wizard, const QString &page) {
+        walker.visitPages([](SetupWizard &wizard, const QString &page) {
             if (page != "changes"_L1)
                 return;
             const auto *diff = wizard.findChild<DiffView *>();
@@ -226,7 +230,7 @@ private slots:
     }
 
 private:
-    static void addLanguages()
+    static void addLanguageRows()
     {
         QTest::addColumn<QString>("code");
         for (const Language &language : languages())

@@ -15,7 +15,7 @@ namespace das {
 
 namespace {
 
-QPalette paletteOf(QRgb window, QRgb base, QRgb text)
+QPalette createPalette(QRgb window, QRgb base, QRgb text)
 {
     QPalette palette{QColor(window)};
     palette.setColor(QPalette::Base, QColor(base));
@@ -26,19 +26,19 @@ QPalette paletteOf(QRgb window, QRgb base, QRgb text)
 
 qreal luminance(const QColor &colour)
 {
-    const auto linear = [](qreal part) {
-        return part <= 0.03928 ? part / 12.92 : std::pow((part + 0.055) / 1.055, 2.4);
+    const auto linearize = [](qreal channel) {
+        return channel <= 0.03928 ? channel / 12.92 : std::pow((channel + 0.055) / 1.055, 2.4);
     };
-    return 0.2126 * linear(colour.redF()) + 0.7152 * linear(colour.greenF()) +
-           0.0722 * linear(colour.blueF());
+    return 0.2126 * linearize(colour.redF()) + 0.7152 * linearize(colour.greenF()) +
+           0.0722 * linearize(colour.blueF());
 }
 
-/// WCAG's contrast ratio.
-qreal contrast(const QColor &a, const QColor &b)
+/// Returns the contrast ratio of two colours, as WCAG defines it.
+qreal contrastRatio(const QColor &a, const QColor &b)
 {
-    const qreal one = luminance(a) + 0.05;
-    const qreal other = luminance(b) + 0.05;
-    return std::max(one, other) / std::min(one, other);
+    const qreal luminanceA = luminance(a) + 0.05;
+    const qreal luminanceB = luminance(b) + 0.05;
+    return std::max(luminanceA, luminanceB) / std::min(luminanceA, luminanceB);
 }
 
 } // namespace
@@ -50,61 +50,63 @@ private slots:
     void values_keep_their_order_in_right_to_left_layouts_data()
     {
         QTest::addColumn<QString>("text");
-        QTest::addColumn<QString>("drawn"); // [ and ] for the signs that isolate
-        const auto row = [](const QString &text, const QString &drawn) {
-            QTest::addRow("%s", qPrintable(text)) << text << drawn;
+        // The brackets [ and ] represent the Unicode isolate characters.
+        QTest::addColumn<QString>("drawn");
+        const auto addCase = [](const QString &text, const QString &isolatedText) {
+            QTest::addRow("%s", qPrintable(text)) << text << isolatedText;
         };
-        row(u"/dfs/data"_s, u"[/dfs/data]"_s);
-        row(u"+25 \u22125"_s, u"[+25 \u22125]"_s);
-        row(u"Thrift \u20687611, 7711\u2069"_s, u"[Thrift 7611, 7711]"_s);
-        row(u"Server (MySQL)."_s, u"[Server (MySQL).]"_s);
-        row(u"&\u062d\u0641\u0638"_s, u"&\u062d\u0641\u0638"_s);
-        row(u"\u0641\u064a /etc/hosts."_s, u"\u0641\u064a [/etc/hosts]."_s);
-        row(u"\u0641\u064a lib, B 1, 2"_s, u"\u0641\u064a [lib], [B 1, 2]"_s);
-        row(u"\u0641\u064a (lib/a.jar): 5"_s, u"\u0641\u064a ([lib/a.jar]): [5]"_s);
+        addCase(u"/dfs/data"_s, u"[/dfs/data]"_s);
+        addCase(u"+25 \u22125"_s, u"[+25 \u22125]"_s);
+        addCase(u"Thrift \u20687611, 7711\u2069"_s, u"[Thrift 7611, 7711]"_s);
+        addCase(u"Server (MySQL)."_s, u"[Server (MySQL).]"_s);
+        addCase(u"&\u062d\u0641\u0638"_s, u"&\u062d\u0641\u0638"_s);
+        addCase(u"\u0641\u064a /etc/hosts."_s, u"\u0641\u064a [/etc/hosts]."_s);
+        addCase(u"\u0641\u064a lib, B 1, 2"_s, u"\u0641\u064a [lib], [B 1, 2]"_s);
+        addCase(u"\u0641\u064a (lib/a.jar): 5"_s, u"\u0641\u064a ([lib/a.jar]): [5]"_s);
     }
     void values_keep_their_order_in_right_to_left_layouts()
     {
         QFETCH(const QString, text);
         QCOMPARE(withBidiIsolates(text), text);
         QApplication::setLayoutDirection(Qt::RightToLeft);
-        const QString drawn = withBidiIsolates(text);
+        const QString isolatedText = withBidiIsolates(text);
         QApplication::setLayoutDirection(Qt::LeftToRight);
-        QTEST(QString(drawn).replace(QChar(0x2066), u'[').replace(QChar(0x2069), u']'), "drawn");
+        QTEST(QString(isolatedText).replace(QChar(0x2066), u'[').replace(QChar(0x2069), u']'),
+              "drawn");
     }
 
     void text_colours_have_enough_contrast_data()
     {
         QTest::addColumn<QPalette>("palette");
-        QTest::newRow("light") << paletteOf(0xeff0f1, 0xffffff, 0x232629);
-        QTest::newRow("dark") << paletteOf(0x2a2e32, 0x1b1e20, 0xfcfcfc);
+        QTest::newRow("light") << createPalette(0xeff0f1, 0xffffff, 0x232629);
+        QTest::newRow("dark") << createPalette(0x2a2e32, 0x1b1e20, 0xfcfcfc);
     }
     void text_colours_have_enough_contrast()
     {
         QFETCH(const QPalette, palette);
         const QColor window = palette.color(QPalette::Window);
         const QColor base = palette.color(QPalette::Base);
-        QCOMPARE_GE(contrast(secondaryTextColour(palette), window), 4.5);
-        QCOMPARE_GE(contrast(secondaryTextColour(palette, QPalette::Base), base), 4.5);
-        QCOMPARE_GE(contrast(successColour(palette), window), 4.5);
+        QCOMPARE_GE(contrastRatio(secondaryTextColour(palette), window), 4.5);
+        QCOMPARE_GE(contrastRatio(secondaryTextColour(palette, QPalette::Base), base), 4.5);
+        QCOMPARE_GE(contrastRatio(successColour(palette), window), 4.5);
         for (const Severity severity : {Severity::Warning, Severity::Error, Severity::Hint}) {
             const QColor colour = severityColour(severity, palette);
-            QCOMPARE_GE(contrast(colour, window), 4.5);
-            QCOMPARE_GE(contrast(colour, severityTint(severity, palette)), 4.5);
+            QCOMPARE_GE(contrastRatio(colour, window), 4.5);
+            QCOMPARE_GE(contrastRatio(colour, severityTint(severity, palette)), 4.5);
         }
         for (const Role role : allRoles())
-            QCOMPARE_GE(contrast(roleColour(role, palette), base), 4.5);
+            QCOMPARE_GE(contrastRatio(roleColour(role, palette), base), 4.5);
         const QColor text = palette.color(QPalette::Text);
         for (const DiffColour colour : {DiffColour::AddedLine, DiffColour::AddedWords,
                                         DiffColour::RemovedLine, DiffColour::RemovedWords})
-            QCOMPARE_GE(contrast(text, diffColour(colour, palette)), 4.5);
-        QCOMPARE_GE(contrast(text, itemViewPalette(palette).color(QPalette::Highlight)), 4.5);
+            QCOMPARE_GE(contrastRatio(text, diffColour(colour, palette)), 4.5);
+        QCOMPARE_GE(contrastRatio(text, itemViewPalette(palette).color(QPalette::Highlight)), 4.5);
     }
 
     void every_icon_is_drawn_data()
     {
         QTest::addColumn<QString>("name");
-        QVERIFY(!icon(u"ok"_s).isNull()); // makes the resource known
+        QVERIFY(!icon(u"ok"_s).isNull()); // Loading one icon registers the resource file.
         const QStringList files = QDir(u":/das/icons"_s).entryList({u"*.svg"_s});
         QVERIFY(files.size() > 30);
         for (const QString &file : files)
@@ -128,27 +130,29 @@ private slots:
 
     void icon_follows_the_palette()
     {
-        const QIcon undo = icon(u"undo"_s);
-        const QPalette before = QApplication::palette();
-        QApplication::setPalette(paletteOf(0xeff0f1, 0xffffff, 0x232629));
-        const QImage light = undo.pixmap(16).toImage();
-        QPalette dark = paletteOf(0x2a2e32, 0x1b1e20, 0xfcfcfc);
+        const QIcon undoIcon = icon(u"undo"_s);
+        const QPalette originalPalette = QApplication::palette();
+        QApplication::setPalette(createPalette(0xeff0f1, 0xffffff, 0x232629));
+        const QImage lightImage = undoIcon.pixmap(16).toImage();
+        QPalette dark = createPalette(0x2a2e32, 0x1b1e20, 0xfcfcfc);
         dark.setColor(QPalette::ButtonText, Qt::white);
         QApplication::setPalette(dark);
-        const QImage other = undo.pixmap(16).toImage();
-        QApplication::setPalette(before);
-        QVERIFY(light != other);
+        const QImage darkImage = undoIcon.pixmap(16).toImage();
+        QApplication::setPalette(originalPalette);
+        QVERIFY(lightImage != darkImage);
     }
 
     void arrows_are_mirrored_in_right_to_left_layouts()
     {
-        const auto drawn = [](const QString &name) { return icon(name).pixmap(16).toImage(); };
+        const auto renderIcon = [](const QString &name) { return icon(name).pixmap(16).toImage(); };
         for (const QString &name : {u"chevronright"_s, u"undo"_s, u"redo"_s, u"chevrondown"_s}) {
-            const QImage usual = drawn(name);
+            const QImage leftToRightImage = renderIcon(name);
             QApplication::setLayoutDirection(Qt::RightToLeft);
-            const QImage other = drawn(name);
+            const QImage rightToLeftImage = renderIcon(name);
             QApplication::setLayoutDirection(Qt::LeftToRight);
-            QCOMPARE(other, name == "chevrondown"_L1 ? usual : usual.mirrored(true, false));
+            QCOMPARE(rightToLeftImage, name == "chevrondown"_L1
+                                           ? leftToRightImage
+                                           : leftToRightImage.mirrored(true, false));
         }
     }
 
@@ -164,9 +168,9 @@ private slots:
         QFont font = QApplication::font();
         font.setPointSizeF(10);
         const Grid grid(font);
-        const Grid larger(scaledFont(font, 1.5));
-        QCOMPARE_GT(larger.lines(), grid.lines());
-        QCOMPARE_GT(larger.chars(10), grid.chars(10));
+        const Grid largerGrid(scaledFont(font, 1.5));
+        QCOMPARE_GT(largerGrid.lines(), grid.lines());
+        QCOMPARE_GT(largerGrid.chars(10), grid.chars(10));
         QCOMPARE(scaledFont(font, 0.9).pointSizeF(), 9.0);
     }
 };

@@ -23,8 +23,9 @@ using test::PlanTextField;
 
 namespace {
 
-/// What a reader sees of GitHub's Markdown, without the commands: those are a shell's concern.
-QStringList shownText(const QString &markdown)
+/// Renders GitHub Markdown and returns its lines of text. Code blocks are omitted, because shell
+/// quoting applies to them.
+QStringList renderedLines(const QString &markdown)
 {
     QTextDocument document;
     document.setMarkdown(markdown, QTextDocument::MarkdownDialectGitHub);
@@ -36,8 +37,9 @@ QStringList shownText(const QString &markdown)
     return lines;
 }
 
-/// The runbook, and the README of a node that runs Spark; empty where the plan is refused.
-QStringList documentsOf(const ClusterPlan &plan)
+/// Returns the rendered runbook and the README of an analyzer node, or an empty list if the plan
+/// has errors.
+QStringList renderDocuments(const ClusterPlan &plan)
 {
     const ProductProfile &profile = *profileById(kSamplePackProductId);
     for (const Issue &issue : validate(plan, &profile)) {
@@ -51,8 +53,8 @@ QStringList documentsOf(const ClusterPlan &plan)
          QStringList{plan.connection().driverJar} + plan.deploymentSync.clientJars)
         changes.files.append({u"lib/"_s + QFileInfo(jar).fileName(), {}, {}, 0644, true, true, {}});
     changes.notes.append(plan.spark.symbolicLink);
-    return shownText(runbook(profile, plan, {changes})) +
-           shownText(nodeReadme(profile, plan, node, changes, hostsLines(plan), std::nullopt));
+    return renderedLines(runbook(profile, plan, {changes})) +
+           renderedLines(nodeReadme(profile, plan, node, changes, hostsLines(plan), std::nullopt));
 }
 
 } // namespace
@@ -70,29 +72,31 @@ private slots:
     void hostile_value_is_rendered_literally()
     {
         QFETCH(const int, field);
-        const PlanTextField &hostile = test::planTextFields()[field];
+        const PlanTextField &planField = test::planTextFields()[field];
         const QTemporaryDir folder;
-        const QStringList harmless =
-            documentsOf(test::samplePlanWithValue(hostile, kHarmlessValue, folder.path()));
+        const QStringList harmlessLines =
+            renderDocuments(test::samplePlanWithValue(planField, kHarmlessValue, folder.path()));
         for (const HostileValue &value : test::hostileValues()) {
-            const ClusterPlan tried =
-                test::samplePlanWithValue(hostile, value.value, folder.path());
-            const QStringList shown = documentsOf(tried);
-            const bool isCut = QByteArrayView(hostile.where).endsWith("Jar") ||
-                               QByteArrayView(hostile.where).endsWith("Jars");
-            if (shown.isEmpty() || (isCut && value.value.contains(u'/')))
-                continue; // refused; or the name of a jar would be a part of it
-            QStringList expected = harmless;
+            const ClusterPlan hostilePlan =
+                test::samplePlanWithValue(planField, value.value, folder.path());
+            const QStringList actualLines = renderDocuments(hostilePlan);
+            const bool isJarPath = QByteArrayView(planField.where).endsWith("Jar") ||
+                                   QByteArrayView(planField.where).endsWith("Jars");
+            // Skip a refused plan, and a jar path with a slash, of which only the file name is
+            // shown.
+            if (actualLines.isEmpty() || (isJarPath && value.value.contains(u'/')))
+                continue;
+            QStringList expected = harmlessLines;
             expected.replaceInStrings(kHarmlessValue, value.value);
-            QCOMPARE(shown.size(), expected.size());
-            for (qsizetype i = 0; i < shown.size(); ++i)
-                QCOMPARE(shown[i], expected[i]);
+            QCOMPARE(actualLines.size(), expected.size());
+            for (qsizetype i = 0; i < actualLines.size(); ++i)
+                QCOMPARE(actualLines[i], expected[i]);
         }
     }
 
     void table_text_and_inline_code_are_rendered_literally()
     {
-        int shown = 0;
+        int checkedCount = 0;
         for (const HostileValue &value : test::hostileValues()) {
             const QString text = value.value;
             if (text.trimmed() != text || !text.isValidUtf16() ||
@@ -100,11 +104,11 @@ private slots:
                 continue;
             const QString row =
                 u"| a |\n| --- |\n| %1 |\n\nb %2\n"_s.arg(markdownText(text), markdownCode(text));
-            QCOMPARE(shownText(row).filter(QRegularExpression(u"."_s)).join(u'\n'),
+            QCOMPARE(renderedLines(row).filter(QRegularExpression(u"."_s)).join(u'\n'),
                      u"a\n%1\nb %1"_s.arg(text));
-            ++shown;
+            ++checkedCount;
         }
-        QCOMPARE_GT(shown, 25);
+        QCOMPARE_GT(checkedCount, 25);
     }
 };
 

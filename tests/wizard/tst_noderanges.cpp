@@ -10,7 +10,8 @@
 using namespace das;
 using namespace Qt::StringLiterals;
 
-/// The pure parts behind adding nodes: ranges, names that count up, free ports.
+/// Tests the pure functions that adding nodes uses: range expansion, name increments and the choice
+/// of free ports.
 class TestNodeRanges : public QObject {
     Q_OBJECT
 
@@ -95,24 +96,25 @@ void TestNodeRanges::names_addresses_and_folders_are_incremented_data()
     QTest::addColumn<QString>("next");
     QTest::addColumn<QString>("address");
     QTest::addColumn<QString>("folder");
-    const auto row = [](const char *name, const QString &text, const QString &next,
-                        const QString &address, const QString &folder) {
+    const auto addCase = [](const char *name, const QString &text, const QString &next,
+                            const QString &address, const QString &folder) {
         QTest::newRow(name) << text << next << address << folder;
     };
-    row("number at the end", u"das9"_s, u"das10"_s, u"das10"_s, u"das10"_s);
-    row("zeros are kept", u"das09"_s, u"das10"_s, u"das10"_s, u"das10"_s);
-    row("first label of a host name", u"das1.wso2.org"_s, u"das2.wso2.org"_s, u"das2.wso2.org"_s,
-        u"das1.wso2.org"_s);
-    row("no number: a second one", u"dashboard"_s, u"dashboard2"_s, u"dashboard2"_s,
-        u"dashboard"_s);
-    row("no number in a host name", u"das.example.org"_s, u"das2.example.org"_s,
-        u"das2.example.org"_s, u"das.example.org"_s);
-    row("address", u"192.0.2.21"_s, u"192.0.2.22"_s, u"192.0.2.22"_s, u"192.0.2.21"_s);
-    row("address over the edge", u"192.0.2.254"_s, u"192.0.2.255"_s, u"192.0.3.1"_s,
-        u"192.0.2.254"_s);
-    row("a version does not count", u"/opt/wso2das-3.0.0"_s, u"/opt/wso2das-3.0.1"_s,
-        u"/opt/wso2das-3.0.1"_s, u"/opt/wso2das-3.0.0"_s);
-    row("a numbered folder counts", u"/opt/das1"_s, u"/opt/das2"_s, u"/opt/das2"_s, u"/opt/das2"_s);
+    addCase("number at the end", u"das9"_s, u"das10"_s, u"das10"_s, u"das10"_s);
+    addCase("zeros are kept", u"das09"_s, u"das10"_s, u"das10"_s, u"das10"_s);
+    addCase("first label of a host name", u"das1.wso2.org"_s, u"das2.wso2.org"_s,
+            u"das2.wso2.org"_s, u"das1.wso2.org"_s);
+    addCase("no number: a second one", u"dashboard"_s, u"dashboard2"_s, u"dashboard2"_s,
+            u"dashboard"_s);
+    addCase("no number in a host name", u"das.example.org"_s, u"das2.example.org"_s,
+            u"das2.example.org"_s, u"das.example.org"_s);
+    addCase("address", u"192.0.2.21"_s, u"192.0.2.22"_s, u"192.0.2.22"_s, u"192.0.2.21"_s);
+    addCase("address over the edge", u"192.0.2.254"_s, u"192.0.2.255"_s, u"192.0.3.1"_s,
+            u"192.0.2.254"_s);
+    addCase("a version does not count", u"/opt/wso2das-3.0.0"_s, u"/opt/wso2das-3.0.1"_s,
+            u"/opt/wso2das-3.0.1"_s, u"/opt/wso2das-3.0.0"_s);
+    addCase("a numbered folder counts", u"/opt/das1"_s, u"/opt/das2"_s, u"/opt/das2"_s,
+            u"/opt/das2"_s);
 }
 
 void TestNodeRanges::names_addresses_and_folders_are_incremented()
@@ -159,26 +161,26 @@ void TestNodeRanges::nodes_on_one_host_get_free_ports()
     FreePorts ports(plan, profileById(plan.product));
     NodePlan node;
     node.roles = Role::Indexer;
-    node.ip = u"192.0.2.25"_s; // of indexer2
+    node.ip = u"192.0.2.25"_s; // This is the host of indexer2.
     ports.assignPorts(node);
     QCOMPARE(node.port, 4001);
     QCOMPARE(node.portOffset, 1);
-    NodePlan third = node;
-    ports.assignPorts(third);
-    QCOMPARE(third.port, 4002);
-    QCOMPARE(third.portOffset, 2);
-    NodePlan alone;
-    alone.ip = u"192.0.2.99"_s;
-    ports.assignPorts(alone);
-    QCOMPARE(alone.port, 4000);
-    QCOMPARE(alone.portOffset, 0);
+    NodePlan thirdNode = node;
+    ports.assignPorts(thirdNode);
+    QCOMPARE(thirdNode.port, 4002);
+    QCOMPARE(thirdNode.portOffset, 2);
+    NodePlan nodeOnNewHost;
+    nodeOnNewHost.ip = u"192.0.2.99"_s;
+    ports.assignPorts(nodeOnNewHost);
+    QCOMPARE(nodeOnNewHost.port, 4000);
+    QCOMPARE(nodeOnNewHost.portOffset, 0);
 
-    // What is chosen, validate() does not find fault with.
-    ClusterPlan grown = plan;
+    // validate() must report no issue about the chosen ports.
+    ClusterPlan extendedPlan = plan;
     node.id = u"indexer3"_s;
-    third.id = u"indexer4"_s;
-    grown.nodes += {node, third};
-    for (const Issue &issue : validate(grown, profileById(plan.product)))
+    thirdNode.id = u"indexer4"_s;
+    extendedPlan.nodes += {node, thirdNode};
+    for (const Issue &issue : validate(extendedPlan, profileById(plan.product)))
         QVERIFY2(!issue.id.contains("port"_L1), qPrintable(issue.message));
 }
 
@@ -186,16 +188,16 @@ void TestNodeRanges::new_analyzer_gets_the_folder_of_the_others()
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.nodes.removeAt(3);
-    NodePlan &first = plan.nodes[2];
-    first.home = u"/home/analyzer1/das"_s;
-    QCOMPARE(suggestedNode(plan, &first).home, first.home);
+    NodePlan &firstAnalyzer = plan.nodes[2];
+    firstAnalyzer.home = u"/home/analyzer1/das"_s;
+    QCOMPARE(suggestedNode(plan, &firstAnalyzer).home, firstAnalyzer.home);
 
-    NodePlan onSameHost;
-    onSameHost.id = u"analyzer2"_s;
-    onSameHost.roles = Role::Analyzer;
-    onSameHost.ip = first.ip;
-    fillNamesFromTemplate(plan, first, onSameHost);
-    QCOMPARE(onSameHost.home, u"/home/analyzer2/das"_s);
+    NodePlan nodeOnSameHost;
+    nodeOnSameHost.id = u"analyzer2"_s;
+    nodeOnSameHost.roles = Role::Analyzer;
+    nodeOnSameHost.ip = firstAnalyzer.ip;
+    fillNamesFromTemplate(plan, firstAnalyzer, nodeOnSameHost);
+    QCOMPARE(nodeOnSameHost.home, u"/home/analyzer2/das"_s);
 }
 
 void TestNodeRanges::suggested_node_is_derived_from_its_neighbour_data()

@@ -25,7 +25,7 @@ class TestNodesPage : public QObject {
     Q_OBJECT
 
 private slots:
-    void init() { open(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s)); }
+    void init() { showNodesPage(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s)); }
     void cleanup() { m_driver.reset(); }
 
     void insert_adds_a_node_below();
@@ -49,10 +49,10 @@ private slots:
     void issue_selects_its_cell_and_can_be_fixed();
     void issue_strip_leaves_room_for_the_table();
     void empty_state_is_shown_only_without_nodes();
-    void a_range_adds_two_hundred_nodes_with_unique_names();
+    void range_adds_two_hundred_nodes_with_unique_names();
 
 private:
-    void open(const ClusterPlan &plan)
+    void showNodesPage(const ClusterPlan &plan)
     {
         m_driver = std::make_unique<test::WizardDriver>(plan);
         m_driver->session().markVisited(u"nodes"_s);
@@ -62,23 +62,23 @@ private:
     NodeTable &table() { return *m_driver->find<NodeTable>(u"nodesTable"_s); }
     NodeTableModel &model() { return *static_cast<NodeTableModel *>(table().model()); }
     const ClusterPlan &plan() { return m_driver->session().plan(); }
-    QUndoStack &steps() { return m_driver->session().undoStack(); }
-    QStringList ids()
+    QUndoStack &undoStack() { return m_driver->session().undoStack(); }
+    QStringList nodeIds()
     {
-        QStringList ids;
+        QStringList nodeIds;
         for (const NodePlan &node : plan().nodes)
-            ids.append(node.id);
-        return ids;
+            nodeIds.append(node.id);
+        return nodeIds;
     }
-    /// Types over the current cell and ends with Enter.
+    /// Replaces the text of the current cell by typing `text`, and presses Enter.
     void typeInto(const QString &text)
     {
-        QTest::keyClick(&table(), text.front().toLatin1()); // opens the editor
+        QTest::keyClick(&table(), text.front().toLatin1()); // The first key opens the editor.
         auto *edit = m_driver->find<QLineEdit>(u"nodeCellEdit"_s);
         QTest::keyClicks(edit, text.sliced(1));
         QTest::keyClick(edit, Qt::Key_Return);
     }
-    QPoint middleOf(int row, NodeColumn column)
+    QPoint cellCenter(int row, NodeColumn column)
     {
         return table().visualRect(model().cell(row, column)).center();
     }
@@ -90,13 +90,13 @@ void TestNodesPage::insert_adds_a_node_below()
 {
     table().goToCell(model().cell(1, NodeColumn::Address));
     QTest::keyClick(&table(), Qt::Key_Insert);
-    QCOMPARE(ids().value(2), u"receiver3"_s);
+    QCOMPARE(nodeIds().value(2), u"receiver3"_s);
     QCOMPARE(plan().nodes[2].ip, QString());
-    QCOMPARE(steps().undoText(), u"add node"_s);
-    typeInto(u"10.0.0.7"_s); // the address has the focus
+    QCOMPARE(undoStack().undoText(), u"add node"_s);
+    typeInto(u"10.0.0.7"_s); // The address cell of the new node has the focus.
     QTRY_COMPARE(plan().nodes[2].ip, u"10.0.0.7"_s);
-    steps().undo();
-    steps().undo();
+    undoStack().undo();
+    undoStack().undo();
     QCOMPARE(plan().nodes.size(), 7);
 }
 
@@ -104,20 +104,20 @@ void TestNodesPage::shortcuts_duplicate_remove_and_move_nodes()
 {
     table().selectRows({0, 1});
     QTest::keyClick(&table(), Qt::Key_D, Qt::ControlModifier | Qt::ShiftModifier);
-    QCOMPARE(ids().mid(0, 5), (QStringList{u"receiver1"_s, u"receiver2"_s, u"receiver3"_s,
-                                           u"receiver4"_s, u"analyzer1"_s}));
+    QCOMPARE(nodeIds().mid(0, 5), (QStringList{u"receiver1"_s, u"receiver2"_s, u"receiver3"_s,
+                                               u"receiver4"_s, u"analyzer1"_s}));
     QCOMPARE(plan().nodes[2].ip, plan().nodes[0].ip);
     QCOMPARE(plan().nodes[2].port, 4001);
     QCOMPARE(table().selectedRows(), (QList<int>{2, 3}));
     QTest::keyClick(&table(), Qt::Key_Up, Qt::AltModifier);
-    QCOMPARE(ids().mid(0, 4),
+    QCOMPARE(nodeIds().mid(0, 4),
              (QStringList{u"receiver1"_s, u"receiver3"_s, u"receiver4"_s, u"receiver2"_s}));
     QCOMPARE(table().selectedRows(), (QList<int>{1, 2}));
     QTest::keyClick(&table(), Qt::Key_Down, Qt::AltModifier);
     QTest::keyClick(&table(), Qt::Key_Delete);
     QCOMPARE(plan().nodes.size(), 7);
-    QCOMPARE(ids().first(), u"receiver1"_s);
-    QCOMPARE(steps().count(), 4);
+    QCOMPARE(nodeIds().first(), u"receiver1"_s);
+    QCOMPARE(undoStack().count(), 4);
 }
 
 void TestNodesPage::typing_in_a_selection_changes_all_rows()
@@ -129,9 +129,9 @@ void TestNodesPage::typing_in_a_selection_changes_all_rows()
     auto *edit = m_driver->find<QLineEdit>(u"nodeCellEdit"_s);
     QTest::keyClicks(edit, u"work1"_s);
     QTest::keyClick(edit, Qt::Key_Return);
-    QTRY_COMPARE(ids().mid(2, 3), (QStringList{u"work1"_s, u"work2"_s, u"work3"_s}));
-    QCOMPARE(steps().count(), 1);
-    QCOMPARE(m_driver->step(), u"nodes"_s); // Enter was not Next
+    QTRY_COMPARE(nodeIds().mid(2, 3), (QStringList{u"work1"_s, u"work2"_s, u"work3"_s}));
+    QCOMPARE(undoStack().count(), 1);
+    QCOMPARE(m_driver->step(), u"nodes"_s); // Enter did not press the Next button.
 }
 
 void TestNodesPage::leaving_an_editor_unchanged_changes_nothing()
@@ -140,7 +140,7 @@ void TestNodesPage::leaving_an_editor_unchanged_changes_nothing()
     QTest::keyClick(&table(), Qt::Key_F2);
     auto *edit = m_driver->find<QLineEdit>(u"nodeCellEdit"_s);
     QTest::keyClick(edit, Qt::Key_Tab);
-    QCOMPARE(steps().count(), 0);
+    QCOMPARE(undoStack().count(), 0);
 }
 
 void TestNodesPage::space_toggles_the_role_of_all_selected_rows()
@@ -152,7 +152,7 @@ void TestNodesPage::space_toggles_the_role_of_all_selected_rows()
     for (int row = 0; row < 3; ++row)
         QVERIFY(plan().nodes[row].roles.testFlag(Role::Indexer));
     QVERIFY(!plan().nodes[3].roles.testFlag(Role::Indexer));
-    QCOMPARE(steps().count(), 1);
+    QCOMPARE(undoStack().count(), 1);
     QTest::keyClick(&table(), Qt::Key_Space);
     QVERIFY(!plan().nodes[1].roles.testFlag(Role::Indexer));
 }
@@ -160,13 +160,14 @@ void TestNodesPage::space_toggles_the_role_of_all_selected_rows()
 void TestNodesPage::checkbox_click_toggles_the_role_of_all_selected_rows()
 {
     table().selectRows({3, 4});
-    QTest::mouseClick(table().viewport(), Qt::LeftButton, {}, middleOf(4, NodeColumn::Dashboard));
+    QTest::mouseClick(table().viewport(), Qt::LeftButton, {}, cellCenter(4, NodeColumn::Dashboard));
     QVERIFY(plan().nodes[3].roles.testFlag(Role::Dashboard));
     QVERIFY(plan().nodes[4].roles.testFlag(Role::Dashboard));
-    QTest::mouseClick(table().viewport(), Qt::LeftButton, {}, middleOf(0, NodeColumn::Analyzer));
-    QVERIFY(plan().nodes[0].roles.testFlag(Role::Analyzer)); // outside of the selection: alone
+    QTest::mouseClick(table().viewport(), Qt::LeftButton, {}, cellCenter(0, NodeColumn::Analyzer));
+    // A click outside the selection changes only the clicked row.
+    QVERIFY(plan().nodes[0].roles.testFlag(Role::Analyzer));
     QVERIFY(!plan().nodes[0].roles.testFlag(Role::Dashboard));
-    QCOMPARE(steps().count(), 2);
+    QCOMPARE(undoStack().count(), 2);
 }
 
 void TestNodesPage::fill_down_copies_or_increments_the_first_value()
@@ -177,8 +178,8 @@ void TestNodesPage::fill_down_copies_or_increments_the_first_value()
         QItemSelectionModel::Select);
     QTest::keyClick(&table(), Qt::Key_D, Qt::ControlModifier);
     QCOMPARE(plan().nodes[4].ip, u"192.0.2.24"_s);
-    auto *fill = m_driver->find<QToolButton>(u"fillDownButton"_s);
-    QTest::mouseClick(fill, Qt::LeftButton, Qt::ControlModifier);
+    auto *fillDownButton = m_driver->find<QToolButton>(u"fillDownButton"_s);
+    QTest::mouseClick(fillDownButton, Qt::LeftButton, Qt::ControlModifier);
     QCOMPARE(plan().nodes[4].ip, u"192.0.2.22"_s);
 }
 
@@ -204,26 +205,26 @@ void TestNodesPage::port_out_of_range_is_kept_and_disables_next()
 
 void TestNodesPage::paste_changes_nothing_until_it_is_accepted()
 {
-    const ClusterPlan before = plan();
+    const ClusterPlan planBefore = plan();
     QApplication::clipboard()->setText(
         u"name\trole\taddress\track\nreceiver3\treceiver\t10.0.0.3\tA12\n"
         "dashboard\tdashboard\t10.0.0.9\tB05\nindexer3\tmanager\t10.0.0.5\tB04\n"_s);
     QTest::keyClick(&table(), Qt::Key_V, Qt::ControlModifier);
     auto *preview = m_driver->find<QTableView>(u"pastePreviewTable"_s);
-    const auto cell = [preview](int row, int column) {
+    const auto previewText = [preview](int row, int column) {
         return preview->model()->index(row, column).data().toString();
     };
-    QCOMPARE(cell(0, 4), u"Skip"_s);
-    QCOMPARE(cell(1, 0), u"New"_s);
-    QCOMPARE(cell(2, 0), u"Changed"_s);
-    QCOMPARE(cell(3, 0), u"Skip"_s);
+    QCOMPARE(previewText(0, 4), u"Skip"_s);
+    QCOMPARE(previewText(1, 0), u"New"_s);
+    QCOMPARE(previewText(2, 0), u"Changed"_s);
+    QCOMPARE(previewText(3, 0), u"Skip"_s);
     QVERIFY(preview->model()->index(3, 0).data(Qt::ToolTipRole).toString().contains("manager"_L1));
-    const auto *accept = m_driver->find<QPushButton>(u"pasteAcceptButton"_s);
-    QCOMPARE(accept->text(), u"A&dd 1, change 1"_s);
-    QCOMPARE(plan(), before);
+    const auto *acceptButton = m_driver->find<QPushButton>(u"pasteAcceptButton"_s);
+    QCOMPARE(acceptButton->text(), u"A&dd 1, change 1"_s);
+    QCOMPARE(plan(), planBefore);
     QTest::keyClick(preview, Qt::Key_Escape);
     QVERIFY(!preview->isVisible());
-    QCOMPARE(plan(), before);
+    QCOMPARE(plan(), planBefore);
 
     QTest::keyClick(&table(), Qt::Key_V, Qt::ControlModifier);
     m_driver->saveScreenshot(u"nodes-paste"_s);
@@ -233,7 +234,7 @@ void TestNodesPage::paste_changes_nothing_until_it_is_accepted()
     QCOMPARE(plan().nodes[7].hostName, u"receiver3.example.com"_s);
     QCOMPARE(table().selectedRows(), (QList<int>{6, 7}));
     QVERIFY(table().hasFocus());
-    QCOMPARE(steps().count(), 1);
+    QCOMPARE(undoStack().count(), 1);
 }
 
 void TestNodesPage::columns_of_a_paste_can_be_chosen()
@@ -244,14 +245,14 @@ void TestNodesPage::columns_of_a_paste_can_be_chosen()
     QCOMPARE(preview->model()->index(0, 2).data().toString(), u"Node"_s);
     preview->setCurrentIndex(preview->model()->index(0, 2));
     QTest::keyClick(preview, Qt::Key_F2);
-    auto *choices = m_driver->find<QComboBox>(u"cellChoiceBox"_s);
-    const int hostName = choices->findText(u"Host name"_s);
-    QVERIFY(hostName > 0);
-    choices->setCurrentIndex(hostName);
-    emit choices->activated(hostName);
+    auto *choiceBox = m_driver->find<QComboBox>(u"cellChoiceBox"_s);
+    const int hostNameIndex = choiceBox->findText(u"Host name"_s);
+    QVERIFY(hostNameIndex > 0);
+    choiceBox->setCurrentIndex(hostNameIndex);
+    emit choiceBox->activated(hostNameIndex);
     QTRY_COMPARE(preview->model()->index(0, 2).data().toString(), u"Host name"_s);
     m_driver->click(u"pasteAcceptButton"_s);
-    QCOMPARE(plan().nodes.size(), 7); // without names they are the values of the first two
+    QCOMPARE(plan().nodes.size(), 7); // Rows without node names update the first two nodes.
     QCOMPARE(plan().nodes[0].hostName, u"x1"_s);
 }
 
@@ -278,20 +279,20 @@ void TestNodesPage::copied_rows_can_be_pasted()
 
 void TestNodesPage::dragging_a_row_number_reorders_the_nodes()
 {
-    QHeaderView *numbers = table().verticalHeader();
-    const auto at = [numbers](int row) {
-        return QPoint(numbers->width() / 2,
-                      numbers->sectionViewportPosition(row) + numbers->sectionSize(row) / 2);
+    QHeaderView *rowHeader = table().verticalHeader();
+    const auto rowCenter = [rowHeader](int row) {
+        return QPoint(rowHeader->width() / 2,
+                      rowHeader->sectionViewportPosition(row) + rowHeader->sectionSize(row) / 2);
     };
-    QTest::mousePress(numbers->viewport(), Qt::LeftButton, {}, at(0));
-    QTest::mouseMove(numbers->viewport(), at(1));
-    QTest::mouseMove(numbers->viewport(), at(3) + QPoint(0, 4));
-    QTest::mouseRelease(numbers->viewport(), Qt::LeftButton, {}, at(3) + QPoint(0, 4));
-    QCOMPARE(ids().mid(0, 4),
+    QTest::mousePress(rowHeader->viewport(), Qt::LeftButton, {}, rowCenter(0));
+    QTest::mouseMove(rowHeader->viewport(), rowCenter(1));
+    QTest::mouseMove(rowHeader->viewport(), rowCenter(3) + QPoint(0, 4));
+    QTest::mouseRelease(rowHeader->viewport(), Qt::LeftButton, {}, rowCenter(3) + QPoint(0, 4));
+    QCOMPARE(nodeIds().mid(0, 4),
              (QStringList{u"receiver2"_s, u"analyzer1"_s, u"analyzer2"_s, u"receiver1"_s}));
-    QCOMPARE(numbers->visualIndex(3), 3);
+    QCOMPARE(rowHeader->visualIndex(3), 3);
     QCOMPARE(table().selectedRows(), QList<int>{3});
-    QCOMPARE(steps().count(), 1);
+    QCOMPARE(undoStack().count(), 1);
 }
 
 void TestNodesPage::range_in_a_cell_fills_the_rows_below()
@@ -302,8 +303,8 @@ void TestNodesPage::range_in_a_cell_fills_the_rows_below()
     QCOMPARE(plan().nodes[4].ip, u"192.0.2.24"_s);
     for (int i = 0; i < 3; ++i)
         QCOMPARE(plan().nodes[5 + i].ip, u"10.0.0.%1"_s.arg(25 + i));
-    QCOMPARE(ids().last(), u"dashboard2"_s);
-    QCOMPARE(steps().count(), 1);
+    QCOMPARE(nodeIds().last(), u"dashboard2"_s);
+    QCOMPARE(undoStack().count(), 1);
 
     table().goToCell(model().cell(0, NodeColumn::Address));
     typeInto(u"10.0.0.[1-"_s);
@@ -343,7 +344,7 @@ void TestNodesPage::database_column_is_shown_only_when_nodes_have_databases()
     });
     QVERIFY(isHidden());
     QVERIFY(!table().isColumnHidden(int(NodeColumn::Home)));
-    steps().undo();
+    undoStack().undo();
     QVERIFY(!isHidden());
 }
 
@@ -355,12 +356,12 @@ void TestNodesPage::issue_selects_its_cell_and_can_be_fixed()
     QCOMPARE(m_driver->find<QTabBar>(u"nodesViewTabs"_s)->currentIndex(), 1);
     QCOMPARE(table().currentIndex(), model().cell(1, NodeColumn::Database));
     QVERIFY(!m_driver->isNextEnabled());
-    QPushButton *fix = nullptr;
+    QPushButton *fixButton = nullptr;
     for (QPushButton *button : m_driver->wizard().findChildren<QPushButton *>())
         if (button->text().startsWith("Use dasreceiver2"_L1) && button->isVisible())
-            fix = button;
-    QVERIFY(fix != nullptr);
-    fix->click();
+            fixButton = button;
+    QVERIFY(fixButton != nullptr);
+    fixButton->click();
     QTRY_COMPARE(plan().nodes[1].database, u"dasreceiver2"_s);
     QVERIFY(table().hasFocus());
 }
@@ -375,39 +376,40 @@ void TestNodesPage::issue_strip_leaves_room_for_the_table()
     m_driver->wizard().resize(m_driver->wizard().minimumSize());
     QCoreApplication::processEvents();
     m_driver->saveScreenshot(u"nodes-findings"_s);
-    const int row = table().verticalHeader()->defaultSectionSize();
-    QVERIFY(strip->height() < 2 * row);
-    QVERIFY2(table().viewport()->height() >= 6 * row,
-             qPrintable(QString::number(table().viewport()->height() / row)));
+    const int rowHeight = table().verticalHeader()->defaultSectionSize();
+    QVERIFY(strip->height() < 2 * rowHeight);
+    QVERIFY2(table().viewport()->height() >= 6 * rowHeight,
+             qPrintable(QString::number(table().viewport()->height() / rowHeight)));
     m_driver->click(u"allOfPageButton"_s);
-    const auto *list = m_driver->find(u"findingsPopover"_s);
-    QVERIFY(list->isVisible());
-    QVERIFY(list->findChildren<QPushButton *>().size() > 1); // each with its fix
+    const auto *issuesPopover = m_driver->find(u"findingsPopover"_s);
+    QVERIFY(issuesPopover->isVisible());
+    QVERIFY(issuesPopover->findChildren<QPushButton *>().size() >
+            1); // Each issue has its fix button.
 }
 
 void TestNodesPage::empty_state_is_shown_only_without_nodes()
 {
-    ClusterPlan none = samplePlan(Pattern::Custom, u"wso2das-3.0.0"_s);
-    none.nodes.clear();
-    open(none);
+    ClusterPlan emptyPlan = samplePlan(Pattern::Custom, u"wso2das-3.0.0"_s);
+    emptyPlan.nodes.clear();
+    showNodesPage(emptyPlan);
     QCOMPARE(m_driver->wizard().page(u"nodes"_s)->status().summary, u"No nodes"_s);
-    auto *add = m_driver->find<QPushButton>(u"emptyAddNodeButton"_s);
-    QVERIFY(add->isVisible());
-    QTest::mouseClick(add, Qt::LeftButton);
-    QCOMPARE(ids(), QStringList{u"node1"_s});
-    QVERIFY(!add->isVisible());
+    auto *addButton = m_driver->find<QPushButton>(u"emptyAddNodeButton"_s);
+    QVERIFY(addButton->isVisible());
+    QTest::mouseClick(addButton, Qt::LeftButton);
+    QCOMPARE(nodeIds(), QStringList{u"node1"_s});
+    QVERIFY(!addButton->isVisible());
     QVERIFY(table().hasFocus());
     table().selectRow(0);
     QTest::keyClick(&table(), Qt::Key_Delete);
-    QVERIFY(add->isVisible());
+    QVERIFY(addButton->isVisible());
 }
 
-void TestNodesPage::a_range_adds_two_hundred_nodes_with_unique_names()
+void TestNodesPage::range_adds_two_hundred_nodes_with_unique_names()
 {
     table().goToCell(model().cell(6, NodeColumn::Address));
     typeInto(u"10.0.0.[1-201]"_s);
     QTRY_COMPARE(plan().nodes.size(), 207);
-    const QStringList names = ids();
+    const QStringList names = nodeIds();
     QCOMPARE(QSet<QString>(names.cbegin(), names.cend()).size(), 207);
 }
 

@@ -50,21 +50,23 @@ void TestNodeTableModel::model_follows_plan_changes_and_undo_data()
 {
     QTest::addColumn<Change>("change");
     QTest::addColumn<bool>("isReset");
-    const auto row = [](const char *name, const Change &change, bool isReset = false) {
+    const auto addCase = [](const char *name, const Change &change, bool isReset = false) {
         QTest::newRow(name) << change << isReset;
     };
-    row("a node more", [](ClusterPlan &plan) { addNode(plan, nullptr, 2); });
-    row("nodes in two places", [](ClusterPlan &plan) {
+    addCase("a node more", [](ClusterPlan &plan) { addNode(plan, nullptr, 2); });
+    addCase("nodes in two places", [](ClusterPlan &plan) {
         addNode(plan, nullptr, 0);
         addNode(plan, nullptr, 5);
     });
-    row("a node less", [](ClusterPlan &plan) { removeRows(plan, {3}); });
-    row("gaps", [](ClusterPlan &plan) { removeRows(plan, {0, 2, 3, 6}); });
-    row("all gone", [](ClusterPlan &plan) { plan.nodes.clear(); });
-    row("moved down", [](ClusterPlan &plan) { moveRowsOneStep(plan, {0, 1}, 1); });
-    row("moved far", [](ClusterPlan &plan) { plan.nodes.move(6, 0); });
-    row("values", [](ClusterPlan &plan) { setCells(plan, {1, 2}, NodeColumn::Port, u"4003"_s); });
-    row(
+    addCase("a node less", [](ClusterPlan &plan) { removeRows(plan, {3}); });
+    addCase("gaps", [](ClusterPlan &plan) { removeRows(plan, {0, 2, 3, 6}); });
+    addCase("all gone", [](ClusterPlan &plan) { plan.nodes.clear(); });
+    addCase("moved down", [](ClusterPlan &plan) { moveRowsOneStep(plan, {0, 1}, 1); });
+    addCase("moved far", [](ClusterPlan &plan) { plan.nodes.move(6, 0); });
+    addCase("values", [](ClusterPlan &plan) {
+        setCells(plan, {1, 2}, NodeColumn::Port, u"4003"_s);
+    });
+    addCase(
         "everything else",
         [](ClusterPlan &plan) {
             plan.nodes = {{}, {}};
@@ -76,55 +78,55 @@ void TestNodeTableModel::model_follows_plan_changes_and_undo()
 {
     QFETCH(Change, change);
     QFETCH(bool, isReset);
-    const QSignalSpy resets(m_model.get(), &QAbstractItemModel::modelReset);
+    const QSignalSpy resetSpy(m_model.get(), &QAbstractItemModel::modelReset);
     m_session->update(u"change"_s, change);
-    const auto shown = [this] {
+    const auto idsInModel = [this] {
         QStringList ids;
-        for (int row = 0; row < m_model->rowCount(); ++row)
-            ids.append(m_model->cell(row, NodeColumn::Id).data().toString());
+        for (int addCase = 0; addCase < m_model->rowCount(); ++addCase)
+            ids.append(m_model->cell(addCase, NodeColumn::Id).data().toString());
         return ids;
     };
-    const auto planned = [this] {
+    const auto idsInPlan = [this] {
         QStringList ids;
         for (const NodePlan &node : m_session->plan().nodes)
             ids.append(node.id);
         return ids;
     };
-    QCOMPARE(shown(), planned());
+    QCOMPARE(idsInModel(), idsInPlan());
     m_session->undoStack().undo();
-    QCOMPARE(shown(), planned());
+    QCOMPARE(idsInModel(), idsInPlan());
     QCOMPARE(m_model->rowCount(), 7);
-    QCOMPARE(!resets.isEmpty(), isReset);
+    QCOMPARE(!resetSpy.isEmpty(), isReset);
 }
 
 void TestNodeTableModel::rows_keep_their_identity_when_moved()
 {
-    const QPersistentModelIndex dashboard = m_model->cell(6, NodeColumn::Address);
+    const QPersistentModelIndex dashboardCell = m_model->cell(6, NodeColumn::Address);
     m_session->update(u"move"_s, [](ClusterPlan &plan) { plan.nodes.move(6, 1); });
-    QCOMPARE(dashboard.row(), 1);
-    QCOMPARE(dashboard.data().toString(), u"192.0.2.26"_s);
+    QCOMPARE(dashboardCell.row(), 1);
+    QCOMPARE(dashboardCell.data().toString(), u"192.0.2.26"_s);
     m_session->update(u"add"_s, [](ClusterPlan &plan) { addNode(plan, nullptr, 0); });
-    QCOMPARE(dashboard.row(), 2);
+    QCOMPARE(dashboardCell.row(), 2);
     m_session->update(u"remove"_s, [](ClusterPlan &plan) { removeRows(plan, {2}); });
-    QVERIFY(!dashboard.isValid());
+    QVERIFY(!dashboardCell.isValid());
 }
 
 void TestNodeTableModel::changing_one_value_emits_data_changed()
 {
-    const QSignalSpy changes(m_model.get(), &QAbstractItemModel::dataChanged);
+    const QSignalSpy dataChangedSpy(m_model.get(), &QAbstractItemModel::dataChanged);
     QVERIFY(m_model->setData(m_model->cell(2, NodeColumn::PortOffset), u"3"_s));
-    QVERIFY(!changes.isEmpty());
-    QCOMPARE(changes.first().first().toModelIndex().row(), 2);
+    QVERIFY(!dataChangedSpy.isEmpty());
+    QCOMPARE(dataChangedSpy.first().first().toModelIndex().row(), 2);
     QCOMPARE(m_model->cell(2, NodeColumn::PortOffset).data().toString(), u"3"_s);
 }
 
 void TestNodeTableModel::cells_accept_valid_values_and_reject_others()
 {
-    const QModelIndex role = m_model->cell(0, NodeColumn::Analyzer);
-    QCOMPARE(role.data(Qt::CheckStateRole).toInt(), int(Qt::Unchecked));
-    QVERIFY(m_model->setData(role, Qt::Checked, Qt::CheckStateRole));
+    const QModelIndex roleCell = m_model->cell(0, NodeColumn::Analyzer);
+    QCOMPARE(roleCell.data(Qt::CheckStateRole).toInt(), int(Qt::Unchecked));
+    QVERIFY(m_model->setData(roleCell, Qt::Checked, Qt::CheckStateRole));
     QVERIFY(m_session->plan().nodes[0].roles.testFlag(Role::Analyzer));
-    QCOMPARE(role.data(Qt::AccessibleTextRole).toString(), u"Analyzer of receiver1"_s);
+    QCOMPARE(roleCell.data(Qt::AccessibleTextRole).toString(), u"Analyzer of receiver1"_s);
     QCOMPARE(m_session->undoStack().undoText(), u"change of receiver1"_s);
     QVERIFY(!m_model->setData(m_model->cell(0, NodeColumn::Port), u"many"_s));
     QVERIFY(!m_model->setData(m_model->cell(0, NodeColumn::HttpsPort), u"1"_s));
@@ -133,16 +135,16 @@ void TestNodeTableModel::cells_accept_valid_values_and_reject_others()
 
 void TestNodeTableModel::issues_are_shown_in_their_cells()
 {
-    const QModelIndex port = m_model->cell(1, NodeColumn::Port);
-    QVERIFY(!port.data(NodeTableModel::SeverityRole).isValid());
+    const QModelIndex portCell = m_model->cell(1, NodeColumn::Port);
+    QVERIFY(!portCell.data(NodeTableModel::SeverityRole).isValid());
     m_session->update(u"change"_s, [](ClusterPlan &plan) { plan.nodes[1].ip = plan.nodes[0].ip; });
-    QCOMPARE(port.data(NodeTableModel::SeverityRole).toInt(), int(Severity::Error));
-    QVERIFY(port.data(Qt::AccessibleDescriptionRole).toString().contains("receiver1"_L1));
-    QVERIFY(port.data(Qt::ToolTipRole).toString().contains("receiver1"_L1));
+    QCOMPARE(portCell.data(NodeTableModel::SeverityRole).toInt(), int(Severity::Error));
+    QVERIFY(portCell.data(Qt::AccessibleDescriptionRole).toString().contains("receiver1"_L1));
+    QVERIFY(portCell.data(Qt::ToolTipRole).toString().contains("receiver1"_L1));
     QVERIFY(m_model->cell(1, NodeColumn::Address).data(NodeTableModel::SeverityRole).isValid());
     QCOMPARE(m_model->worstSeverityIn(NodeColumnSet::RolesAndPorts), Severity::Error);
     QVERIFY(m_model->worstSeverityIn(NodeColumnSet::NamesAndFolders) != Severity::Error);
-    QCOMPARE(m_model->cellForKey(u"nodes/1/port"_s), port);
+    QCOMPARE(m_model->cellForKey(u"nodes/1/port"_s), portCell);
     QCOMPARE(m_model->cellForKey(u"nodes/4"_s), m_model->cell(4, NodeColumn::Id));
     QVERIFY(!m_model->cellForKey(u"nodes"_s).isValid());
     QVERIFY(!m_model->cellForKey(u"nodes/9/port"_s).isValid());
@@ -150,11 +152,11 @@ void TestNodeTableModel::issues_are_shown_in_their_cells()
 
 void TestNodeTableModel::https_port_is_computed_from_the_port_offset()
 {
-    const QModelIndex https = m_model->cell(2, NodeColumn::HttpsPort);
-    QCOMPARE(https.data().toString(), u"9443"_s);
-    QVERIFY(!https.flags().testFlag(Qt::ItemIsEditable));
+    const QModelIndex httpsPortCell = m_model->cell(2, NodeColumn::HttpsPort);
+    QCOMPARE(httpsPortCell.data().toString(), u"9443"_s);
+    QVERIFY(!httpsPortCell.flags().testFlag(Qt::ItemIsEditable));
     m_model->setData(m_model->cell(2, NodeColumn::PortOffset), u"2"_s);
-    QCOMPARE(https.data().toString(), u"9445"_s);
+    QCOMPARE(httpsPortCell.data().toString(), u"9445"_s);
 }
 
 void TestNodeTableModel::bulk_edits_fill_and_increment_cells_data()
@@ -164,41 +166,47 @@ void TestNodeTableModel::bulk_edits_fill_and_increment_cells_data()
     QTest::addColumn<QStringList>("texts");
     using enum NodeColumn;
     const QList<int> rows{0, 1, 2};
-    const auto row = [](const char *name, const Change &change, NodeColumn column,
-                        const QStringList &texts) {
+    const auto addCase = [](const char *name, const Change &change, NodeColumn column,
+                            const QStringList &texts) {
         QTest::newRow(name) << change << column << texts;
     };
-    row("typed names count up", [=](ClusterPlan &p) { setCells(p, rows, Id, u"das1"_s); }, Id,
-        {u"das1"_s, u"das2"_s, u"das3"_s});
-    row("typed names jump over those of others",
-        [=](ClusterPlan &p) { setCells(p, rows, Id, u"indexer0"_s); }, Id,
-        {u"indexer0"_s, u"indexer3"_s, u"indexer4"_s});
-    row("typed host names follow the node",
-        [=](ClusterPlan &p) { setCells(p, rows, HostName, u"receiver1.lan"_s); }, HostName,
-        {u"receiver1.lan"_s, u"receiver2.lan"_s, u"analyzer1.lan"_s});
-    row("a typed port is the same in all",
-        [=](ClusterPlan &p) { setCells(p, rows, Port, u"4100"_s); }, Port,
-        {u"4100"_s, u"4100"_s, u"4100"_s});
-    row("filled addresses count up", [=](ClusterPlan &p) { fillDown(p, rows, Address, false); },
-        Address, {u"192.0.2.205"_s, u"192.0.2.206"_s, u"192.0.2.207"_s});
-    row("filled ports count up", [=](ClusterPlan &p) { fillDown(p, rows, Port, false); }, Port,
-        {u"4000"_s, u"4001"_s, u"4002"_s});
-    row("filled folders follow the node", [=](ClusterPlan &p) { fillDown(p, rows, Home, false); },
-        Home,
-        {u"/home/receiver1/wso2das-3.0.0"_s, u"/home/receiver2/wso2das-3.0.0"_s,
-         u"/home/analyzer1/wso2das-3.0.0"_s});
-    row("copied only", [=](ClusterPlan &p) { fillDown(p, rows, Address, true); }, Address,
-        {u"192.0.2.205"_s, u"192.0.2.205"_s, u"192.0.2.205"_s});
-    row("roles are copied", [=](ClusterPlan &p) { fillDown(p, rows, Receiver, false); }, Receiver,
-        {u"yes"_s, u"yes"_s, u"yes"_s});
-    row("copies stand below, on the same machine",
-        [](ClusterPlan &p) { duplicateRows(p, nullptr, {0}); }, Id,
-        {u"receiver1"_s, u"receiver3"_s, u"receiver2"_s});
-    row("rows at the edge stay",
-        [](ClusterPlan &p) {
-            moveRowsOneStep(p, {0, 2}, -1);
-        },
-        Id, {u"receiver1"_s, u"analyzer1"_s, u"receiver2"_s});
+    addCase("typed names count up",
+            [=](ClusterPlan &editedPlan) { setCells(editedPlan, rows, Id, u"das1"_s); }, Id,
+            {u"das1"_s, u"das2"_s, u"das3"_s});
+    addCase("typed names jump over those of others",
+            [=](ClusterPlan &editedPlan) { setCells(editedPlan, rows, Id, u"indexer0"_s); }, Id,
+            {u"indexer0"_s, u"indexer3"_s, u"indexer4"_s});
+    addCase(
+        "typed host names follow the node",
+        [=](ClusterPlan &editedPlan) { setCells(editedPlan, rows, HostName, u"receiver1.lan"_s); },
+        HostName, {u"receiver1.lan"_s, u"receiver2.lan"_s, u"analyzer1.lan"_s});
+    addCase("a typed port is the same in all",
+            [=](ClusterPlan &editedPlan) { setCells(editedPlan, rows, Port, u"4100"_s); }, Port,
+            {u"4100"_s, u"4100"_s, u"4100"_s});
+    addCase("filled addresses count up",
+            [=](ClusterPlan &editedPlan) { fillDown(editedPlan, rows, Address, false); }, Address,
+            {u"192.0.2.205"_s, u"192.0.2.206"_s, u"192.0.2.207"_s});
+    addCase("filled ports count up",
+            [=](ClusterPlan &editedPlan) { fillDown(editedPlan, rows, Port, false); }, Port,
+            {u"4000"_s, u"4001"_s, u"4002"_s});
+    addCase("filled folders follow the node",
+            [=](ClusterPlan &editedPlan) { fillDown(editedPlan, rows, Home, false); }, Home,
+            {u"/home/receiver1/wso2das-3.0.0"_s, u"/home/receiver2/wso2das-3.0.0"_s,
+             u"/home/analyzer1/wso2das-3.0.0"_s});
+    addCase("copied only",
+            [=](ClusterPlan &editedPlan) { fillDown(editedPlan, rows, Address, true); }, Address,
+            {u"192.0.2.205"_s, u"192.0.2.205"_s, u"192.0.2.205"_s});
+    addCase("roles are copied",
+            [=](ClusterPlan &editedPlan) { fillDown(editedPlan, rows, Receiver, false); }, Receiver,
+            {u"yes"_s, u"yes"_s, u"yes"_s});
+    addCase("copies stand below, on the same machine",
+            [](ClusterPlan &editedPlan) { duplicateRows(editedPlan, nullptr, {0}); }, Id,
+            {u"receiver1"_s, u"receiver3"_s, u"receiver2"_s});
+    addCase("rows at the edge stay",
+            [](ClusterPlan &editedPlan) {
+                moveRowsOneStep(editedPlan, {0, 2}, -1);
+            },
+            Id, {u"receiver1"_s, u"analyzer1"_s, u"receiver2"_s});
 }
 
 void TestNodeTableModel::bulk_edits_fill_and_increment_cells()
@@ -208,8 +216,8 @@ void TestNodeTableModel::bulk_edits_fill_and_increment_cells()
     ClusterPlan plan = m_session->plan();
     change(plan);
     QStringList texts;
-    for (int row = 0; row < 3; ++row)
-        texts.append(cellText(plan.nodes[row], column));
+    for (int addCase = 0; addCase < 3; ++addCase)
+        texts.append(cellText(plan.nodes[addCase], column));
     QTEST(texts, "texts");
 }
 

@@ -25,15 +25,16 @@ namespace das {
 
 namespace {
 
-ClusterPlan planFor(const QString &product, const QString &source = {})
+ClusterPlan planForProduct(const QString &product, const QString &source = {})
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, product);
     plan.source = source;
     return plan;
 }
 
-/// A pack of one file, whose version.txt says `versionLine`.
-QString packFolder(const test::TemporarySettings &files, const QString &versionLine)
+/// Creates a minimal product pack whose only file, version.txt, contains `versionLine`. Returns its
+/// folder.
+QString createMinimalPack(const test::TemporarySettings &files, const QString &versionLine)
 {
     const QString folder = files.path(u"pack"_s);
     QDir().mkpath(folder + u"/bin"_s);
@@ -42,8 +43,9 @@ QString packFolder(const test::TemporarySettings &files, const QString &versionL
     return written ? folder : QString();
 }
 
-/// The sample pack, unpacked, with more files in it.
-QString samplePackWith(const test::TemporarySettings &files, const QStringList &extraFiles)
+/// Unpacks the sample pack, adds `extraFiles`, and returns the folder. Returns an empty string on
+/// failure.
+QString unpackSamplePack(const test::TemporarySettings &files, const QStringList &extraFiles)
 {
     const QString folder = files.path(u"sample"_s);
     const std::unique_ptr<PackSource> pack = samplePack();
@@ -60,8 +62,9 @@ QString samplePackWith(const test::TemporarySettings &files, const QStringList &
     return folder;
 }
 
-/// What the view says at the moment; of widgets that are about to be deleted, nothing.
-QStringList seenTexts(test::WizardDriver &driver, const QString &name)
+/// Returns the texts of the visible labels called `name` on the Product page. Labels that await
+/// deletion are hidden, and so omitted.
+QStringList visibleLabelTexts(test::WizardDriver &driver, const QString &name)
 {
     QStringList texts;
     const auto labels = driver.wizard().page(u"start"_s)->findChildren<QLabel *>(name);
@@ -97,27 +100,27 @@ private slots:
 
 void TestPackChoice::choosing_a_pack_sets_source_and_product_in_one_step()
 {
-    test::WizardDriver driver(planFor(u"wso2das-3.1.0"_s));
-    const ClusterPlan before = driver.session().plan();
+    test::WizardDriver driver(planForProduct(u"wso2das-3.1.0"_s));
+    const ClusterPlan planBefore = driver.session().plan();
     const Result<QString> zip = writeSamplePack(driver.files().path(u"packs"_s));
     QVERIFY_OK(zip);
     driver.dialogs().path = *zip;
     driver.click(u"chooseZipButton"_s);
-    QVERIFY(!driver.isNextEnabled()); // it is being read
+    QVERIFY(!driver.isNextEnabled()); // The pack is still being read.
     QTRY_VERIFY(driver.isNextEnabled());
     QCOMPARE(driver.session().plan().source, *zip);
     QCOMPARE(driver.session().plan().product, kSamplePackProductId);
-    QTRY_COMPARE(seenTexts(driver, u"recognisedTitle"_s),
+    QTRY_COMPARE(visibleLabelTexts(driver, u"recognisedTitle"_s),
                  QStringList{u"WSO2 Data Analytics Server 3.0.0"_s});
     QCOMPARE(driver.session().undoStack().count(), 1);
     driver.session().undoStack().undo();
-    QCOMPARE(driver.session().plan(), before);
+    QCOMPARE(driver.session().plan(), planBefore);
 }
 
 void TestPackChoice::typing_a_path_is_one_undo_step()
 {
-    test::WizardDriver driver(planFor(u"wso2das-3.1.0"_s));
-    const QString folder = samplePackWith(driver.files(), {});
+    test::WizardDriver driver(planForProduct(u"wso2das-3.1.0"_s));
+    const QString folder = unpackSamplePack(driver.files(), {});
     driver.fill(u"sourceEdit"_s, folder);
     QTRY_COMPARE(driver.session().plan().product, kSamplePackProductId);
     QCOMPARE(driver.session().plan().source, folder);
@@ -126,35 +129,37 @@ void TestPackChoice::typing_a_path_is_one_undo_step()
 
 void TestPackChoice::zip_can_be_dropped()
 {
-    test::WizardDriver driver(planFor(u"wso2das-3.1.0"_s));
+    test::WizardDriver driver(planForProduct(u"wso2das-3.1.0"_s));
     const Result<QString> zip = writeSamplePack(driver.files().path(u"packs"_s));
     QVERIFY_OK(zip);
-    QMimeData data;
-    data.setUrls({QUrl::fromLocalFile(*zip)});
-    QDragEnterEvent enter(QPoint(5, 5), Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
-    QApplication::sendEvent(driver.wizard().page(u"start"_s), &enter);
-    QVERIFY(enter.isAccepted());
-    QDropEvent drop(QPointF(5, 5), Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
-    QApplication::sendEvent(driver.wizard().page(u"start"_s), &drop);
-    QVERIFY(drop.isAccepted());
+    QMimeData mimeData;
+    mimeData.setUrls({QUrl::fromLocalFile(*zip)});
+    QDragEnterEvent dragEnterEvent(QPoint(5, 5), Qt::CopyAction, &mimeData, Qt::LeftButton,
+                                   Qt::NoModifier);
+    QApplication::sendEvent(driver.wizard().page(u"start"_s), &dragEnterEvent);
+    QVERIFY(dragEnterEvent.isAccepted());
+    QDropEvent dropEvent(QPointF(5, 5), Qt::CopyAction, &mimeData, Qt::LeftButton, Qt::NoModifier);
+    QApplication::sendEvent(driver.wizard().page(u"start"_s), &dropEvent);
+    QVERIFY(dropEvent.isAccepted());
     QTRY_COMPARE(driver.session().plan().product, kSamplePackProductId);
     QCOMPARE(driver.session().plan().source, *zip);
 }
 
 void TestPackChoice::plan_file_is_not_taken_as_a_pack()
 {
-    test::WizardDriver driver(planFor(u"wso2das-3.1.0"_s));
-    QMimeData data;
-    data.setUrls({QUrl::fromLocalFile(u"/somewhere/orders.dasplan"_s)});
-    QDragEnterEvent enter(QPoint(5, 5), Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
-    QApplication::sendEvent(driver.wizard().page(u"start"_s), &enter);
+    test::WizardDriver driver(planForProduct(u"wso2das-3.1.0"_s));
+    QMimeData mimeData;
+    mimeData.setUrls({QUrl::fromLocalFile(u"/somewhere/orders.dasplan"_s)});
+    QDragEnterEvent dragEnterEvent(QPoint(5, 5), Qt::CopyAction, &mimeData, Qt::LeftButton,
+                                   Qt::NoModifier);
+    QApplication::sendEvent(driver.wizard().page(u"start"_s), &dragEnterEvent);
     QVERIFY(driver.session().plan().source.isEmpty());
     QVERIFY(driver.find<QLineEdit>(u"sourceEdit"_s)->text().isEmpty());
 }
 
 void TestPackChoice::unusable_pack_disables_next_data()
 {
-    QTest::addColumn<QString>("versionLine"); // empty: a zip that is none
+    QTest::addColumn<QString>("versionLine"); // If empty, the test uses an invalid zip.
     QTest::addColumn<QString>("title");
     QTest::addColumn<QString>("detail");
     QTest::newRow("integrator of the stream processor")
@@ -172,16 +177,16 @@ void TestPackChoice::unusable_pack_disables_next()
     QFETCH(const QString, versionLine);
     QFETCH(const QString, title);
     QFETCH(const QString, detail);
-    test::WizardDriver driver(planFor(u"wso2das-3.0.0"_s));
+    test::WizardDriver driver(planForProduct(u"wso2das-3.0.0"_s));
     QString path = driver.files().path(u"pack.zip"_s);
     if (versionLine.isEmpty())
         QVERIFY_OK(writeFile(path, "PK but no zip", kPublicFileMode));
     else
-        path = packFolder(driver.files(), versionLine);
+        path = createMinimalPack(driver.files(), versionLine);
     driver.fill(u"sourceEdit"_s, path);
-    QTRY_COMPARE(seenTexts(driver, u"noticeTitle"_s), QStringList{title});
-    QVERIFY2(seenTexts(driver, u"noticeDetail"_s).join(u' ').contains(detail),
-             qPrintable(seenTexts(driver, u"noticeDetail"_s).join(u' ')));
+    QTRY_COMPARE(visibleLabelTexts(driver, u"noticeTitle"_s), QStringList{title});
+    QVERIFY2(visibleLabelTexts(driver, u"noticeDetail"_s).join(u' ').contains(detail),
+             qPrintable(visibleLabelTexts(driver, u"noticeDetail"_s).join(u' ')));
     QVERIFY(!driver.isNextEnabled());
     QVERIFY(!driver.reason().isEmpty());
     QCOMPARE(driver.session().plan().product, u"wso2das-3.0.0"_s);
@@ -190,15 +195,15 @@ void TestPackChoice::unusable_pack_disables_next()
 
 void TestPackChoice::pack_without_a_version_asks_for_the_version()
 {
-    test::WizardDriver driver(planFor(u"wso2das-3.1.0"_s));
-    const QString folder = samplePackWith(driver.files(), {});
+    test::WizardDriver driver(planForProduct(u"wso2das-3.1.0"_s));
+    const QString folder = unpackSamplePack(driver.files(), {});
     QVERIFY_OK(writeFile(folder + u"/bin/version.txt"_s, "${product.name} v1", kPublicFileMode));
     driver.fill(u"sourceEdit"_s, folder);
-    QTRY_COMPARE(seenTexts(driver, u"noticeTitle"_s),
+    QTRY_COMPARE(visibleLabelTexts(driver, u"noticeTitle"_s),
                  QStringList{u"Which version is this pack?"_s});
     QVERIFY(!driver.isNextEnabled());
     driver.click(u"choose-wso2das-3.0.0"_s);
-    QTRY_COMPARE(seenTexts(driver, u"recognisedTitle"_s),
+    QTRY_COMPARE(visibleLabelTexts(driver, u"recognisedTitle"_s),
                  QStringList{u"WSO2 Data Analytics Server 3.0.0"_s});
     QCOMPARE(driver.session().plan().product, u"wso2das-3.0.0"_s);
     QTRY_VERIFY(driver.isNextEnabled());
@@ -206,8 +211,8 @@ void TestPackChoice::pack_without_a_version_asks_for_the_version()
 
 void TestPackChoice::missing_pack_is_a_warning()
 {
-    test::WizardDriver driver(planFor(u"wso2das-3.1.0"_s, u"/nowhere/wso2das-3.1.0.zip"_s));
-    QTRY_COMPARE(seenTexts(driver, u"noticeTitle"_s),
+    test::WizardDriver driver(planForProduct(u"wso2das-3.1.0"_s, u"/nowhere/wso2das-3.1.0.zip"_s));
+    QTRY_COMPARE(visibleLabelTexts(driver, u"noticeTitle"_s),
                  QStringList{u"/nowhere/wso2das-3.1.0.zip does not exist"_s});
     QVERIFY(driver.isNextEnabled());
     QCOMPARE(driver.wizard().page(u"start"_s)->status().state, StepState::Warning);
@@ -216,34 +221,34 @@ void TestPackChoice::missing_pack_is_a_warning()
 void TestPackChoice::window_can_close_during_a_pack_survey()
 {
     {
-        test::WizardDriver driver(planFor(u"wso2das-3.0.0"_s, u"/nowhere/pack.zip"_s));
+        test::WizardDriver driver(planForProduct(u"wso2das-3.0.0"_s, u"/nowhere/pack.zip"_s));
     }
-    // What the worker found has no page to go to any more.
+    // The result of the background survey arrives after its page has been destroyed.
     QVERIFY(QThreadPool::globalInstance()->waitForDone());
     QCoreApplication::processEvents();
 }
 
 void TestPackChoice::pack_of_another_version_offers_its_product()
 {
-    test::WizardDriver driver(planFor(u"wso2das-3.1.0"_s));
-    const QString folder = samplePackWith(driver.files(), {});
-    driver.session().start(planFor(u"wso2das-3.1.0"_s, folder));
-    QTRY_COMPARE(seenTexts(driver, u"noticeTitle"_s),
+    test::WizardDriver driver(planForProduct(u"wso2das-3.1.0"_s));
+    const QString folder = unpackSamplePack(driver.files(), {});
+    driver.session().start(planForProduct(u"wso2das-3.1.0"_s, folder));
+    QTRY_COMPARE(visibleLabelTexts(driver, u"noticeTitle"_s),
                  QStringList{u"The plan is for WSO2 DAS 3.1.0, but the pack is WSO2 DAS 3.0.0"_s});
-    // Looking at a plan does not change it.
+    // Opening a plan must not change its product.
     QCOMPARE(driver.session().plan().product, u"wso2das-3.1.0"_s);
     QVERIFY(!driver.isNextEnabled());
     driver.click(u"useProductButton"_s);
     QTRY_COMPARE(driver.session().plan().product, kSamplePackProductId);
     QTRY_VERIFY(driver.isNextEnabled());
-    QTRY_VERIFY(seenTexts(driver, u"noticeTitle"_s).isEmpty());
+    QTRY_VERIFY(visibleLabelTexts(driver, u"noticeTitle"_s).isEmpty());
 }
 
 void TestPackChoice::traces_of_an_earlier_server_run_are_reported_data()
 {
     QTest::addColumn<QString>("version");
     QTest::addColumn<QStringList>("files");
-    QTest::addColumn<QString>("notice"); // part of it; empty: there is none
+    QTest::addColumn<QString>("notice"); // A part of the expected notice; empty for none.
     const QString conf = u"repository/conf/"_s;
     QTest::newRow("stock pack") << u"3.0.0"_s << QStringList() << QString();
     QTest::newRow("node id") << u"3.1.0"_s << QStringList{conf + u"analytics/my-node-id.dat"_s}
@@ -265,46 +270,47 @@ void TestPackChoice::traces_of_an_earlier_server_run_are_reported()
     QFETCH(const QString, version);
     QFETCH(QStringList, files);
     QFETCH(const QString, notice);
-    test::WizardDriver driver(planFor(u"wso2das-"_s + version));
-    files.append(u"repository/conf/etc/tasks-config.xml"_s); // the sample pack is of 3.0.0
-    const QString folder = samplePackWith(driver.files(), files);
+    test::WizardDriver driver(planForProduct(u"wso2das-"_s + version));
+    // The sample pack is DAS 3.0.0, which lacks this file.
+    files.append(u"repository/conf/etc/tasks-config.xml"_s);
+    const QString folder = unpackSamplePack(driver.files(), files);
     QVERIFY_OK(writeFile(folder + u"/bin/version.txt"_s,
                          "WSO2 Data Analytics Server v" + version.toUtf8(), kPublicFileMode));
     driver.fill(u"sourceEdit"_s, folder);
-    QTRY_VERIFY(!seenTexts(driver, u"recognisedTitle"_s).isEmpty());
-    const QStringList notices = seenTexts(driver, u"noticeTitle"_s);
+    QTRY_VERIFY(!visibleLabelTexts(driver, u"recognisedTitle"_s).isEmpty());
+    const QStringList notices = visibleLabelTexts(driver, u"noticeTitle"_s);
     QCOMPARE_EQ(notices.size(), notice.isEmpty() ? 0 : 1);
     QVERIFY(driver.isNextEnabled());
-    const QList<Issue> own = driver.wizard().page(u"start"_s)->pageIssues();
-    QCOMPARE_EQ(own.size(), notices.size());
+    const QList<Issue> pageIssues = driver.wizard().page(u"start"_s)->pageIssues();
+    QCOMPARE_EQ(pageIssues.size(), notices.size());
     if (notice.isEmpty())
         return;
     QVERIFY2(notices.first().contains(notice), qPrintable(notices.first()));
-    QCOMPARE(own.first().message, notices.first());
+    QCOMPARE(pageIssues.first().message, notices.first());
 
-    // It is among all issues, and leads back here.
+    // The notice also appears in the list of all issues, and activating it opens the Product page.
     driver.session().markVisited(u"nodes"_s);
     QVERIFY(driver.wizard().goToStep(u"nodes"_s));
     driver.click(u"allFindingsButton"_s);
     auto *list = driver.find<IssuesView>(u"allFindingsList"_s);
-    const QModelIndexList found = list->model()->match(list->model()->index(0, 0), Qt::DisplayRole,
-                                                       notices.first(), -1, Qt::MatchExactly);
-    QCOMPARE_EQ(found.size(), 1);
-    emit list->activated(found.first());
+    const QModelIndexList matchingRows = list->model()->match(
+        list->model()->index(0, 0), Qt::DisplayRole, notices.first(), -1, Qt::MatchExactly);
+    QCOMPARE_EQ(matchingRows.size(), 1);
+    emit list->activated(matchingRows.first());
     QCOMPARE(driver.wizard().currentStepId(), u"start"_s);
 }
 
 void TestPackChoice::missing_jars_are_reported_at_their_fields()
 {
-    test::WizardDriver driver(planFor(u"wso2das-3.0.0"_s));
-    driver.fill(u"sourceEdit"_s, samplePackWith(driver.files(), {}));
-    // At once: nothing that is still to be typed brings them.
+    test::WizardDriver driver(planForProduct(u"wso2das-3.0.0"_s));
+    driver.fill(u"sourceEdit"_s, unpackSamplePack(driver.files(), {}));
+    // Missing jars are reported immediately, because no value that is entered later supplies them.
     QTRY_VERIFY(!driver.session().issuesForSettings({u"connections/main/driverJar"_s}).isEmpty());
     QVERIFY(!driver.session().issuesForSettings({u"deploymentSync/clientJars"_s}).isEmpty());
-    const auto ruleOf = [&driver](const QString &where) {
+    const auto ruleIdAt = [&driver](const QString &where) {
         return driver.session().issuesForSettings({where}).first().id;
     };
-    QTRY_COMPARE(ruleOf(u"connections/main/driverJar"_s), u"pack.driver"_s);
+    QTRY_COMPARE(ruleIdAt(u"connections/main/driverJar"_s), u"pack.driver"_s);
     driver.session().update(u"x"_s, [](ClusterPlan &plan) {
         plan.connection().driverJar = u"/srv/mysql-connector-java-5.1.49-bin.jar"_s;
     });
@@ -313,35 +319,35 @@ void TestPackChoice::missing_jars_are_reported_at_their_fields()
 
 void TestPackChoice::homes_on_this_computer_are_checked()
 {
-    test::WizardDriver driver(planFor(u"wso2das-3.0.0"_s));
+    test::WizardDriver driver(planForProduct(u"wso2das-3.0.0"_s));
     const QString folder =
-        samplePackWith(driver.files(), {u"repository/conf/datasources/old-datasources.xml"_s});
+        unpackSamplePack(driver.files(), {u"repository/conf/datasources/old-datasources.xml"_s});
     driver.session().update(u"x"_s, [&folder](ClusterPlan &plan) {
         NodePlan node;
         node.id = u"receiver1"_s;
         node.home = folder;
         plan.nodes = {node};
     });
-    const auto rules = [&driver] {
+    const auto homeRuleIds = [&driver] {
         QStringList ids;
         for (const Issue &issue : driver.session().issuesForSettings({u"nodes/*/home"_s}))
             ids.append(issue.id);
         return ids;
     };
-    QTRY_VERIFY(rules().contains(u"pack.datasources"_s));
+    QTRY_VERIFY(homeRuleIds().contains(u"pack.datasources"_s));
     driver.session().update(u"x"_s, [](ClusterPlan &plan) { plan.nodes[0].home = u"/nowhere"_s; });
     QTRY_VERIFY(driver.session().packs().homes.isEmpty());
-    QCOMPARE(rules(), QStringList());
+    QCOMPARE(homeRuleIds(), QStringList());
 }
 
 void TestPackChoice::only_the_last_chosen_path_is_used()
 {
-    test::WizardDriver driver(planFor(u"wso2das-3.1.0"_s));
-    driver.dialogs().path = samplePackWith(driver.files(), {});
+    test::WizardDriver driver(planForProduct(u"wso2das-3.1.0"_s));
+    driver.dialogs().path = unpackSamplePack(driver.files(), {});
     driver.click(u"chooseFolderButton"_s);
-    driver.dialogs().path = packFolder(driver.files(), u"WSO2 API Manager v2.1.0"_s);
+    driver.dialogs().path = createMinimalPack(driver.files(), u"WSO2 API Manager v2.1.0"_s);
     driver.click(u"chooseFolderButton"_s);
-    QTRY_COMPARE(seenTexts(driver, u"noticeTitle"_s),
+    QTRY_COMPARE(visibleLabelTexts(driver, u"noticeTitle"_s),
                  QStringList{u"WSO2 API Manager v2.1.0 is not supported"_s});
     QCOMPARE(driver.session().plan().source, driver.dialogs().path);
 }

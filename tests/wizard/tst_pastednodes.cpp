@@ -7,7 +7,7 @@
 using namespace das;
 using namespace Qt::StringLiterals;
 
-/// What becomes of rows from a spreadsheet.
+/// Tests how rows that are pasted from a spreadsheet become nodes.
 class TestPastedNodes : public QObject {
     Q_OBJECT
 
@@ -26,12 +26,12 @@ private slots:
     void invalid_row_is_skipped_with_a_reason();
 
 private:
-    QList<PastedNode> paste(const QString &text, bool updatesExistingNodes = true)
+    QList<PastedNode> pasteRows(const QString &text, bool updatesExistingNodes = true)
     {
-        PastedTable paste = detectPastedColumns(m_plan, parseClipboardCells(text));
-        paste.updatesExistingNodes = paste.updatesExistingNodes && updatesExistingNodes;
+        PastedTable pastedTable = detectPastedColumns(m_plan, parseClipboardCells(text));
+        pastedTable.updatesExistingNodes = pastedTable.updatesExistingNodes && updatesExistingNodes;
         const QList<PastedNode> nodes =
-            convertRowsToNodes(m_plan, profileById(m_plan.product), paste);
+            convertRowsToNodes(m_plan, profileById(m_plan.product), pastedTable);
         applyPastedNodes(m_plan, nodes);
         return nodes;
     }
@@ -104,12 +104,12 @@ void TestPastedNodes::column_meanings_are_detected()
 
 void TestPastedNodes::addresses_alone_fill_the_nodes_in_order()
 {
-    const ClusterPlan before = m_plan;
+    const ClusterPlan planBefore = m_plan;
     for (qsizetype i = 2; i < m_plan.nodes.size(); ++i)
         m_plan.nodes[i].ip.clear();
-    paste(u"10.0.0.1\n10.0.0.2\n10.0.0.3\n10.0.0.4\n10.0.0.5"_s);
+    pasteRows(u"10.0.0.1\n10.0.0.2\n10.0.0.3\n10.0.0.4\n10.0.0.5"_s);
     QCOMPARE(m_plan.nodes.size(), 7);
-    QCOMPARE(m_plan.nodes[1].ip, before.nodes[1].ip);
+    QCOMPARE(m_plan.nodes[1].ip, planBefore.nodes[1].ip);
     QCOMPARE(m_plan.nodes[2].ip, u"10.0.0.1"_s);
     QCOMPARE(m_plan.nodes[6].ip, u"10.0.0.5"_s);
     QCOMPARE(m_plan.nodes[6].id, u"dashboard"_s);
@@ -117,34 +117,36 @@ void TestPastedNodes::addresses_alone_fill_the_nodes_in_order()
 
 void TestPastedNodes::rows_update_the_nodes_with_the_same_name()
 {
-    const QList<PastedNode> nodes = paste(u"Name\tIP\nanalyzer2\t10.0.0.1\nDashboard\t\n"_s);
+    const QList<PastedNode> nodes = pasteRows(u"Name\tIP\nanalyzer2\t10.0.0.1\nDashboard\t\n"_s);
     QCOMPARE(nodes.size(), 2);
     QCOMPARE(m_plan.nodes.size(), 7);
     QCOMPARE(m_plan.nodes[3].ip, u"10.0.0.1"_s);
     const ClusterPlan sample = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
-    QCOMPARE(m_plan.nodes[6], sample.nodes[6]); // what is empty says nothing
+    QCOMPARE(m_plan.nodes[6], sample.nodes[6]); // An empty cell keeps the existing value.
 }
 
 void TestPastedNodes::new_node_derives_its_values_from_its_name_and_other_nodes()
 {
-    paste(u"edge1,yes,no,no,no,10.0.0.1\nindexer3,,,,,10.0.0.2"_s);
+    pasteRows(u"edge1,yes,no,no,no,10.0.0.1\nindexer3,,,,,10.0.0.2"_s);
     QCOMPARE(m_plan.nodes.size(), 9);
-    NodePlan edge = m_plan.nodes[7];
-    QCOMPARE(edge.roles, Roles(Role::Receiver));
-    QCOMPARE(edge.hostName, u"edge1.example.com"_s);
-    QCOMPARE(edge.database, u"dasedge1"_s);
-    QCOMPARE(edge.home, u"/home/edge1/wso2das-3.0.0"_s);
-    QCOMPARE(m_plan.nodes[8].roles, Roles(Role::Indexer)); // as indexer1 and indexer2
-    // Without a pattern a host name is the node's own, never one like that of another machine.
+    NodePlan edgeNode = m_plan.nodes[7];
+    QCOMPARE(edgeNode.roles, Roles(Role::Receiver));
+    QCOMPARE(edgeNode.hostName, u"edge1.example.com"_s);
+    QCOMPARE(edgeNode.database, u"dasedge1"_s);
+    QCOMPARE(edgeNode.home, u"/home/edge1/wso2das-3.0.0"_s);
+    // The name indexer3 gives the node the role of indexer1 and indexer2.
+    QCOMPARE(m_plan.nodes[8].roles, Roles(Role::Indexer));
+    // Without a naming pattern, the host name is the node name. It is never derived from the name
+    // of another host.
     m_plan.nodes[1].hostName = u"srv17.example"_s;
     m_plan.nodes[7].hostName = u"srv18.example"_s;
-    paste(u"edge2\treceiver\t10.0.0.3"_s);
+    pasteRows(u"edge2\treceiver\t10.0.0.3"_s);
     QCOMPARE(m_plan.nodes[9].hostName, u"edge2"_s);
 }
 
 void TestPastedNodes::existing_names_can_be_pasted_as_new_nodes()
 {
-    paste(u"receiver1\treceiver\t10.0.0.1"_s, false);
+    pasteRows(u"receiver1\treceiver\t10.0.0.1"_s, false);
     QCOMPARE(m_plan.nodes.size(), 8);
     QCOMPARE(m_plan.nodes[7].id, u"receiver3"_s);
     QCOMPARE(m_plan.nodes[0].ip, u"192.0.2.205"_s);
@@ -154,7 +156,7 @@ void TestPastedNodes::nodes_on_one_host_get_distinct_ports()
 {
     for (NodePlan &node : m_plan.nodes)
         node.ip.clear();
-    paste(u"10.0.0.1\n10.0.0.2\n10.0.0.3\n10.0.0.4\n10.0.0.5\n10.0.0.5\n10.0.0.6"_s);
+    pasteRows(u"10.0.0.1\n10.0.0.2\n10.0.0.3\n10.0.0.4\n10.0.0.5\n10.0.0.5\n10.0.0.6"_s);
     QCOMPARE(m_plan.nodes[4].port, 4000);
     QCOMPARE(m_plan.nodes[5].port, 4001);
     QCOMPARE(m_plan.nodes[5].portOffset, 1);
@@ -177,13 +179,13 @@ void TestPastedNodes::invalid_row_is_skipped_with_a_reason()
 {
     QFETCH(const QString, text);
     QFETCH(const QString, problem);
-    const ClusterPlan before = m_plan;
-    const QList<PastedNode> nodes = paste(text);
+    const ClusterPlan planBefore = m_plan;
+    const QList<PastedNode> nodes = pasteRows(text);
     QVERIFY2(nodes.last().skipReason.contains(problem), qPrintable(nodes.last().skipReason));
     QCOMPARE(m_plan.nodes.size(), 7);
     QVERIFY(m_plan.nodes[0].ip != u"10.0.0.2"_s);
     if (nodes.size() == 1)
-        QCOMPARE(m_plan, before);
+        QCOMPARE(m_plan, planBefore);
 }
 
 QTEST_GUILESS_MAIN(TestPastedNodes)

@@ -25,11 +25,12 @@ private slots:
         PlanRecovery recovery(session, folder.path());
         session.update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain = u"a"_s; });
         recovery.autosaveNow();
-        QCOMPARE(files(folder).size(), 1);
-        const QFileDevice::Permissions others = QFile::ReadGroup | QFile::ReadOther;
-        QVERIFY(!(QFile::permissions(folder.filePath(files(folder).first())) & others));
+        QCOMPARE(recoveryFiles(folder).size(), 1);
+        const QFileDevice::Permissions readableByOthers = QFile::ReadGroup | QFile::ReadOther;
+        QVERIFY(!(QFile::permissions(folder.filePath(recoveryFiles(folder).first())) &
+                  readableByOthers));
         QVERIFY(session.save(folder.filePath(u"a.dasplan"_s)).has_value());
-        QCOMPARE(files(folder), QStringList());
+        QCOMPARE(recoveryFiles(folder), QStringList());
     }
 
     void recovery_file_of_a_crash_is_found_until_discarded()
@@ -41,34 +42,35 @@ private slots:
             PlanRecovery recovery(session, folder.path());
             session.update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain = u"a"_s; });
             recovery.autosaveNow();
-            // As a process that is gone would have left it.
-            QVERIFY(QFile::copy(folder.filePath(files(folder).first()),
+            // Copy the recovery file, as if a crashed process had left it behind.
+            QVERIFY(QFile::copy(folder.filePath(recoveryFiles(folder).first()),
                                 folder.filePath(u"recovery-1.json"_s)));
         }
         PlanSession session;
         const PlanRecovery recovery(session, folder.path());
-        const std::optional<RecoveredPlan> found = recovery.findAbandonedPlan();
-        QVERIFY(found.has_value());
-        QCOMPARE(found->plan.cluster.domain, u"a"_s);
-        QCOMPARE(found->filePath, u"/plans/orders.dasplan"_s);
-        PlanRecovery::discard(*found);
+        const std::optional<RecoveredPlan> abandonedPlan = recovery.findAbandonedPlan();
+        QVERIFY(abandonedPlan.has_value());
+        QCOMPARE(abandonedPlan->plan.cluster.domain, u"a"_s);
+        QCOMPARE(abandonedPlan->filePath, u"/plans/orders.dasplan"_s);
+        PlanRecovery::discard(*abandonedPlan);
         QVERIFY(!recovery.findAbandonedPlan().has_value());
     }
 
-    void safe_answer_recovers_the_plan()
+    void declining_to_discard_recovers_the_plan()
     {
         test::WizardDriver driver;
         const QString folder = QStandardPaths::writableLocation(QStandardPaths::AppDataLocation);
-        const QTemporaryDir crashed;
+        const QTemporaryDir crashedSessionFolder;
         PlanSession session;
-        PlanRecovery recovery(session, crashed.path());
+        PlanRecovery recovery(session, crashedSessionFolder.path());
         session.update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain = u"unsaved"_s; });
         recovery.autosaveNow();
         QVERIFY(QDir().mkpath(folder));
         QVERIFY(
-            QFile::copy(crashed.filePath(files(crashed).first()), folder + u"/recovery-1.json"_s));
+            QFile::copy(crashedSessionFolder.filePath(recoveryFiles(crashedSessionFolder).first()),
+                        folder + u"/recovery-1.json"_s));
 
-        driver.dialogs().shouldAcceptQuestions = false; // as with Escape
+        driver.dialogs().shouldAcceptQuestions = false; // Declining is the same as pressing Escape.
         driver.wizard().offerRecovery();
         QCOMPARE(driver.session().plan().cluster.domain, u"unsaved"_s);
     }
@@ -81,7 +83,7 @@ private slots:
         QVERIFY(QDir(folder.path()).isEmpty());
         session.update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain = u"a"_s; });
         recovery.autosaveNow();
-        QLockFile lock(folder.filePath(files(folder).first() + u".lock"_s));
+        QLockFile lock(folder.filePath(recoveryFiles(folder).first() + u".lock"_s));
         lock.setStaleLockTime(0);
         QVERIFY(!lock.tryLock(0));
     }
@@ -96,7 +98,7 @@ private slots:
     }
 
 private:
-    static QStringList files(const QTemporaryDir &folder)
+    static QStringList recoveryFiles(const QTemporaryDir &folder)
     {
         return QDir(folder.path()).entryList({u"recovery-*.json"_s}, QDir::Files);
     }

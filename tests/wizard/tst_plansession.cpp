@@ -43,22 +43,22 @@ private slots:
     void change_emits_a_signal_and_can_be_undone()
     {
         PlanSession session;
-        QSignalSpy changed(&session, &PlanSession::planChanged);
+        QSignalSpy changedSpy(&session, &PlanSession::planChanged);
         setDomain(session, u"a"_s);
         QCOMPARE(session.plan().cluster.domain, u"a"_s);
-        QCOMPARE(changed.count(), 1);
+        QCOMPARE(changedSpy.count(), 1);
         QCOMPARE(session.undoStack().undoText(), u"change of the domain"_s);
         session.undoStack().undo();
         QCOMPARE(session.plan(), ClusterPlan());
-        QCOMPARE(changed.count(), 2);
+        QCOMPARE(changedSpy.count(), 2);
     }
 
     void setting_the_same_value_emits_no_change()
     {
         PlanSession session;
-        QSignalSpy changed(&session, &PlanSession::planChanged);
+        QSignalSpy changedSpy(&session, &PlanSession::planChanged);
         setDomain(session, {});
-        QCOMPARE(changed.count(), 0);
+        QCOMPARE(changedSpy.count(), 0);
         QVERIFY(!session.isModified());
     }
 
@@ -114,13 +114,13 @@ private slots:
         PlanSession session;
         session.deferValidation();
         session.start({});
-        QSignalSpy changed(&session, &PlanSession::issuesChanged);
+        QSignalSpy changedSpy(&session, &PlanSession::issuesChanged);
         QCOMPARE(session.issues().size(), 0);
         session.resumeValidation();
-        QCOMPARE(changed.count(), 1);
+        QCOMPARE(changedSpy.count(), 1);
         QVERIFY(!session.issues().isEmpty());
-        session.resumeValidation(); // is done
-        QCOMPARE(changed.count(), 1);
+        session.resumeValidation(); // A second call has no effect.
+        QCOMPARE(changedSpy.count(), 1);
     }
 
     void value_not_yet_entered_is_missing_and_not_an_error()
@@ -136,7 +136,7 @@ private slots:
         QVERIFY(isMissing(u"connections/main/host"_s));
         QVERIFY(isMissing(u"nodes/0/ip"_s));
 
-        // Typed and taken away again, it is one.
+        // A value that was entered and then cleared is an error.
         const auto setHost = [&session](const QString &host) {
             session.update(u"x"_s, [&](ClusterPlan &plan) { plan.connection().host = host; });
         };
@@ -154,38 +154,39 @@ private slots:
     {
         PlanSession session;
         session.start(createInitialPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
-        const auto change = [&session](const PlanSession::PlanEdit &what) {
-            session.update(u"x"_s, what);
+        const auto editPlan = [&session](const PlanSession::PlanEdit &edit) {
+            session.update(u"x"_s, edit);
         };
-        change([](ClusterPlan &plan) { plan.hosts = {{u"hdfs1"_s, u"10.0.0.1"_s}}; });
+        editPlan([](ClusterPlan &plan) { plan.hosts = {{u"hdfs1"_s, u"10.0.0.1"_s}}; });
         const EventStorePlan &store = session.plan().eventStore;
         QCOMPARE(store.zookeeperQuorum, QStringList{u"hdfs1"_s});
         QCOMPARE(store.hbaseMaster, u"hdfs1:60000"_s);
         QCOMPARE(store.hdfs, u"hdfs://hdfs1:9000"_s);
-        change([](ClusterPlan &plan) { plan.eventStore.hbaseMaster = u"master:16000"_s; });
-        change([](ClusterPlan &plan) { plan.hosts[0].name = u"hdfs2"_s; });
+        editPlan([](ClusterPlan &plan) { plan.eventStore.hbaseMaster = u"master:16000"_s; });
+        editPlan([](ClusterPlan &plan) { plan.hosts[0].name = u"hdfs2"_s; });
         QCOMPARE(store.zookeeperQuorum, QStringList{u"hdfs2"_s});
         QCOMPARE(store.hbaseMaster, u"master:16000"_s);
 
-        const auto first = [&session] { return session.plan().nodes.first(); };
-        QCOMPARE(first().hostName, u"receiver1"_s);
-        change([](ClusterPlan &plan) { plan.nodes[0].ip = u"das1.example"_s; });
-        QCOMPARE(first().hostName, u"das1.example"_s);
-        change([](ClusterPlan &plan) { plan.nodes[0].id = u"intake"_s; });
-        QCOMPARE(first().home, u"/opt/wso2das-3.0.0"_s);
+        const auto firstNode = [&session] { return session.plan().nodes.first(); };
+        QCOMPARE(firstNode().hostName, u"receiver1"_s);
+        editPlan([](ClusterPlan &plan) { plan.nodes[0].ip = u"das1.example"_s; });
+        QCOMPARE(firstNode().hostName, u"das1.example"_s);
+        editPlan([](ClusterPlan &plan) { plan.nodes[0].id = u"intake"_s; });
+        QCOMPARE(firstNode().home, u"/opt/wso2das-3.0.0"_s);
         QCOMPARE(session.plan().deploymentSync.autoCommitNode, u"intake"_s);
-        change([](ClusterPlan &plan) { plan.product = u"wso2das-3.1.0"_s; });
-        QCOMPARE(first().home, u"/opt/wso2das-3.1.0"_s);
+        editPlan([](ClusterPlan &plan) { plan.product = u"wso2das-3.1.0"_s; });
+        QCOMPARE(firstNode().home, u"/opt/wso2das-3.1.0"_s);
     }
 
     void derived_values_still_update_after_reopening_the_plan()
     {
         const test::TemporarySettings settings;
         const QString path = settings.path(u"orders.dasplan"_s);
-        PlanSession begun;
-        begun.start(createInitialPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
-        begun.update(u"x"_s, [](ClusterPlan &plan) { plan.nodes[1].hostName = u"own"_s; });
-        QVERIFY_OK(begun.save(path));
+        PlanSession originalSession;
+        originalSession.start(createInitialPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
+        originalSession.update(u"x"_s,
+                               [](ClusterPlan &plan) { plan.nodes[1].hostName = u"own"_s; });
+        QVERIFY_OK(originalSession.save(path));
 
         PlanSession session;
         QVERIFY_OK(session.open(path));
@@ -199,14 +200,16 @@ private slots:
         QCOMPARE(session.plan().nodes[0].home, u"/opt/wso2das-3.0.0"_s);
         QCOMPARE(session.plan().nodes[1].hostName, u"own"_s);
 
-        ClusterPlan other = session.plan();
-        other.nodes.removeLast();
-        QVERIFY_OK(writeFile(path, planToJson(other), kPublicFileMode)); // as das-setup import does
+        ClusterPlan importedPlan = session.plan();
+        importedPlan.nodes.removeLast();
+        // Overwrite the plan file, as das-setup import does.
+        QVERIFY_OK(writeFile(path, planToJson(importedPlan), kPublicFileMode));
         QVERIFY_OK(session.open(path));
         QVERIFY(!session.isAutoDeriveEnabled());
 
-        begun.start(session.plan(), true); // as it was read from homes
-        QVERIFY_OK(begun.save(path));
+        // Start the plan as an import of installation folders does.
+        originalSession.start(session.plan(), true);
+        QVERIFY_OK(originalSession.save(path));
         QVERIFY_OK(session.open(path));
         QVERIFY(!session.isAutoDeriveEnabled());
     }
@@ -217,25 +220,28 @@ private slots:
         PlanSession session;
         const ClusterPlan plan = createInitialPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
         session.start(plan, false, u"/srv/orders.dasplan"_s);
-        session.update(u"x"_s, [](ClusterPlan &changed) { changed.nodes[0].id = u"intake"_s; });
-        QCOMPARE(session.plan().nodes[0].home, plan.nodes[0].home); // it is there
+        session.update(u"x"_s,
+                       [](ClusterPlan &editedPlan) { editedPlan.nodes[0].id = u"intake"_s; });
+        // The folder may already exist on the host.
+        QCOMPARE(session.plan().nodes[0].home, plan.nodes[0].home);
     }
 
     void new_plan_uses_the_jars_found_on_this_computer()
     {
         PlanSession session;
         session.start(createInitialPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
-        const JarInfo driver{.path = u"/home/me/Downloads/mysql-connector-java-5.1.49.jar"_s,
-                             .kind = JarKind::ConnectorJ,
-                             .version = QVersionNumber(5, 1, 49),
-                             .wasManifestRead = true};
-        session.setHomeAndJarSurveys(
-            {}, {.jarByPlanPath = {{driver.path, driver}}, .discoveredJars = {driver}});
-        QCOMPARE(session.plan().connection().driverJar, driver.path);
+        const JarInfo driverJarInfo{.path = u"/home/me/Downloads/mysql-connector-java-5.1.49.jar"_s,
+                                    .kind = JarKind::ConnectorJ,
+                                    .version = QVersionNumber(5, 1, 49),
+                                    .wasManifestRead = true};
+        session.setHomeAndJarSurveys({}, {.jarByPlanPath = {{driverJarInfo.path, driverJarInfo}},
+                                          .discoveredJars = {driverJarInfo}});
+        QCOMPARE(session.plan().connection().driverJar, driverJarInfo.path);
         QVERIFY(!session.isModified());
         QVERIFY(isUneditedInitialPlan(session.plan()));
         session.update(u"x"_s, [](ClusterPlan &plan) { plan.connection().driverJar.clear(); });
-        QVERIFY(session.plan().connection().driverJar.isEmpty()); // somebody does not want it
+        // A jar that the user has removed is not added again.
+        QVERIFY(session.plan().connection().driverJar.isEmpty());
     }
 
     void first_save_derives_the_domain_from_the_file_name()
@@ -288,12 +294,12 @@ private slots:
         QVERIFY(session.saveStatusText().startsWith(u"Saved "_s));
         QCOMPARE(session.name(), u"orders"_s);
 
-        PlanSession other;
-        QVERIFY_OK(other.open(path));
-        QCOMPARE(other.plan(), session.plan());
-        QCOMPARE(other.filePath(), path);
-        QVERIFY(!other.isModified());
-        QVERIFY(!other.undoStack().canUndo());
+        PlanSession reopenedSession;
+        QVERIFY_OK(reopenedSession.open(path));
+        QCOMPARE(reopenedSession.plan(), session.plan());
+        QCOMPARE(reopenedSession.filePath(), path);
+        QVERIFY(!reopenedSession.isModified());
+        QVERIFY(!reopenedSession.undoStack().canUndo());
     }
 
     void typing_after_saving_is_a_separate_undo_step()
@@ -336,9 +342,9 @@ private slots:
         const QString path = folder.filePath(u"a.dasplan"_s);
         PlanSession session;
         session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
-        QSignalSpy changed(&session, &PlanSession::secretsChanged);
+        QSignalSpy changedSpy(&session, &PlanSession::secretsChanged);
         session.setSecrets({{kDatabasePasswordName, u"sesame"_s}});
-        QCOMPARE(changed.count(), 1);
+        QCOMPARE(changedSpy.count(), 1);
         QVERIFY(!session.isModified());
         QVERIFY_OK(session.save(path));
         const Result<QByteArray> bytes = readFile(path);

@@ -28,17 +28,17 @@ using test::WizardDriver;
 
 namespace {
 
-const QString kAxis2 = u"/repository/conf/axis2/axis2.xml"_s;
+const QString kAxis2Path = u"/repository/conf/axis2/axis2.xml"_s;
 
-/// What homes cannot tell.
-ClusterPlan tellable(ClusterPlan plan)
+/// Returns `plan` without the values that an import cannot read from installation folders.
+ClusterPlan withoutUnimportableValues(ClusterPlan plan)
 {
     plan.source.clear();
     plan.hosts.clear();
     return plan;
 }
 
-QStringList homesOf(const ClusterPlan &plan)
+QStringList homePaths(const ClusterPlan &plan)
 {
     QStringList homes;
     for (const NodePlan &node : plan.nodes)
@@ -46,20 +46,21 @@ QStringList homesOf(const ClusterPlan &plan)
     return homes;
 }
 
-/// Drops folders on a widget.
-void drop(QWidget *target, const QStringList &folders)
+/// Simulates dropping `folders` on the widget `target`.
+void dropFolders(QWidget *target, const QStringList &folders)
 {
-    QMimeData data;
+    QMimeData mimeData;
     QList<QUrl> urls;
     for (const QString &folder : folders)
         urls.append(QUrl::fromLocalFile(folder));
-    data.setUrls(urls);
-    const QPoint place = target->rect().center();
-    QDragEnterEvent enter(place, Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
-    QApplication::sendEvent(target, &enter);
-    if (!enter.isAccepted())
+    mimeData.setUrls(urls);
+    const QPoint dropPosition = target->rect().center();
+    QDragEnterEvent dragEnterEvent(dropPosition, Qt::CopyAction, &mimeData, Qt::LeftButton,
+                                   Qt::NoModifier);
+    QApplication::sendEvent(target, &dragEnterEvent);
+    if (!dragEnterEvent.isAccepted())
         return;
-    QDropEvent event(place, Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
+    QDropEvent event(dropPosition, Qt::CopyAction, &mimeData, Qt::LeftButton, Qt::NoModifier);
     QApplication::sendEvent(target, &event);
 }
 
@@ -82,7 +83,7 @@ private slots:
 
     void imported_homes_become_an_unsaved_plan()
     {
-        WizardDriver driver(begun());
+        WizardDriver driver(newInitialPlan());
         driver.click(u"readClusterButton"_s);
         QVERIFY(!driver.find(u"readHomesButton"_s)->isEnabled());
         driver.saveScreenshot(u"start-read-cluster-empty"_s);
@@ -93,7 +94,7 @@ private slots:
         QCOMPARE(driver.find<QPushButton>(u"readHomesButton"_s)->text(), u"Import 7 nodes"_s);
         driver.saveScreenshot(u"start-read-cluster"_s);
         driver.click(u"readHomesButton"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(driver.session().plan() == tellable(m_plan),
+        QTRY_VERIFY_WITH_TIMEOUT(driver.session().plan() == withoutUnimportableValues(m_plan),
                                  kBackgroundWorkTimeoutMs);
         QVERIFY(driver.session().isModified());
         QVERIFY(driver.session().filePath().isEmpty());
@@ -106,14 +107,15 @@ private slots:
         driver.saveScreenshot(u"start-cluster-was-read"_s);
         driver.click(u"showReadingButton"_s);
         QVERIFY(driver.find(u"readingFindings"_s)->isVisible());
-        const QAbstractItemModel *left =
+        const QAbstractItemModel *unimportedSettings =
             driver.find<QAbstractItemView>(u"leftSettingsTable"_s)->model();
-        QCOMPARE(left->rowCount(), 0); // all is as in the stock pack, or in the plan
+        // Every setting either has its original value or is part of the plan.
+        QCOMPARE(unimportedSettings->rowCount(), 0);
     }
 
     void parent_folder_adds_all_homes_in_it()
     {
-        WizardDriver driver(begun());
+        WizardDriver driver(newInitialPlan());
         driver.click(u"readClusterButton"_s);
         const QDir folder(QFileInfo(m_plan.nodes.first().home).path());
         QVERIFY(QFile::link(m_plan.nodes.first().home, folder.filePath(u"das_symlink"_s)));
@@ -126,30 +128,32 @@ private slots:
     void mismatch_is_listed_with_file_and_line()
     {
         const QString home = m_plan.nodes[3].home;
-        const Result<QByteArray> before = readFile(home + kAxis2);
-        QVERIFY_OK(before);
-        QByteArray changed = *before;
-        changed.replace("wso2.qa.das.domain", "wso2.carbon.domain");
-        QVERIFY_OK(writeFile(home + kAxis2, changed, kPublicFileMode));
-        WizardDriver driver(begun());
-        read(driver, homesOf(m_plan));
+        const Result<QByteArray> originalContent = readFile(home + kAxis2Path);
+        QVERIFY_OK(originalContent);
+        QByteArray editedContent = *originalContent;
+        editedContent.replace("wso2.qa.das.domain", "wso2.carbon.domain");
+        QVERIFY_OK(writeFile(home + kAxis2Path, editedContent, kPublicFileMode));
+        WizardDriver driver(newInitialPlan());
+        importFolders(driver, homePaths(m_plan));
         auto *list = driver.find<IssuesView>(u"readingList"_s);
-        QVERIFY_OK(writeFile(home + kAxis2, *before, kPublicFileMode));
+        QVERIFY_OK(writeFile(home + kAxis2Path, *originalContent, kPublicFileMode));
 
         driver.saveScreenshot(u"start-reading-findings"_s);
-        const IssueRow first = list->rows().first();
-        QVERIFY2(first.title.startsWith(u"analyzer2: the cluster domain"_s),
-                 qPrintable(first.title));
-        QVERIFY2(first.location.startsWith(home + kAxis2 + u':'), qPrintable(first.location));
+        const IssueRow firstIssue = list->rows().first();
+        QVERIFY2(firstIssue.title.startsWith(u"analyzer2: the cluster domain"_s),
+                 qPrintable(firstIssue.title));
+        QVERIFY2(firstIssue.location.startsWith(home + kAxis2Path + u':'),
+                 qPrintable(firstIssue.location));
         list->setFocus();
         QTest::keyClick(list, Qt::Key_C, Qt::ControlModifier);
-        const QString line = QApplication::clipboard()->text();
+        const QString copiedLine = QApplication::clipboard()->text();
         driver.click(u"copyReadingButton"_s);
-        const QString copied = QApplication::clipboard()->text();
-        QCOMPARE(copied.count(u'\n'), list->rows().size());
-        QVERIFY(copied.startsWith(home + kAxis2 + u':'));
-        QCOMPARE(line + u'\n', copied.section(u'\n', 0, 0, QString::SectionIncludeTrailingSep));
-        QVERIFY(!copied.contains(u"secret"_s));
+        const QString copiedReport = QApplication::clipboard()->text();
+        QCOMPARE(copiedReport.count(u'\n'), list->rows().size());
+        QVERIFY(copiedReport.startsWith(home + kAxis2Path + u':'));
+        QCOMPARE(copiedLine + u'\n',
+                 copiedReport.section(u'\n', 0, 0, QString::SectionIncludeTrailingSep));
+        QVERIFY(!copiedReport.contains(u"secret"_s));
         QVERIFY(driver.find<QLabel>(u"readingText"_s)->text().contains(u"1 error"_s));
 
         QTest::keyClick(list, Qt::Key_Return);
@@ -159,25 +163,25 @@ private slots:
 
     void folder_that_is_not_a_home_is_reported()
     {
-        WizardDriver driver(begun());
-        const ClusterPlan before = driver.session().plan();
+        WizardDriver driver(newInitialPlan());
+        const ClusterPlan planBefore = driver.session().plan();
         driver.click(u"readClusterButton"_s);
-        drop(driver.find(u"homesList"_s)->parentWidget(), {m_folder.path()});
+        dropFolders(driver.find(u"homesList"_s)->parentWidget(), {m_folder.path()});
         driver.click(u"readHomesButton"_s);
-        auto *state = driver.find<QLabel>(u"readStateLabel"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(state->text().contains(u"bin/version.txt"_s),
+        auto *stateLabel = driver.find<QLabel>(u"readStateLabel"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(stateLabel->text().contains(u"bin/version.txt"_s),
                                  kBackgroundWorkTimeoutMs);
         driver.saveScreenshot(u"start-read-cluster-failed"_s);
         QVERIFY(driver.find(u"readClusterPopover"_s)->isVisible());
         QVERIFY(driver.find(u"readHomesButton"_s)->isEnabled());
-        QCOMPARE(driver.session().plan(), before);
+        QCOMPARE(driver.session().plan(), planBefore);
     }
 
     void folders_are_added_by_drop_and_removed_by_delete_key()
     {
-        WizardDriver driver(begun());
-        drop(driver.wizard().page(u"start"_s),
-             {m_plan.nodes[0].home, m_plan.nodes[1].home, m_plan.nodes[0].home + u'/'});
+        WizardDriver driver(newInitialPlan());
+        dropFolders(driver.wizard().page(u"start"_s),
+                    {m_plan.nodes[0].home, m_plan.nodes[1].home, m_plan.nodes[0].home + u'/'});
         auto *list = driver.find<QListWidget>(u"homesList"_s);
         QVERIFY(list->isVisible());
         QCOMPARE(list->count(), 2);
@@ -192,11 +196,11 @@ private slots:
 
     void enter_imports_and_stays_on_the_page()
     {
-        WizardDriver driver(begun());
+        WizardDriver driver(newInitialPlan());
         driver.click(u"readClusterButton"_s);
-        drop(driver.find(u"homesList"_s)->parentWidget(), homesOf(m_plan));
+        dropFolders(driver.find(u"homesList"_s)->parentWidget(), homePaths(m_plan));
         QTest::keyClick(driver.find(u"homesList"_s), Qt::Key_Return);
-        QTRY_VERIFY_WITH_TIMEOUT(driver.session().plan() == tellable(m_plan),
+        QTRY_VERIFY_WITH_TIMEOUT(driver.session().plan() == withoutUnimportableValues(m_plan),
                                  kBackgroundWorkTimeoutMs);
         QTest::keyClick(driver.find(u"readingList"_s), Qt::Key_Escape);
         QCOMPARE(driver.step(), u"start"_s);
@@ -204,60 +208,60 @@ private slots:
 
     void modified_plan_is_kept_if_the_user_cancels()
     {
-        WizardDriver driver(begun());
+        WizardDriver driver(newInitialPlan());
         driver.click(u"minimum-haRadio"_s);
-        const ClusterPlan before = driver.session().plan();
+        const ClusterPlan planBefore = driver.session().plan();
         driver.click(u"readClusterButton"_s);
-        drop(driver.find(u"homesList"_s)->parentWidget(), homesOf(m_plan));
+        dropFolders(driver.find(u"homesList"_s)->parentWidget(), homePaths(m_plan));
         driver.click(u"readHomesButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(driver.dialogs().shownTexts.size(), 1, kBackgroundWorkTimeoutMs);
-        QCOMPARE(driver.session().plan(), before);
+        QCOMPARE(driver.session().plan(), planBefore);
         QVERIFY(!driver.find(u"reading"_s)->isVisible());
     }
 
     void fix_button_applies_the_fix()
     {
-        const QString file = m_plan.nodes[5].home + kAxis2;
-        const QByteArray before = readFile(file).value();
-        QVERIFY_OK(writeFile(
-            file,
-            QByteArray(before).replace("\"localMemberHost\">" + m_plan.nodes[5].ip.toUtf8(),
-                                       "\"localMemberHost\">" + m_plan.nodes[4].ip.toUtf8()),
-            kPublicFileMode));
-        WizardDriver driver(begun());
-        read(driver, homesOf(m_plan));
-        QVERIFY_OK(writeFile(file, before, kPublicFileMode));
+        const QString file = m_plan.nodes[5].home + kAxis2Path;
+        const QByteArray originalContent = readFile(file).value();
+        QVERIFY_OK(writeFile(file,
+                             QByteArray(originalContent)
+                                 .replace("\"localMemberHost\">" + m_plan.nodes[5].ip.toUtf8(),
+                                          "\"localMemberHost\">" + m_plan.nodes[4].ip.toUtf8()),
+                             kPublicFileMode));
+        WizardDriver driver(newInitialPlan());
+        importFolders(driver, homePaths(m_plan));
+        QVERIFY_OK(writeFile(file, originalContent, kPublicFileMode));
         auto *list = driver.find<IssuesView>(u"readingList"_s);
-        const qsizetype count = list->rows().size();
+        const qsizetype issueCountBefore = list->rows().size();
         const auto row = std::ranges::find(list->rows(), u"nodes/5/port"_s, &IssueRow::planKey);
         QVERIFY(row != list->rows().end());
         list->setCurrentIndex(list->model()->index(int(row - list->rows().begin()), 0));
         driver.saveScreenshot(u"start-reading-fix"_s);
         driver.click(u"readingFixButton"_s);
         QCOMPARE(driver.session().plan().nodes[5].port, 4001);
-        QCOMPARE(list->rows().size(), count - 1);
+        QCOMPARE(list->rows().size(), issueCountBefore - 1);
     }
 
     void import_issues_are_cleared_with_a_new_plan()
     {
-        WizardDriver driver(begun());
-        read(driver, homesOf(m_plan));
+        WizardDriver driver(newInitialPlan());
+        importFolders(driver, homePaths(m_plan));
         driver.click(u"closeReadingButton"_s);
         QVERIFY(driver.find(u"reading"_s)->isVisible());
-        driver.session().start(begun());
+        driver.session().start(newInitialPlan());
         QVERIFY(!driver.find(u"reading"_s)->isVisible());
     }
 
 private:
-    static ClusterPlan begun()
+    static ClusterPlan newInitialPlan()
     {
         return createInitialPlan(Pattern::FullyDistributed, defaultProductId());
     }
 
-    static void read(WizardDriver &driver, const QStringList &homes)
+    static void importFolders(WizardDriver &driver, const QStringList &homes)
     {
         driver.click(u"readClusterButton"_s);
-        drop(driver.find(u"homesList"_s)->parentWidget(), homes);
+        dropFolders(driver.find(u"homesList"_s)->parentWidget(), homes);
         driver.click(u"readHomesButton"_s);
         QTRY_VERIFY_WITH_TIMEOUT(driver.wizard().findChild<QWidget *>(u"readingFindings"_s) !=
                                      nullptr,

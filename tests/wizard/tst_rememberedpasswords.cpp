@@ -16,25 +16,25 @@ namespace {
 const QString kMysqlKey = u"mysql://root@192.0.2.53:3306"_s;
 const QString kSvnKey = u"svn das http://svn.example.com/svn/das300rc_repo"_s;
 
-/// A page over a session whose passwords are looked for in a ring.
+/// Shows a page whose session looks up passwords in a simulated keyring.
 template <typename Page>
 struct PageWithKeyring {
     explicit PageWithKeyring(const QMap<QString, QString> &entries = {},
-                             KeyringReply::Kind refusal = KeyringReply::Done)
+                             KeyringReply::Kind keyringStatus = KeyringReply::Done)
     {
-        ring.entries = entries;
-        ring.replyStatus = refusal;
-        RememberedPasswords::of(screen.session).setKeyring(ring);
-        settle();
+        keyring.entries = entries;
+        keyring.replyStatus = keyringStatus;
+        RememberedPasswords::of(screen.session).setKeyring(keyring);
+        waitForLookup();
     }
 
-    /// Long enough for what is typed to be looked up.
-    static void settle() { QTest::qWait(600); }
+    /// Waits long enough for the delayed keyring lookup that follows typing.
+    static void waitForLookup() { QTest::qWait(600); }
     QString databasePassword() const
     {
         return screen.session.secrets().value(kDatabasePasswordName);
     }
-    bool says(const QString &text) const
+    bool showsText(const QString &text) const
     {
         const auto labels = screen.page->template findChildren<QLabel *>();
         return std::ranges::any_of(labels, [&text](const QLabel *label) {
@@ -42,12 +42,12 @@ struct PageWithKeyring {
         });
     }
 
-    FakeKeyring ring; // outlives the session
+    FakeKeyring keyring; // The keyring must outlive the session.
     ShownPageFixture<Page> screen;
 };
 
-using DatabasesScene = PageWithKeyring<DatabasesPage>;
-using DeploymentSync = PageWithKeyring<DeploymentSyncPage>;
+using DatabasesFixture = PageWithKeyring<DatabasesPage>;
+using DeploymentSyncFixture = PageWithKeyring<DeploymentSyncPage>;
 
 } // namespace
 
@@ -69,117 +69,118 @@ private slots:
 
 void TestRememberedPasswords::remember_checkbox_is_hidden_without_a_keyring()
 {
-    const ShownPageFixture<DatabasesPage> alone;
-    QVERIFY(!alone.find<QCheckBox>("mysqlRememberCheck")->isVisible());
-    const DatabasesScene absent({}, KeyringReply::NoKeyring);
-    QVERIFY(!absent.screen.find<QCheckBox>("mysqlRememberCheck")->isVisible());
-    QVERIFY(absent.says(u"are not stored in the plan"_s));
+    const ShownPageFixture<DatabasesPage> pageWithoutKeyring;
+    QVERIFY(!pageWithoutKeyring.find<QCheckBox>("mysqlRememberCheck")->isVisible());
+    const DatabasesFixture unavailableKeyringPage({}, KeyringReply::NoKeyring);
+    QVERIFY(!unavailableKeyringPage.screen.find<QCheckBox>("mysqlRememberCheck")->isVisible());
+    QVERIFY(unavailableKeyringPage.showsText(u"are not stored in the plan"_s));
 }
 
 void TestRememberedPasswords::keyring_fills_the_passwords_of_both_pages()
 {
-    const DatabasesScene databases({{kMysqlKey, u"s3cret"_s}, {kSvnKey, u"other"_s}});
-    QCOMPARE(databases.screen.find<QLineEdit>("mysqlPasswordEdit")->text(), u"s3cret"_s);
-    const auto *box = databases.screen.find<QCheckBox>("mysqlRememberCheck");
+    const DatabasesFixture databasesPage({{kMysqlKey, u"s3cret"_s}, {kSvnKey, u"other"_s}});
+    QCOMPARE(databasesPage.screen.find<QLineEdit>("mysqlPasswordEdit")->text(), u"s3cret"_s);
+    const auto *box = databasesPage.screen.find<QCheckBox>("mysqlRememberCheck");
     QVERIFY(box->isVisible() && box->isEnabled() && box->isChecked());
-    QVERIFY(databases.says(u"in the keyring, not in the plan"_s));
-    const DeploymentSync sync({{kMysqlKey, u"s3cret"_s}, {kSvnKey, u"other"_s}});
-    QCOMPARE(sync.screen.find<QLineEdit>("svnPasswordEdit")->text(), u"other"_s);
-    QVERIFY(sync.screen.find<QCheckBox>("svnRememberCheck")->isChecked());
+    QVERIFY(databasesPage.showsText(u"in the keyring, not in the plan"_s));
+    const DeploymentSyncFixture syncPage({{kMysqlKey, u"s3cret"_s}, {kSvnKey, u"other"_s}});
+    QCOMPARE(syncPage.screen.find<QLineEdit>("svnPasswordEdit")->text(), u"other"_s);
+    QVERIFY(syncPage.screen.find<QCheckBox>("svnRememberCheck")->isChecked());
 }
 
 void TestRememberedPasswords::typed_password_takes_precedence_over_the_keyring()
 {
-    FakeKeyring ring;
-    ring.entries = {{kMysqlKey, u"s3cret"_s}};
+    FakeKeyring keyring;
+    keyring.entries = {{kMysqlKey, u"s3cret"_s}};
     ShownPageFixture<DatabasesPage> screen;
-    RememberedPasswords::of(screen.session).setKeyring(ring);
+    RememberedPasswords::of(screen.session).setKeyring(keyring);
     QTest::keyClicks(screen.find<QLineEdit>("mysqlPasswordEdit"), u"typed"_s);
-    DatabasesScene::settle();
+    DatabasesFixture::waitForLookup();
     QCOMPARE(screen.find<QLineEdit>("mysqlPasswordEdit")->text(), u"typed"_s);
-    QCOMPARE(ring.entries.value(kMysqlKey), u"s3cret"_s);
+    QCOMPARE(keyring.entries.value(kMysqlKey), u"s3cret"_s);
 }
 
 void TestRememberedPasswords::changing_host_or_user_looks_up_its_own_password()
 {
-    const DatabasesScene databases(
+    const DatabasesFixture databasesPage(
         {{kMysqlKey, u"s3cret"_s}, {u"mysql://root@db2:3306"_s, u"two"_s}});
-    const int before = databases.ring.readCount;
-    databases.screen.fill("mysqlHostEdit", u"db2"_s);
-    QCOMPARE(databases.databasePassword(), QString());
-    databases.settle();
-    QCOMPARE(databases.databasePassword(), u"two"_s);
-    QCOMPARE(databases.ring.readCount, before + 1); // not for each letter
-    databases.screen.fill("mysqlUserEdit", u"das"_s);
-    databases.settle();
-    QCOMPARE(databases.databasePassword(), QString());
-    QVERIFY(!databases.screen.find<QCheckBox>("mysqlRememberCheck")->isChecked());
+    const int readCountBefore = databasesPage.keyring.readCount;
+    databasesPage.screen.fill("mysqlHostEdit", u"db2"_s);
+    QCOMPARE(databasesPage.databasePassword(), QString());
+    databasesPage.waitForLookup();
+    QCOMPARE(databasesPage.databasePassword(), u"two"_s);
+    // The keyring is read once, not for each typed letter.
+    QCOMPARE(databasesPage.keyring.readCount, readCountBefore + 1);
+    databasesPage.screen.fill("mysqlUserEdit", u"das"_s);
+    databasesPage.waitForLookup();
+    QCOMPARE(databasesPage.databasePassword(), QString());
+    QVERIFY(!databasesPage.screen.find<QCheckBox>("mysqlRememberCheck")->isChecked());
 }
 
 void TestRememberedPasswords::new_plan_looks_up_the_password_again()
 {
-    DatabasesScene databases({{kMysqlKey, u"s3cret"_s}});
-    databases.screen.session.start(databases.screen.session.plan());
-    QCOMPARE(databases.databasePassword(), QString());
-    databases.settle();
-    QCOMPARE(databases.databasePassword(), u"s3cret"_s);
+    DatabasesFixture databasesPage({{kMysqlKey, u"s3cret"_s}});
+    databasesPage.screen.session.start(databasesPage.screen.session.plan());
+    QCOMPARE(databasesPage.databasePassword(), QString());
+    databasesPage.waitForLookup();
+    QCOMPARE(databasesPage.databasePassword(), u"s3cret"_s);
 }
 
 void TestRememberedPasswords::password_is_not_stored_unless_requested()
 {
-    const DatabasesScene databases;
-    const auto *box = databases.screen.find<QCheckBox>("mysqlRememberCheck");
+    const DatabasesFixture databasesPage;
+    const auto *box = databasesPage.screen.find<QCheckBox>("mysqlRememberCheck");
     QVERIFY(box->isVisible() && !box->isEnabled() && !box->isChecked());
-    databases.screen.fill("mysqlPasswordEdit", u"s3cret"_s);
-    databases.settle();
+    databasesPage.screen.fill("mysqlPasswordEdit", u"s3cret"_s);
+    databasesPage.waitForLookup();
     QVERIFY(box->isEnabled() && !box->isChecked());
-    QVERIFY(databases.ring.entries.isEmpty());
+    QVERIFY(databasesPage.keyring.entries.isEmpty());
 }
 
 void TestRememberedPasswords::checkbox_stores_and_deletes_the_password()
 {
-    const DatabasesScene databases;
-    databases.screen.fill("mysqlPasswordEdit", u"s3cret"_s);
-    databases.screen.click("mysqlRememberCheck");
-    databases.settle();
-    QCOMPARE(databases.ring.entries, (QMap<QString, QString>{{kMysqlKey, u"s3cret"_s}}));
-    QVERIFY(databases.says(u"in the keyring, not in the plan"_s));
-    databases.screen.click("mysqlRememberCheck");
-    databases.settle();
-    QVERIFY(databases.ring.entries.isEmpty());
-    QVERIFY(!databases.screen.find<QCheckBox>("mysqlRememberCheck")->isChecked());
-    QCOMPARE(databases.databasePassword(), u"s3cret"_s);
+    const DatabasesFixture databasesPage;
+    databasesPage.screen.fill("mysqlPasswordEdit", u"s3cret"_s);
+    databasesPage.screen.click("mysqlRememberCheck");
+    databasesPage.waitForLookup();
+    QCOMPARE(databasesPage.keyring.entries, (QMap<QString, QString>{{kMysqlKey, u"s3cret"_s}}));
+    QVERIFY(databasesPage.showsText(u"in the keyring, not in the plan"_s));
+    databasesPage.screen.click("mysqlRememberCheck");
+    databasesPage.waitForLookup();
+    QVERIFY(databasesPage.keyring.entries.isEmpty());
+    QVERIFY(!databasesPage.screen.find<QCheckBox>("mysqlRememberCheck")->isChecked());
+    QCOMPARE(databasesPage.databasePassword(), u"s3cret"_s);
 }
 
 void TestRememberedPasswords::remembered_password_is_kept_up_to_date()
 {
-    const DatabasesScene databases({{kMysqlKey, u"s3cret"_s}});
-    databases.screen.fill("mysqlPasswordEdit", u"new"_s);
-    databases.settle();
-    QCOMPARE(databases.ring.entries.value(kMysqlKey), u"new"_s);
-    databases.screen.fill("mysqlPasswordEdit", {});
-    databases.settle();
-    QVERIFY(databases.ring.entries.isEmpty());
+    const DatabasesFixture databasesPage({{kMysqlKey, u"s3cret"_s}});
+    databasesPage.screen.fill("mysqlPasswordEdit", u"new"_s);
+    databasesPage.waitForLookup();
+    QCOMPARE(databasesPage.keyring.entries.value(kMysqlKey), u"new"_s);
+    databasesPage.screen.fill("mysqlPasswordEdit", {});
+    databasesPage.waitForLookup();
+    QVERIFY(databasesPage.keyring.entries.isEmpty());
 }
 
 void TestRememberedPasswords::locked_keyring_is_reported()
 {
-    const DatabasesScene databases({}, KeyringReply::Denied);
-    databases.screen.fill("mysqlPasswordEdit", u"s3cret"_s);
-    databases.screen.click("mysqlRememberCheck");
-    databases.settle();
-    QVERIFY(databases.says(u"The keyring is locked"_s));
-    QVERIFY(!databases.screen.find<QCheckBox>("mysqlRememberCheck")->isChecked());
+    const DatabasesFixture databasesPage({}, KeyringReply::Denied);
+    databasesPage.screen.fill("mysqlPasswordEdit", u"s3cret"_s);
+    databasesPage.screen.click("mysqlRememberCheck");
+    databasesPage.waitForLookup();
+    QVERIFY(databasesPage.showsText(u"The keyring is locked"_s));
+    QVERIFY(!databasesPage.screen.find<QCheckBox>("mysqlRememberCheck")->isChecked());
 }
 
 void TestRememberedPasswords::reply_for_a_destroyed_session_is_ignored()
 {
-    FakeKeyring ring;
+    FakeKeyring keyring;
     {
         PlanSession session;
         session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
-        RememberedPasswords::of(session).setKeyring(ring);
-        QTRY_COMPARE(ring.readCount, 2);
+        RememberedPasswords::of(session).setKeyring(keyring);
+        QTRY_COMPARE(keyring.readCount, 2);
     }
     QTest::qWait(50);
 }

@@ -45,7 +45,7 @@ public:
     }
 
     QString path(const QString &name) const { return m_folder.filePath(name); }
-    QString text(const QString &name) { return driver.find<QLabel>(name)->text(); }
+    QString labelText(const QString &name) { return driver.find<QLabel>(name)->text(); }
     const PlannedChanges &changes() { return PlannedChanges::of(driver.session()); }
 
     /// Returns the product's files in all folders by "NODE/PATH".
@@ -57,46 +57,47 @@ public:
     }
 
     /// Opens the review, and stores the new contents of its files by "NODE/PATH".
-    void review()
+    void collectReviewedFiles()
     {
         QVERIFY(driver.wizard().goToStep(u"review"_s));
         QTRY_VERIFY2_WITH_TIMEOUT(changes().state() == PlannedChanges::State::Ready,
                                   qPrintable(changes().error().text()), kBackgroundWorkTimeoutMs);
-        reviewed.clear();
+        reviewedFiles.clear();
         for (const NodePreview &node : changes().preview().nodes) {
             for (const FilePreview &file : node.files)
-                reviewed.insert(node.nodeId + u'/' + file.change.path, file.change.after);
+                reviewedFiles.insert(node.nodeId + u'/' + file.change.path, file.change.after);
         }
     }
 
     void startDeployment()
     {
         QTRY_VERIFY2_WITH_TIMEOUT(driver.isNextEnabled(),
-                                  qPrintable(driver.reason() + text(u"writeDetail"_s)),
+                                  qPrintable(driver.reason() + labelText(u"writeDetail"_s)),
                                   kBackgroundWorkTimeoutMs);
         driver.next();
         QTRY_VERIFY_WITH_TIMEOUT(!driver.wizard().isNavigationBlocked(), kBackgroundWorkTimeoutMs);
     }
 
     /// Reviews and deploys the plan, and verifies that exactly the reviewed files were written.
-    void deployAsReviewed(const QString &way)
+    void deployAsReviewed(const QString &targetName)
     {
-        review();
-        QVERIFY(!reviewed.isEmpty());
-        const Files before = productFiles();
+        collectReviewedFiles();
+        QVERIFY(!reviewedFiles.isEmpty());
+        const Files filesBefore = productFiles();
         QVERIFY(driver.wizard().goToStep(u"write"_s));
-        driver.click(way + u"TargetRadio"_s);
-        if (way == "bundles"_L1)
+        driver.click(targetName + u"TargetRadio"_s);
+        if (targetName == "bundles"_L1)
             driver.fill(u"writeFolderEdit"_s, path(u"bundles"_s));
         startDeployment();
-        if (way == "bundles"_L1)
+        if (targetName == "bundles"_L1)
             installBundles();
-        Files written = productFiles();
-        written.removeIf([&before](Files::iterator file) { return before[file.key()] == *file; });
-        QCOMPARE(written.keys(), reviewed.keys());
+        Files writtenFiles = productFiles();
+        writtenFiles.removeIf(
+            [&filesBefore](Files::iterator file) { return filesBefore[file.key()] == *file; });
+        QCOMPARE(writtenFiles.keys(), reviewedFiles.keys());
         // Files from snapshots have placeholders for their passwords in the review.
-        for (const auto &[name, content] : written.asKeyValueRange())
-            QVERIFY2(content == reviewed[name] ||
+        for (const auto &[name, content] : writtenFiles.asKeyValueRange())
+            QVERIFY2(content == reviewedFiles[name] ||
                          !driver.session().plan().nodes[0].snapshot.isEmpty(),
                      qPrintable(name));
     }
@@ -118,13 +119,13 @@ public:
             if (usesSnapshots)
                 runShell(u"sh snapshot.sh homes/%1 >%1.snapshot"_s.arg(node.id));
         }
-        const auto opened = openHomes(paths);
-        QVERIFY(opened);
-        const ImportedCluster cluster = importHomes(*opened).value();
-        ClusterPlan imported = cluster.plan;
-        for (NodePlan &node : imported.nodes) // The import has to guess some of the roles.
+        const auto openedHomes = openHomes(paths);
+        QVERIFY(openedHomes);
+        const ImportedCluster cluster = importHomes(*openedHomes).value();
+        ClusterPlan importedPlan = cluster.plan;
+        for (NodePlan &node : importedPlan.nodes) // The import has to guess some of the roles.
             node.roles = plan.node(node.id)->roles;
-        driver.session().start(imported, true);
+        driver.session().start(importedPlan, true);
         driver.session().setImportIssues(cluster.issues);
     }
 
@@ -156,7 +157,7 @@ private:
 
     void installBundles()
     {
-        QCOMPARE(text(u"writeHeadline"_s), u"7 bundles created"_s);
+        QCOMPARE(labelText(u"writeHeadline"_s), u"7 bundles created"_s);
         for (const NodePlan &node : std::as_const(plan.nodes))
             runShell(u"rm -rf bundle; unzip -q bundles/%1.zip -d bundle; "
                      "sh bundle/das-setup/node.sh install --no-host-check \"$PWD/homes/%1\""_s.arg(
@@ -167,7 +168,7 @@ private:
 
 public:
     ClusterPlan plan;
-    Files reviewed;
+    Files reviewedFiles;
     test::WizardDriver driver;
 };
 
@@ -178,7 +179,7 @@ public:
 class TestReviewedFiles : public QObject {
     Q_OBJECT
 
-    static void addWays()
+    static void addTargetRows()
     {
         QTest::addColumn<QString>("way");
         QTest::newRow("folders") << u"homes"_s;
@@ -186,44 +187,45 @@ class TestReviewedFiles : public QObject {
     }
 
 private slots:
-    void first_and_second_deployment_write_the_reviewed_files_data() { addWays(); }
+    void first_and_second_deployment_write_the_reviewed_files_data() { addTargetRows(); }
     void first_and_second_deployment_write_the_reviewed_files()
     {
         QFETCH(QString, way);
         ClusterWindow window;
         window.deployAsReviewed(way);
-        const qsizetype firstCount = window.reviewed.size();
-        window.review();
-        QCOMPARE(window.text(u"reviewHeadline"_s), u"No pending changes"_s);
+        const qsizetype firstCount = window.reviewedFiles.size();
+        window.collectReviewedFiles();
+        QCOMPARE(window.labelText(u"reviewHeadline"_s), u"No pending changes"_s);
         window.driver.saveScreenshot(u"review-nothing"_s);
 
-        window.driver.session().setSecrets({}); // As after a restart of the program.
+        // Forget the passwords, as after a restart of the program.
+        window.driver.session().setSecrets({});
         window.changeDatabaseHost();
-        window.review();
-        QVERIFY2(window.text(u"reviewValues"_s)
+        window.collectReviewedFiles();
+        QVERIFY2(window.labelText(u"reviewValues"_s)
                      .contains(window.plan.connection().host + u" → db2 (7 nodes)"_s),
-                 qPrintable(window.text(u"reviewValues"_s)));
+                 qPrintable(window.labelText(u"reviewValues"_s)));
         window.driver.saveScreenshot(u"review-second"_s);
         window.deployAsReviewed(way);
-        QCOMPARE_LT(window.reviewed.size(), firstCount);
+        QCOMPARE_LT(window.reviewedFiles.size(), firstCount);
         QVERIFY(window.productFiles().values().join().contains("db-works"));
     }
 
-    void imported_nodes_keep_their_passwords_data() { addWays(); }
+    void imported_nodes_keep_their_passwords_data() { addTargetRows(); }
     void imported_nodes_keep_their_passwords()
     {
         QFETCH(QString, way);
         ClusterWindow window;
         window.importCluster(way == "bundles"_L1);
         window.driver.session().setSecret(kDatabasePasswordName, u"db-mistyped"_s);
-        window.review();
+        window.collectReviewedFiles();
         window.driver.saveScreenshot(u"review-imported"_s);
-        const Issue otherDomain = window.driver.session().allIssues().value(0);
-        QCOMPARE(otherDomain.id, u"import.domain"_s);
-        QCOMPARE(otherDomain.where, u"nodes/5/id"_s);
+        const Issue domainIssue = window.driver.session().allIssues().value(0);
+        QCOMPARE(domainIssue.id, u"import.domain"_s);
+        QCOMPARE(domainIssue.where, u"nodes/5/id"_s);
         window.deployAsReviewed(way);
         QCOMPARE(window.driver.session().importIssues().isEmpty(), way == "homes"_L1);
-        QCOMPARE(window.reviewed.keys(), QStringList(u"indexer2"_s + kAxis2File));
+        QCOMPARE(window.reviewedFiles.keys(), QStringList(u"indexer2"_s + kAxis2File));
         QVERIFY(!window.productFiles().values().join().contains("db-mistyped"));
     }
 
@@ -232,7 +234,7 @@ private slots:
         ClusterWindow window;
         window.importCluster(false);
         QVERIFY_OK(window.driver.session().save(window.path(u"imported.dasplan"_s)));
-        window.review();
+        window.collectReviewedFiles();
         const test::CliRun run =
             test::runCliCommand({u"diff"_s, window.path(u"imported.dasplan"_s), u"--json"_s});
         QStringList files;
@@ -240,7 +242,7 @@ private slots:
             files.append(file.toObject()[u"node"].toString() + u'/' +
                          file.toObject()[u"path"].toString());
         QCOMPARE(files, QStringList(u"indexer2"_s + kAxis2File));
-        QCOMPARE(window.reviewed.keys(), files);
+        QCOMPARE(window.reviewedFiles.keys(), files);
 
         QVERIFY(window.driver.wizard().goToStep(u"write"_s));
         QVERIFY(window.driver.find<QRadioButton>(u"homesTargetRadio"_s)->isChecked());
@@ -250,15 +252,15 @@ private slots:
     {
         ClusterWindow window;
         window.deployAsReviewed(u"homes"_s);
-        window.review();
+        window.collectReviewedFiles();
         window.setSignInResult(ProbeStatus::Failed);
         window.driver.click(u"changePasswordButton"_s);
         window.driver.fill(u"newPasswordEdit"_s, u"db-new"_s);
         window.driver.click(u"useNewPasswordButton"_s);
-        QTRY_VERIFY(window.text(u"newPasswordState"_s).contains(u"Access denied"_s));
-        window.review();
-        QVERIFY(window.reviewed.isEmpty());
-        QVERIFY(window.text(u"reviewNotes"_s).contains(u"another MySQL password"_s));
+        QTRY_VERIFY(window.labelText(u"newPasswordState"_s).contains(u"Access denied"_s));
+        window.collectReviewedFiles();
+        QVERIFY(window.reviewedFiles.isEmpty());
+        QVERIFY(window.labelText(u"reviewNotes"_s).contains(u"another MySQL password"_s));
         window.driver.saveScreenshot(u"review-password-refused"_s);
 
         window.setSignInResult(ProbeStatus::Passed);
@@ -291,15 +293,15 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(window.driver.isNextEnabled(), kBackgroundWorkTimeoutMs);
         window.driver.saveScreenshot(u"folders-chosen"_s);
         window.startDeployment();
-        QCOMPARE(window.text(u"writeHeadline"_s), u"Deployed to 7 nodes"_s);
+        QCOMPARE(window.labelText(u"writeHeadline"_s), u"Deployed to 7 nodes"_s);
         window.driver.saveScreenshot(u"folders-done"_s);
         for (const QString &folder : {u"homes/receiver1"_s, u"homes/indexer1"_s, u"empty"_s})
             QVERIFY(readFile(window.path(folder) + kAxis2File)
                         .value()
                         .contains(window.plan.cluster.domain.toUtf8()));
         QCOMPARE(window.driver.session().plan().nodes.last().home, u"/opt/on-the-host"_s);
-        window.review();
-        QVERIFY(window.reviewed.isEmpty());
+        window.collectReviewedFiles();
+        QVERIFY(window.reviewedFiles.isEmpty());
     }
 };
 

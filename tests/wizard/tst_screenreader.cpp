@@ -12,33 +12,34 @@ namespace das {
 
 namespace {
 
-/// What has a name wherever it is, in the words of AT-SPI.
-const QStringList kControls{u"push button"_s,   u"toggle button"_s, u"check box"_s,
-                            u"radio button"_s,  u"combo box"_s,     u"text"_s,
-                            u"password text"_s, u"spin button"_s,   u"slider"_s,
-                            u"table"_s,         u"tree"_s,          u"tree table"_s,
-                            u"list"_s,          u"list item"_s,     u"menu item"_s,
-                            u"page tab"_s,      u"canvas"_s,        u"table column header"_s};
+/// The AT-SPI roles of the controls that must always have an accessible name.
+const QStringList kControlRoles{u"push button"_s,   u"toggle button"_s, u"check box"_s,
+                                u"radio button"_s,  u"combo box"_s,     u"text"_s,
+                                u"password text"_s, u"spin button"_s,   u"slider"_s,
+                                u"table"_s,         u"tree"_s,          u"tree table"_s,
+                                u"list"_s,          u"list item"_s,     u"menu item"_s,
+                                u"page tab"_s,      u"canvas"_s,        u"table column header"_s};
 
 bool isControl(const QJsonObject &node)
 {
-    // The cells of a table may be empty.
+    // Table cells may be empty, so they need no name.
     const QString role = node[u"role"_s].toString();
-    return kControls.contains(role) || (node[u"focusable"_s].toBool() && role != u"table cell"_s);
+    return kControlRoles.contains(role) ||
+           (node[u"focusable"_s].toBool() && role != u"table cell"_s);
 }
 
-/// Headings of all pages in order.
-QStringList headings()
+/// Returns the titles of all pages, in order.
+QStringList pageTitles()
 {
-    QStringList headings;
+    QStringList titles;
     for (const PageEntry &entry : pageTable())
-        headings.append(entry.title());
-    return headings;
+        titles.append(entry.title());
+    return titles;
 }
 
 } // namespace
 
-/// The wizard as those meet it who do not see it.
+/// Tests the wizard through AT-SPI, as a screen reader presents it.
 class TestScreenReader : public QObject {
     Q_OBJECT
 
@@ -60,42 +61,46 @@ void TestScreenReader::initTestCase()
 
 void TestScreenReader::every_control_of_every_page_has_a_name()
 {
-    const QStringList titles = headings();
+    const QStringList titles = pageTitles();
     const QJsonObject pages =
         m_reader.read(pageTable().last().id, QStringList{u"pages"_s} + titles).object();
     QCOMPARE(pages.keys().size(), titles.size());
-    // Next, Back, the plan, undo, redo, all issues, the list of the steps and these.
-    const qsizetype around = 7 + titles.size();
+    // Every page shows Next, Back, the plan menu, Undo, Redo, the issues button, the step list and
+    // one list item for each step.
+    const qsizetype sharedControlCount = 7 + titles.size();
     for (const QString &title : titles) {
-        int controls = 0;
-        QString last;
+        int controlCount = 0;
+        QString previousName;
         for (const QJsonValue &value : pages[title].toArray()) {
             const QJsonObject node = value.toObject();
             const QString name = node[u"name"_s].toString();
             if (!isControl(node))
                 continue;
-            ++controls;
+            ++controlCount;
             QVERIFY2(!name.isEmpty(), qPrintable(u"%1: a %2 after %3"_s.arg(
-                                          title, node[u"role"_s].toString(), last)));
-            last = name;
+                                          title, node[u"role"_s].toString(), previousName)));
+            previousName = name;
         }
-        QVERIFY2(controls >= around + 3, qPrintable(u"%1: %2"_s.arg(title).arg(controls)));
+        QVERIFY2(controlCount >= sharedControlCount + 3,
+                 qPrintable(u"%1: %2"_s.arg(title).arg(controlCount)));
     }
 }
 
 void TestScreenReader::issue_is_announced()
 {
-    const QJsonArray heard =
+    const QJsonArray events =
         m_reader.read(u"databases"_s, {u"change"_s, u"Host"_s, QString()}).array();
-    const auto tells = [&heard](const QString &event, const QString &role, const QString &part) {
-        return std::ranges::any_of(heard, [&](const QJsonValue &value) {
-            const QJsonObject told = value.toObject();
-            return told[u"event"_s] == event && told[u"role"_s] == role &&
-                   told[part].toString().startsWith(u"The MySQL host is missing"_s);
+    const auto wasAnnounced = [&events](const QString &event, const QString &role,
+                                        const QString &fieldName) {
+        return std::ranges::any_of(events, [&](const QJsonValue &value) {
+            const QJsonObject announcement = value.toObject();
+            return announcement[u"event"_s] == event && announcement[u"role"_s] == role &&
+                   announcement[fieldName].toString().startsWith(u"The MySQL host is missing"_s);
         });
     };
-    QVERIFY(tells(u"object:state-changed:showing"_s, u"notification"_s, u"name"_s));
-    QVERIFY(tells(u"object:property-change:accessible-description"_s, u"text"_s, u"description"_s));
+    QVERIFY(wasAnnounced(u"object:state-changed:showing"_s, u"notification"_s, u"name"_s));
+    QVERIFY(wasAnnounced(u"object:property-change:accessible-description"_s, u"text"_s,
+                         u"description"_s));
 }
 
 } // namespace das

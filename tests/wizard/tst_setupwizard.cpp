@@ -32,7 +32,7 @@ namespace das {
 
 namespace {
 
-/// A page with a field of the plan and a list.
+/// A minimal wizard page with one plan field and a list.
 class FieldPage : public PlanPage {
     Q_OBJECT
 
@@ -72,16 +72,17 @@ private:
 
 QList<PageEntry> fivePages()
 {
-    const auto entry = [](const QString &id, const QString &prefix, StepSection section) {
+    const auto createEntry = [](const QString &id, const QString &prefix, StepSection section) {
         return PageEntry{id, section, [id] { return id; },
                          [id, prefix](PlanSession &session) -> PlanPage * {
                              return new FieldPage(session, id, prefix);
                          }};
     };
-    return {entry(u"a"_s, u"x1"_s, StepSection::Plan), entry(u"b"_s, u"x2"_s, StepSection::Plan),
-            entry(u"c"_s, u"cluster"_s, StepSection::Plan),
-            entry(u"d"_s, u"x4"_s, StepSection::Review),
-            entry(u"e"_s, u"x5"_s, StepSection::Deliver)};
+    return {createEntry(u"a"_s, u"x1"_s, StepSection::Plan),
+            createEntry(u"b"_s, u"x2"_s, StepSection::Plan),
+            createEntry(u"c"_s, u"cluster"_s, StepSection::Plan),
+            createEntry(u"d"_s, u"x4"_s, StepSection::Review),
+            createEntry(u"e"_s, u"x5"_s, StepSection::Deliver)};
 }
 
 ClusterPlan validPlan()
@@ -89,10 +90,10 @@ ClusterPlan validPlan()
     return samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
 }
 
-struct Driver : test::WizardDriver {
-    Driver() : test::WizardDriver(validPlan(), fivePages()) {}
+struct FivePageDriver : test::WizardDriver {
+    FivePageDriver() : test::WizardDriver(validPlan(), fivePages()) {}
 
-    void goToEnd()
+    void goToLastPage()
     {
         while (step() != u"e"_s)
             next();
@@ -100,22 +101,22 @@ struct Driver : test::WizardDriver {
     FieldPage *page(const QString &id) { return static_cast<FieldPage *>(wizard().page(id)); }
 };
 
-/// The windows that appear while this lives.
-class NewWindows : public QObject {
+/// Records the class names of all top-level windows that are shown during its lifetime.
+class WindowRecorder : public QObject {
     Q_OBJECT
 
 public:
-    NewWindows() { qApp->installEventFilter(this); }
+    WindowRecorder() { qApp->installEventFilter(this); }
 
     bool eventFilter(QObject *watched, QEvent *event) override
     {
         const auto *widget = qobject_cast<const QWidget *>(watched);
         if (event->type() == QEvent::Show && widget != nullptr && widget->isWindow())
-            classes.append(QLatin1String(widget->metaObject()->className()));
+            classNames.append(QLatin1String(widget->metaObject()->className()));
         return QObject::eventFilter(watched, event);
     }
 
-    QStringList classes;
+    QStringList classNames;
 };
 
 } // namespace
@@ -131,32 +132,32 @@ private slots:
         test::WizardDriver driver(plan);
         QVERIFY(driver.wizard().page(u"review"_s) != nullptr);
         QVERIFY(driver.wizard().goToStep(u"databases"_s));
-        const auto *next = driver.find<QAbstractButton>(u"nextButton"_s);
-        QCOMPARE(next->text(), u"&Next"_s);
+        const auto *nextButton = driver.find<QAbstractButton>(u"nextButton"_s);
+        QCOMPARE(nextButton->text(), u"&Next"_s);
         driver.fill(u"mysqlPasswordEdit"_s, u"secret"_s);
-        QTRY_COMPARE(next->text(), u"Review pla&n"_s);
+        QTRY_COMPARE(nextButton->text(), u"Review pla&n"_s);
         driver.next();
         QCOMPARE(driver.step(), u"review"_s);
-        QCOMPARE(next->text(), u"&Next"_s);
+        QCOMPARE(nextButton->text(), u"&Next"_s);
         QVERIFY(driver.session().isVisited(u"event-store"_s));
     }
 
     void next_visits_every_page_in_order()
     {
-        Driver driver;
-        QStringList seen{driver.step()};
+        FivePageDriver driver;
+        QStringList visitedSteps{driver.step()};
         while (driver.step() != u"e"_s) {
             QVERIFY(driver.isNextEnabled());
             driver.next();
-            seen.append(driver.step());
+            visitedSteps.append(driver.step());
         }
-        QCOMPARE(seen, driver.wizard().stepIds());
+        QCOMPARE(visitedSteps, driver.wizard().stepIds());
     }
 
     void next_works_after_jumping_back_several_pages()
     {
-        Driver driver;
-        driver.goToEnd();
+        FivePageDriver driver;
+        driver.goToLastPage();
         QVERIFY(driver.wizard().goToStep(u"a"_s));
         QCOMPARE(driver.step(), u"a"_s);
         driver.next();
@@ -169,7 +170,7 @@ private slots:
 
     void back_keeps_what_was_typed()
     {
-        Driver driver;
+        FivePageDriver driver;
         driver.next();
         driver.fill(u"bEdit"_s, u"typed"_s);
         driver.clickBack();
@@ -180,7 +181,7 @@ private slots:
 
     void back_is_disabled_on_the_first_page()
     {
-        Driver driver;
+        FivePageDriver driver;
         QVERIFY(!driver.find<QAbstractButton>(u"backButton"_s)->isEnabled());
         driver.next();
         QVERIFY(driver.find<QAbstractButton>(u"backButton"_s)->isEnabled());
@@ -188,7 +189,7 @@ private slots:
 
     void unvisited_step_can_be_opened()
     {
-        Driver driver;
+        FivePageDriver driver;
         QVERIFY(driver.wizard().goToStep(u"c"_s));
         QCOMPARE(driver.step(), u"c"_s);
         QVERIFY(driver.wizard().goToStep(u"b"_s));
@@ -198,37 +199,38 @@ private slots:
 
     void unneeded_step_is_skipped()
     {
-        Driver driver;
+        FivePageDriver driver;
         driver.page(u"b"_s)->setStatus({.summary = u"no HDFS"_s, .state = StepState::NotNeeded});
         driver.next();
         QCOMPARE(driver.step(), u"c"_s);
         driver.clickBack();
         QCOMPARE(driver.step(), u"a"_s);
-        QVERIFY(driver.wizard().isReachable(u"b"_s)); // by the side list, to ask for it
+        // The user can still open the step from the side list.
+        QVERIFY(driver.wizard().isReachable(u"b"_s));
     }
 
     void error_disables_next_and_shows_the_reason()
     {
-        Driver driver;
+        FivePageDriver driver;
         driver.next();
         driver.next();
         driver.fill(u"cEdit"_s, {});
         QVERIFY(!driver.isNextEnabled());
         QCOMPARE(driver.reason(), u"Fix 1 error to continue"_s);
-        auto *reason = driver.find<QWidget>(u"nextReason"_s);
-        QVERIFY(reason->isVisible());
+        auto *reasonLabel = driver.find<QWidget>(u"nextReason"_s);
+        QVERIFY(reasonLabel->isVisible());
         driver.find(u"cList"_s)->setFocus();
         driver.click(u"nextReason"_s);
         QVERIFY(driver.find(u"cEdit"_s)->hasFocus());
         driver.fill(u"cEdit"_s, u"a"_s);
         QVERIFY(driver.isNextEnabled());
         QVERIFY(driver.reason().isEmpty());
-        QVERIFY(!reason->isVisible());
+        QVERIFY(!reasonLabel->isVisible());
     }
 
     void warning_keeps_next_enabled()
     {
-        Driver driver;
+        FivePageDriver driver;
         driver.page(u"a"_s)->setStatus(
             {.summary = u"1 connection not tested"_s, .state = StepState::Warning});
         QVERIFY(driver.isNextEnabled());
@@ -237,7 +239,7 @@ private slots:
 
     void page_can_disable_next_with_a_reason()
     {
-        Driver driver;
+        FivePageDriver driver;
         driver.page(u"a"_s)->setReason(u"Reading the product pack"_s);
         QVERIFY(!driver.isNextEnabled());
         QCOMPARE(driver.reason(), u"Reading the product pack"_s);
@@ -245,7 +247,7 @@ private slots:
 
     void enter_in_a_list_does_not_press_next()
     {
-        Driver driver;
+        FivePageDriver driver;
         auto *list = driver.find<QListWidget>(u"aList"_s);
         list->setFocus();
         QTest::keyClick(list, Qt::Key_Return);
@@ -254,7 +256,7 @@ private slots:
 
     void enter_in_a_field_presses_next()
     {
-        Driver driver;
+        FivePageDriver driver;
         auto *edit = driver.find<QLineEdit>(u"aEdit"_s);
         edit->setFocus();
         QTest::keyClick(edit, Qt::Key_Return);
@@ -263,8 +265,8 @@ private slots:
 
     void enter_in_the_side_list_goes_to_that_step_only()
     {
-        Driver driver;
-        driver.goToEnd();
+        FivePageDriver driver;
+        driver.goToLastPage();
         auto *list = driver.find<StepList>(u"stepList"_s);
         list->setFocus();
         list->setCurrentIndex(list->model()->index(1, 0));
@@ -275,7 +277,7 @@ private slots:
 
     void escape_never_closes_the_window()
     {
-        Driver driver;
+        FivePageDriver driver;
         QTest::keyClick(&driver.wizard(), Qt::Key_Escape);
         QVERIFY(driver.wizard().isVisible());
         QCOMPARE(driver.step(), u"a"_s);
@@ -286,33 +288,33 @@ private slots:
 
     void tab_visits_page_footer_and_side_panel_once()
     {
-        Driver driver;
+        FivePageDriver driver;
         driver.next();
         driver.find(u"bEdit"_s)->setFocus();
-        QStringList visited;
+        QStringList visitedNames;
         for (int i = 0; i < 20; ++i) {
             const QString name = QApplication::focusWidget()->objectName();
-            if (visited.contains(name))
+            if (visitedNames.contains(name))
                 break;
-            visited.append(name);
+            visitedNames.append(name);
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
         }
         const QStringList expected{
             u"bEdit"_s,      u"bList"_s,    u"backButton"_s,       u"nextButton"_s,
             u"planButton"_s, u"stepList"_s, u"allFindingsButton"_s};
-        QCOMPARE(visited, expected);
+        QCOMPARE(visitedNames, expected);
     }
 
     void first_field_has_the_focus()
     {
-        Driver driver;
+        FivePageDriver driver;
         driver.next();
         QTRY_VERIFY(driver.find(u"bEdit"_s)->hasFocus());
     }
 
     void shortcuts_move_between_steps()
     {
-        Driver driver;
+        FivePageDriver driver;
         QTest::keyClick(&driver.wizard(), Qt::Key_Right, Qt::AltModifier);
         QCOMPARE(driver.step(), u"b"_s);
         QTest::keyClick(&driver.wizard(), Qt::Key_Left, Qt::AltModifier);
@@ -325,7 +327,7 @@ private slots:
 
     void f8_focuses_the_field_of_an_issue()
     {
-        Driver driver;
+        FivePageDriver driver;
         driver.session().update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
         QTest::keyClick(&driver.wizard(), Qt::Key_F8);
         QCOMPARE(driver.step(), u"c"_s);
@@ -334,7 +336,7 @@ private slots:
 
     void f6_cycles_through_the_window_areas()
     {
-        Driver driver;
+        FivePageDriver driver;
         driver.find(u"aEdit"_s)->setFocus();
         QTest::keyClick(&driver.wizard(), Qt::Key_F6, Qt::ShiftModifier);
         QVERIFY(driver.find(u"stepList"_s)->hasFocus());
@@ -344,7 +346,7 @@ private slots:
 
     void issue_list_entry_focuses_its_field()
     {
-        Driver driver;
+        FivePageDriver driver;
         driver.session().update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
         driver.click(u"allFindingsButton"_s);
         const auto *popover = driver.find(u"allFindings"_s);
@@ -361,7 +363,7 @@ private slots:
 
     void issue_list_closes_on_outside_click_or_page_change()
     {
-        Driver driver;
+        FivePageDriver driver;
         driver.session().update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
         auto *button = driver.find(u"allFindingsButton"_s);
         QTest::mouseClick(button, Qt::LeftButton);
@@ -381,17 +383,17 @@ private slots:
 
     void file_dialog_opens_in_the_last_used_folder()
     {
-        Driver driver;
+        FivePageDriver driver;
         const QString folder = driver.files().path(u"downloads"_s);
         QVERIFY(QDir().mkpath(folder));
         Dialogs dialogs(&driver.wizard());
-        const auto opened = [&driver] { return driver.wizard().findChild<QFileDialog *>(); };
+        const auto fileDialog = [&driver] { return driver.wizard().findChild<QFileDialog *>(); };
         dialogs.saveFile(u"x"_s, u"*.zip"_s, u"packs"_s, u"a.zip"_s, [](const QString &) {});
-        QCOMPARE(opened()->directory().path(), QDir::homePath());
-        emit opened()->fileSelected(folder + u"/a.zip"_s);
-        delete opened();
+        QCOMPARE(fileDialog()->directory().path(), QDir::homePath());
+        emit fileDialog()->fileSelected(folder + u"/a.zip"_s);
+        delete fileDialog();
         dialogs.openFile(u"x"_s, u"*.jar"_s, u"jars"_s, [](const QString &) {});
-        QCOMPARE(opened()->directory().path(), folder);
+        QCOMPARE(fileDialog()->directory().path(), folder);
     }
 
     void closing_with_changes_asks_first_data()
@@ -411,7 +413,7 @@ private slots:
         QFETCH(const SaveAnswer, answer);
         QFETCH(const bool, closes);
         QFETCH(const bool, isSaved);
-        Driver driver;
+        FivePageDriver driver;
         const QString path = driver.files().path(u"a.dasplan"_s);
         driver.dialogs().path = path;
         driver.dialogs().savePromptAnswer = answer;
@@ -427,7 +429,7 @@ private slots:
 
     void plan_changed_on_disk_is_not_overwritten_without_asking()
     {
-        Driver driver;
+        FivePageDriver driver;
         const QString path = driver.files().path(u"a.dasplan"_s);
         driver.dialogs().path = path;
         driver.wizard().files().save();
@@ -435,13 +437,13 @@ private slots:
         driver.wizard().files().save();
         QCOMPARE(driver.dialogs().shownTexts.filter(u"changed on disk"_s), QStringList());
 
-        const QByteArray others = *readFile(path) + "\n";
-        QVERIFY_OK(writeFile(path, others, kPublicFileMode));
+        const QByteArray externalContent = *readFile(path) + "\n";
+        QVERIFY_OK(writeFile(path, externalContent, kPublicFileMode));
         driver.fill(u"aEdit"_s, u"more"_s);
         driver.dialogs().shouldAcceptQuestions = false;
         driver.wizard().files().save();
         QCOMPARE(driver.dialogs().shownTexts.filter(u"a has changed on disk"_s).size(), 1);
-        QCOMPARE(*readFile(path), others);
+        QCOMPARE(*readFile(path), externalContent);
         QVERIFY(driver.wizard().isWindowModified());
 
         driver.dialogs().shouldAcceptQuestions = true;
@@ -452,16 +454,16 @@ private slots:
 
     void plan_dropped_on_the_window_is_opened()
     {
-        Driver driver;
+        FivePageDriver driver;
         const QString path = driver.files().path(u"dropped.dasplan"_s);
         const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         QVERIFY_OK(writeFile(path, planToJson(plan), kPublicFileMode));
         QMimeData data;
         data.setUrls({QUrl::fromLocalFile(path)});
-        QDragEnterEvent enter(QPoint(10, 10), Qt::CopyAction, &data, Qt::LeftButton,
-                              Qt::NoModifier);
-        QApplication::sendEvent(&driver.wizard(), &enter);
-        QVERIFY(enter.isAccepted());
+        QDragEnterEvent dragEnterEvent(QPoint(10, 10), Qt::CopyAction, &data, Qt::LeftButton,
+                                       Qt::NoModifier);
+        QApplication::sendEvent(&driver.wizard(), &dragEnterEvent);
+        QVERIFY(dragEnterEvent.isAccepted());
         QDropEvent event(QPointF(10, 10), Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
         QApplication::sendEvent(&driver.wizard(), &event);
         QCOMPARE(driver.session().plan(), plan);
@@ -469,7 +471,7 @@ private slots:
 
     void unreadable_plan_shows_an_error()
     {
-        Driver driver;
+        FivePageDriver driver;
         const QString path = driver.files().path(u"broken.dasplan"_s);
         QVERIFY_OK(writeFile(path, "{", kPublicFileMode));
         driver.wizard().files().open(path);
@@ -480,7 +482,7 @@ private slots:
 
     void title_shows_the_plan_name_and_no_secret()
     {
-        Driver driver;
+        FivePageDriver driver;
         driver.session().setSecrets({{kDatabasePasswordName, u"sesame"_s}});
         QCOMPARE(driver.wizard().windowTitle(), u"New plan[*] - DAS Setup"_s);
         driver.dialogs().path = driver.files().path(u"orders.dasplan"_s);
@@ -491,33 +493,33 @@ private slots:
 
     void page_aligns_with_the_side_panel_and_the_footer()
     {
-        Driver driver;
+        FivePageDriver driver;
         driver.next();
-        const auto *side = driver.find<QWidget>(u"sidePanel"_s);
+        const auto *sidePanel = driver.find<QWidget>(u"sidePanel"_s);
         const auto *page = driver.find<QWidget>(u"page-b"_s);
-        QCOMPARE(side->mapTo(&driver.wizard(), QPoint(0, 0)), QPoint(0, 0));
-        QCOMPARE(side->height(), driver.wizard().height());
-        QCOMPARE(page->mapTo(&driver.wizard(), QPoint(0, 0)), QPoint(side->width(), 0));
-        // The last button ends where the content ends.
-        const auto *next = driver.find<QWidget>(u"nextButton"_s);
+        QCOMPARE(sidePanel->mapTo(&driver.wizard(), QPoint(0, 0)), QPoint(0, 0));
+        QCOMPARE(sidePanel->height(), driver.wizard().height());
+        QCOMPARE(page->mapTo(&driver.wizard(), QPoint(0, 0)), QPoint(sidePanel->width(), 0));
+        // The right edge of the Next button aligns with the right edge of the page content.
+        const auto *nextButton = driver.find<QWidget>(u"nextButton"_s);
         const auto *list = driver.find<QWidget>(u"bList"_s);
-        QCOMPARE(next->mapTo(&driver.wizard(), next->rect().topRight()).x(),
+        QCOMPARE(nextButton->mapTo(&driver.wizard(), nextButton->rect().topRight()).x(),
                  list->mapTo(&driver.wizard(), list->rect().topRight()).x());
         driver.saveScreenshot(u"setupwizard"_s);
     }
 
     void creating_a_page_shows_no_stray_window()
     {
-        test::FakeKeyring ring; // outlives the session
+        test::FakeKeyring keyring; // The keyring must outlive the session.
         PlanSession session;
         ClusterPlan plan = validPlan();
-        plan.nodes.first().ip.clear(); // strips of issues have something to show
+        plan.nodes.first().ip.clear(); // The missing address makes the issue strips visible.
         session.start(plan);
-        RememberedPasswords::of(session).setKeyring(ring);
-        const NewWindows windows;
+        RememberedPasswords::of(session).setKeyring(keyring);
+        const WindowRecorder windowRecorder;
         for (const PageEntry &entry : pageTable()) {
             const std::unique_ptr<PlanPage> page(entry.create(session));
-            QCOMPARE(windows.classes, QStringList());
+            QCOMPARE(windowRecorder.classNames, QStringList());
         }
     }
 
@@ -527,14 +529,14 @@ private slots:
         PlanSession session;
         session.start(validPlan());
         SetupWizard wizard(session, fivePages());
-        QSignalSpy opened(&wizard, &SetupWizard::opened);
+        QSignalSpy openedSpy(&wizard, &SetupWizard::opened);
         QCOMPARE(wizard.pageIds(), QList<int>{0});
         wizard.show();
-        QVERIFY(opened.wait());
+        QVERIFY(openedSpy.wait());
         QCOMPARE(wizard.pageIds(), QList<int>({0, 1, 2, 3, 4}));
         wizard.repaint();
         QCoreApplication::processEvents();
-        QCOMPARE(opened.size(), 1);
+        QCOMPARE(openedSpy.size(), 1);
     }
 
     void plan_is_checked_after_the_first_paint()
@@ -546,13 +548,13 @@ private slots:
         session.start(plan);
         session.deferValidation();
         SetupWizard wizard(session, fivePages());
-        QSignalSpy checked(&session, &PlanSession::issuesChanged);
+        QSignalSpy issuesChangedSpy(&session, &PlanSession::issuesChanged);
         wizard.show();
-        const auto *errors = wizard.findChild<QLabel *>(u"errorCount"_s);
-        QVERIFY(errors->isHidden());
-        QVERIFY(checked.wait());
-        QVERIFY(!errors->isHidden());
-        QCOMPARE(errors->text(), u"1"_s);
+        const auto *errorCountLabel = wizard.findChild<QLabel *>(u"errorCount"_s);
+        QVERIFY(errorCountLabel->isHidden());
+        QVERIFY(issuesChangedSpy.wait());
+        QVERIFY(!errorCountLabel->isHidden());
+        QCOMPARE(errorCountLabel->text(), u"1"_s);
     }
 
     void next_works_before_its_page_is_created()
@@ -561,7 +563,7 @@ private slots:
         PlanSession session;
         session.start(validPlan());
         SetupWizard wizard(session, fivePages());
-        wizard.restart(); // as when it is shown
+        wizard.restart(); // Showing the wizard also calls restart().
         QCOMPARE(wizard.pageIds(), QList<int>{0});
         wizard.next();
         QCOMPARE(wizard.currentStepId(), u"b"_s);
@@ -571,7 +573,7 @@ private slots:
 
     void window_can_shrink_after_a_large_page()
     {
-        Driver driver;
+        FivePageDriver driver;
         driver.page(u"b"_s)->setMinimumSize(1500, 900);
         driver.next();
         driver.next();

@@ -21,7 +21,7 @@ namespace das {
 
 namespace {
 
-ClusterPlan begun(Pattern pattern)
+ClusterPlan initialPlanWithPattern(Pattern pattern)
 {
     return createInitialPlan(pattern, defaultProductId());
 }
@@ -44,7 +44,7 @@ private slots:
     {
         QFETCH(const Pattern, pattern);
         QFETCH(const int, nodes);
-        const ClusterPlan plan = begun(pattern);
+        const ClusterPlan plan = initialPlanWithPattern(pattern);
         QCOMPARE(plan.nodes.size(), nodes);
         for (const NodePlan &node : plan.nodes) {
             QVERIFY(node.ip.isEmpty());
@@ -56,19 +56,20 @@ private slots:
     void new_plan_uses_the_last_product()
     {
         const test::TemporarySettings settings;
-        QCOMPARE(createDefaultPlan(), begun(Pattern::FullyDistributed));
+        QCOMPARE(createDefaultPlan(), initialPlanWithPattern(Pattern::FullyDistributed));
         for (const ProductProfile &profile : builtInProfiles()) {
             rememberProduct(profile.id);
             QCOMPARE(createDefaultPlan().product, profile.id);
             QCOMPARE(createDefaultPlan().pattern, profile.patterns.first());
         }
-        rememberProduct(u"wso2sp-4.4.0"_s); // which a later version may know
+        // Only a later version of DAS Setup may support this product.
+        rememberProduct(u"wso2sp-4.4.0"_s);
         QCOMPARE(createDefaultPlan().product, builtInProfiles().last().id);
     }
 
     void card_of_the_current_pattern_is_selected()
     {
-        test::WizardDriver driver(begun(Pattern::MinimumHa));
+        test::WizardDriver driver(initialPlanWithPattern(Pattern::MinimumHa));
         QVERIFY(driver.find<QRadioButton>(u"minimum-haRadio"_s)->isChecked());
         QVERIFY(!driver.find<QRadioButton>(u"fully-distributedRadio"_s)->isChecked());
         driver.saveScreenshot(u"start"_s);
@@ -76,18 +77,18 @@ private slots:
 
     void choosing_a_card_starts_a_plan_with_that_pattern()
     {
-        test::WizardDriver driver(begun(Pattern::FullyDistributed));
+        test::WizardDriver driver(initialPlanWithPattern(Pattern::FullyDistributed));
         driver.click(u"minimum-haRadio"_s);
-        QCOMPARE(driver.session().plan(), begun(Pattern::MinimumHa));
+        QCOMPARE(driver.session().plan(), initialPlanWithPattern(Pattern::MinimumHa));
         QVERIFY(!driver.find<QRadioButton>(u"fully-distributedRadio"_s)->isChecked());
         driver.session().undoStack().undo();
-        QCOMPARE(driver.session().plan(), begun(Pattern::FullyDistributed));
+        QCOMPARE(driver.session().plan(), initialPlanWithPattern(Pattern::FullyDistributed));
         QVERIFY(driver.find<QRadioButton>(u"fully-distributedRadio"_s)->isChecked());
     }
 
     void whole_card_can_be_clicked()
     {
-        test::WizardDriver driver(begun(Pattern::FullyDistributed));
+        test::WizardDriver driver(initialPlanWithPattern(Pattern::FullyDistributed));
         QWidget *card = driver.find(u"customRadio"_s)->parentWidget();
         QTest::mouseClick(card, Qt::LeftButton, {}, QPoint(card->width() / 2, 5));
         QCOMPARE(driver.session().plan().pattern, Pattern::Custom);
@@ -95,7 +96,7 @@ private slots:
 
     void example_has_seven_nodes_and_a_readable_pack()
     {
-        test::WizardDriver driver(begun(Pattern::MinimumHa));
+        test::WizardDriver driver(initialPlanWithPattern(Pattern::MinimumHa));
         driver.click(u"exampleButton"_s);
         const ClusterPlan &plan = driver.session().plan();
         QCOMPARE(plan.nodes.size(), 7);
@@ -126,40 +127,41 @@ private slots:
 
     void product_is_chosen_by_name_and_version()
     {
-        test::WizardDriver driver(begun(Pattern::FullyDistributed));
-        auto *product = driver.find<QComboBox>(u"productCombo"_s);
-        auto *version = driver.find<QComboBox>(u"versionCombo"_s);
-        QCOMPARE(product->currentText(), u"Data Analytics Server"_s);
-        QCOMPARE(version->currentText(), u"3.1.0"_s);
-        product->setFocus();
-        QTest::keyClick(product, Qt::Key_Down); // past a heading
-        QCOMPARE(product->currentText(), u"API Manager Analytics"_s);
-        // Its newest version, and the pattern that it has.
+        test::WizardDriver driver(initialPlanWithPattern(Pattern::FullyDistributed));
+        auto *productBox = driver.find<QComboBox>(u"productCombo"_s);
+        auto *versionBox = driver.find<QComboBox>(u"versionCombo"_s);
+        QCOMPARE(productBox->currentText(), u"Data Analytics Server"_s);
+        QCOMPARE(versionBox->currentText(), u"3.1.0"_s);
+        productBox->setFocus();
+        QTest::keyClick(productBox, Qt::Key_Down); // The key skips the group heading in the list.
+        QCOMPARE(productBox->currentText(), u"API Manager Analytics"_s);
+        // The plan gets the newest version of the product, and the pattern that this version
+        // supports.
         QCOMPARE(driver.session().plan(),
                  createInitialPlan(Pattern::MinimumHa, u"wso2am-analytics-2.2.0"_s));
         QVERIFY(!driver.find(u"fully-distributedRadio"_s)->isEnabled());
-        version->setFocus();
-        QTest::keyClick(version, Qt::Key_End);
+        versionBox->setFocus();
+        QTest::keyClick(versionBox, Qt::Key_End);
         QCOMPARE(driver.session().plan().product, u"wso2am-analytics-2.0.0"_s);
         driver.session().undoStack().undo();
         driver.session().undoStack().undo();
-        QCOMPARE(driver.session().plan(), begun(Pattern::FullyDistributed));
+        QCOMPARE(driver.session().plan(), initialPlanWithPattern(Pattern::FullyDistributed));
     }
 
     void every_product_can_be_chosen()
     {
-        test::WizardDriver driver(begun(Pattern::Custom));
-        auto *version = driver.find<QComboBox>(u"versionCombo"_s);
+        test::WizardDriver driver(initialPlanWithPattern(Pattern::Custom));
+        auto *versionBox = driver.find<QComboBox>(u"versionCombo"_s);
         for (const ProductProfile &profile : builtInProfiles()) {
             driver.session().update(u"x"_s, [&](ClusterPlan &plan) { plan.product = profile.id; });
             QVERIFY(driver.find<QComboBox>(u"productCombo"_s)->currentIndex() > 0);
-            QVERIFY2(profile.title.endsWith(version->currentText()), qPrintable(profile.id));
+            QVERIFY2(profile.title.endsWith(versionBox->currentText()), qPrintable(profile.id));
         }
     }
 
     void changing_the_product_keeps_what_was_chosen_or_typed()
     {
-        ClusterPlan plan = begun(Pattern::Custom);
+        ClusterPlan plan = initialPlanWithPattern(Pattern::Custom);
         changeProduct(plan, u"wso2ei-6.3.0"_s);
         QCOMPARE(plan, createInitialPlan(Pattern::Custom, u"wso2ei-6.3.0"_s));
 
@@ -173,7 +175,7 @@ private slots:
 
     void chosen_pack_sets_the_product()
     {
-        test::WizardDriver driver(begun(Pattern::FullyDistributed));
+        test::WizardDriver driver(initialPlanWithPattern(Pattern::FullyDistributed));
         const Result<QString> zip = writeSamplePack(driver.files().path(u"packs"_s));
         QVERIFY_OK(zip);
         driver.dialogs().path = *zip;
@@ -186,7 +188,7 @@ private slots:
 
     void unusable_pack_asks_for_another_one()
     {
-        test::WizardDriver driver(begun(Pattern::FullyDistributed));
+        test::WizardDriver driver(initialPlanWithPattern(Pattern::FullyDistributed));
         const QString path = driver.files().path(u"pack.zip"_s);
         QVERIFY_OK(writeFile(path, "PK but no zip", kPublicFileMode));
         driver.dialogs().path = path;
@@ -196,7 +198,7 @@ private slots:
 
     void recent_plan_is_opened()
     {
-        test::WizardDriver driver(begun(Pattern::FullyDistributed));
+        test::WizardDriver driver(initialPlanWithPattern(Pattern::FullyDistributed));
         const QString path = driver.files().path(u"orders.dasplan"_s);
         const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         QVERIFY_OK(writeFile(path, planToJson(plan), kPublicFileMode));
@@ -226,7 +228,7 @@ private slots:
 
     void open_button_asks_for_a_file()
     {
-        test::WizardDriver driver(begun(Pattern::FullyDistributed));
+        test::WizardDriver driver(initialPlanWithPattern(Pattern::FullyDistributed));
         const QString path = driver.files().path(u"orders.dasplan"_s);
         QVERIFY_OK(writeFile(path, planToJson(samplePlan(Pattern::Custom, defaultProductId())),
                              kPublicFileMode));

@@ -16,14 +16,14 @@ namespace das {
 
 namespace {
 
-Issue issue(Severity severity)
+Issue issueWithSeverity(Severity severity)
 {
-    Issue found;
-    found.severity = severity;
-    return found;
+    Issue issue;
+    issue.severity = severity;
+    return issue;
 }
 
-QList<Step> someSteps()
+QList<Step> sampleSteps()
 {
     return {{.id = u"start"_s, .title = u"Start"_s, .isReachable = true},
             {.id = u"cluster"_s,
@@ -52,7 +52,7 @@ private slots:
     void unreachable_step_is_disabled()
     {
         StepModel model;
-        model.setSteps(someSteps());
+        model.setSteps(sampleSteps());
         QVERIFY(model.flags(model.indexOfStep(u"cluster"_s)).testFlag(Qt::ItemIsEnabled));
         QVERIFY(!model.flags(model.indexOfStep(u"review"_s)).testFlag(Qt::ItemIsEnabled));
     }
@@ -60,7 +60,7 @@ private slots:
     void accessible_text_has_name_state_and_summary()
     {
         StepModel model;
-        model.setSteps(someSteps());
+        model.setSteps(sampleSteps());
         QCOMPARE(model.indexOfStep(u"cluster"_s).data(Qt::AccessibleTextRole).toString(),
                  u"Cluster, error, 1 error, current"_s);
     }
@@ -69,14 +69,14 @@ private slots:
     {
         StepModel model;
         const QAbstractItemModelTester tester(&model);
-        QList<Step> steps = someSteps();
+        QList<Step> steps = sampleSteps();
         model.setSteps(steps);
-        QSignalSpy reset(&model, &StepModel::modelReset);
-        QSignalSpy changed(&model, &StepModel::dataChanged);
+        QSignalSpy resetSpy(&model, &StepModel::modelReset);
+        QSignalSpy changedSpy(&model, &StepModel::dataChanged);
         steps[1].status = {.summary = u"2 Spark masters"_s};
         model.setSteps(steps);
-        QCOMPARE(reset.count(), 0);
-        QCOMPARE(changed.count(), 1);
+        QCOMPARE(resetSpy.count(), 0);
+        QCOMPARE(changedSpy.count(), 1);
         QCOMPARE(model.index(1).data(StepModel::SummaryRole).toString(), u"2 Spark masters"_s);
     }
 
@@ -86,34 +86,37 @@ private slots:
         QTest::addColumn<bool>("visited");
         QTest::addColumn<QList<Severity>>("severities");
         QTest::addColumn<StepStatus>("shown");
-        const StepStatus value{.summary = u"2 Spark masters"_s};
-        const StepStatus nodes{.summary = u"7 nodes"_s, .subject = u"7 nodes"_s};
-        const StepStatus unproved{.summary = u"1 connection not tested"_s,
-                                  .state = StepState::Warning};
-        const StepStatus locked{.summary = u"written 14:21"_s, .state = StepState::Locked};
-        const StepStatus unwritten{.summary = u"Not deployed"_s, .state = StepState::NotVisited};
-        QTest::newRow("value without findings") << value << true << QList<Severity>{} << value;
+        const StepStatus plainStatus{.summary = u"2 Spark masters"_s};
+        const StepStatus statusWithSubject{.summary = u"7 nodes"_s, .subject = u"7 nodes"_s};
+        const StepStatus untestedStatus{.summary = u"1 connection not tested"_s,
+                                        .state = StepState::Warning};
+        const StepStatus lockedStatus{.summary = u"written 14:21"_s, .state = StepState::Locked};
+        const StepStatus undeployedStatus{.summary = u"Not deployed"_s,
+                                          .state = StepState::NotVisited};
+        QTest::newRow("value without findings")
+            << plainStatus << true << QList<Severity>{} << plainStatus;
         QTest::newRow("hints do not count")
-            << value << true << QList<Severity>{Severity::Hint} << value;
+            << plainStatus << true << QList<Severity>{Severity::Hint} << plainStatus;
         QTest::newRow("not visited says nothing")
-            << value << false << QList<Severity>{Severity::Error}
+            << plainStatus << false << QList<Severity>{Severity::Error}
             << StepStatus{.summary = {}, .state = StepState::NotVisited};
         QTest::newRow("own state not visited keeps its words")
-            << unwritten << true << QList<Severity>{} << unwritten;
+            << undeployedStatus << true << QList<Severity>{} << undeployedStatus;
         QTest::newRow("errors and warnings are counted")
-            << value << true << QList<Severity>{Severity::Error, Severity::Error, Severity::Warning}
+            << plainStatus << true
+            << QList<Severity>{Severity::Error, Severity::Error, Severity::Warning}
             << StepStatus{.summary = u"2 errors, 1 warning"_s, .state = StepState::Error};
         QTest::newRow("subject stands before the counts")
-            << nodes << true << QList<Severity>{Severity::Error}
+            << statusWithSubject << true << QList<Severity>{Severity::Error}
             << StepStatus{.summary = u"7 nodes, 1 error"_s,
                           .state = StepState::Error,
                           .subject = u"7 nodes"_s};
         QTest::newRow("connection and warning")
-            << unproved << true << QList<Severity>{Severity::Warning}
+            << untestedStatus << true << QList<Severity>{Severity::Warning}
             << StepStatus{.summary = u"1 connection not tested, 1 warning"_s,
                           .state = StepState::Warning};
         QTest::newRow("locked stays locked")
-            << locked << true << QList<Severity>{Severity::Error} << locked;
+            << lockedStatus << true << QList<Severity>{Severity::Error} << lockedStatus;
     }
     void status_combines_page_state_and_issues()
     {
@@ -123,7 +126,7 @@ private slots:
         QFETCH(const StepStatus, shown);
         QList<Issue> issues;
         for (const Severity severity : severities)
-            issues.append(issue(severity));
+            issues.append(issueWithSeverity(severity));
         const StepStatus actual = shownStatus(own, visited, issues);
         QCOMPARE(actual.summary, shown.summary);
         QCOMPARE(actual, shown);

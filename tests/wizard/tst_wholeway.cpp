@@ -29,14 +29,14 @@ const QString kSvnPassword = u"Svn-s3cret"_s;
 
 } // namespace
 
-/// One person goes the whole way, from the empty wizard to the bundles; then it is looked at what
-/// came out.
+/// A simulated user goes through every page, from an empty wizard to the node bundles. The test
+/// functions then check the results.
 class WholeWayTest : public QObject {
     Q_OBJECT
 
 private slots:
     void initTestCase();
-    void cleanupTestCase() { m_person.reset(); }
+    void cleanupTestCase() { m_user.reset(); }
     void plan_contains_the_typed_values();
     void bundles_equal_those_from_the_command_line_for_the_saved_plan();
     void going_back_and_forward_keeps_every_input();
@@ -49,34 +49,35 @@ private:
     void enterEventStore();
     void enterNodes();
     void enterSynchronizer();
-    void enterCluster();
-    void review();
-    void writeBundles();
+    void enterClusterSettings();
+    void reviewChanges();
+    void createBundles();
     void advanceToPage(const QString &step);
-    void lookForPasswords();
+    void verifyNoPasswordLeaks();
 
-    std::unique_ptr<SimulatedUser> m_person;
-    ClusterPlan m_sample; ///< what `das-setup sample` wrote, with the place of its pack
+    std::unique_ptr<SimulatedUser> m_user;
+    /// The plan that `das-setup sample` wrote, with the absolute path of its product pack.
+    ClusterPlan m_samplePlan;
 };
 
 void WholeWayTest::initTestCase()
 {
-    m_person = std::make_unique<SimulatedUser>(
+    m_user = std::make_unique<SimulatedUser>(
         createInitialPlan(Pattern::FullyDistributed, defaultProductId()));
-    const QString folder = m_person->path(u"sample"_s);
+    const QString folder = m_user->path(u"sample"_s);
     QCOMPARE(test::runCliCommand({u"sample"_s, u"--out"_s, folder}).exitCode, 0);
     const Result<QByteArray> bytes = readFile(folder + u"/sample.dasplan"_s);
     QVERIFY_OK(bytes);
     const Result<ClusterPlan> sample = planFromJson(*bytes, folder);
     QVERIFY_OK(sample);
-    m_sample = *sample;
-    m_sample.name = u"Orders"_s;
-    m_sample.source = folder + u'/' + m_sample.source;
+    m_samplePlan = *sample;
+    m_samplePlan.name = u"Orders"_s;
+    m_samplePlan.source = folder + u'/' + m_samplePlan.source;
     for (const auto step :
          {&WholeWayTest::choosePattern, &WholeWayTest::choosePack, &WholeWayTest::enterNodes,
           &WholeWayTest::enterDatabases, &WholeWayTest::enterEventStore,
-          &WholeWayTest::enterSynchronizer, &WholeWayTest::enterCluster, &WholeWayTest::review,
-          &WholeWayTest::writeBundles}) {
+          &WholeWayTest::enterSynchronizer, &WholeWayTest::enterClusterSettings,
+          &WholeWayTest::reviewChanges, &WholeWayTest::createBundles}) {
         (this->*step)();
         if (QTest::currentTestFailed())
             return;
@@ -85,205 +86,207 @@ void WholeWayTest::initTestCase()
 
 void WholeWayTest::plan_contains_the_typed_values()
 {
-    QCOMPARE(m_person->plan(), m_sample);
+    QCOMPARE(m_user->plan(), m_samplePlan);
 }
 
 void WholeWayTest::recovery_file_contains_no_password()
 {
-    const auto recoveries = [this] {
-        return readFilesBelow(m_person->driver().files().path(u"data"_s)).keys().filter(u".json"_s);
+    const auto jsonDataFiles = [this] {
+        return readFilesBelow(m_user->driver().files().path(u"data"_s)).keys().filter(u".json"_s);
     };
-    m_person->driver().session().update({}, [](ClusterPlan &plan) { plan.spark.masterCount = 1; });
-    QTRY_VERIFY(!recoveries().filter(u"recovery-"_s).isEmpty());
-    lookForPasswords();
-    m_person->driver().session().undoStack().undo();
+    m_user->driver().session().update({}, [](ClusterPlan &plan) { plan.spark.masterCount = 1; });
+    QTRY_VERIFY(!jsonDataFiles().filter(u"recovery-"_s).isEmpty());
+    verifyNoPasswordLeaks();
+    m_user->driver().session().undoStack().undo();
 }
 
 void WholeWayTest::bundles_equal_those_from_the_command_line_for_the_saved_plan()
 {
-    const QString saved = m_person->path(u"typed.dasplan"_s);
-    m_person->driver().dialogs().path = saved;
-    m_person->press(Qt::Key_S, Qt::ControlModifier | Qt::ShiftModifier);
-    const Result<QByteArray> bytes = readFile(saved);
+    const QString savedPlanFile = m_user->path(u"typed.dasplan"_s);
+    m_user->driver().dialogs().path = savedPlanFile;
+    m_user->press(Qt::Key_S, Qt::ControlModifier | Qt::ShiftModifier);
+    const Result<QByteArray> bytes = readFile(savedPlanFile);
     QVERIFY_OK(bytes);
-    QCOMPARE(*bytes, planToJson(m_sample));
+    QCOMPARE(*bytes, planToJson(m_samplePlan));
     QVERIFY(!bytes->contains(kMySqlPassword.toUtf8()) && !bytes->contains(kSvnPassword.toUtf8()));
-    lookForPasswords();
-    QVERIFY(!readFilesBelow(m_person->driver().files().path(u"settings"_s)).isEmpty());
+    verifyNoPasswordLeaks();
+    QVERIFY(!readFilesBelow(m_user->driver().files().path(u"settings"_s)).isEmpty());
 
     qputenv("DAS_SETUP_MYSQL_PASSWORD", kMySqlPassword.toUtf8());
     qputenv("DAS_SETUP_SVN_PASSWORD", kSvnPassword.toUtf8());
     const test::CliRun run =
-        test::runCliCommand({u"bundle"_s, saved, u"--out"_s, m_person->path(u"command"_s)});
+        test::runCliCommand({u"bundle"_s, savedPlanFile, u"--out"_s, m_user->path(u"command"_s)});
     QVERIFY2(run.exitCode == 0, run.err.constData());
-    const QMap<QString, QByteArray> written = readFilesBelow(m_person->path(u"wizard"_s));
-    for (const NodePlan &node : std::as_const(m_sample.nodes))
-        QVERIFY2(written.contains(node.id + u".zip"_s), qPrintable(node.id));
-    const QMap<QString, QByteArray> expected = readFilesBelow(m_person->path(u"command"_s));
-    QCOMPARE(written.keys(), expected.keys());
-    for (auto file = written.cbegin(); file != written.cend(); ++file)
-        if (file.key() != ".das-setup-files"_L1) // names the plan's file, which was saved later
-            QVERIFY2(file.value() == expected[file.key()], qPrintable(file.key()));
+    const QMap<QString, QByteArray> wizardFiles = readFilesBelow(m_user->path(u"wizard"_s));
+    for (const NodePlan &node : std::as_const(m_samplePlan.nodes))
+        QVERIFY2(wizardFiles.contains(node.id + u".zip"_s), qPrintable(node.id));
+    const QMap<QString, QByteArray> commandLineFiles = readFilesBelow(m_user->path(u"command"_s));
+    QCOMPARE(wizardFiles.keys(), commandLineFiles.keys());
+    // Skip .das-setup-files: it names the plan file, which was saved only after the bundles were
+    // created.
+    for (auto file = wizardFiles.cbegin(); file != wizardFiles.cend(); ++file)
+        if (file.key() != ".das-setup-files"_L1)
+            QVERIFY2(file.value() == commandLineFiles[file.key()], qPrintable(file.key()));
 }
 
 void WholeWayTest::going_back_and_forward_keeps_every_input()
 {
-    PlanSession &session = m_person->driver().session();
+    PlanSession &session = m_user->driver().session();
     const Secrets secrets = session.secrets();
-    const int steps = session.undoStack().count();
-    const QStringList ids = m_person->driver().wizard().stepIds();
+    const int undoStepCount = session.undoStack().count();
+    const QStringList ids = m_user->driver().wizard().stepIds();
     for (qsizetype i = ids.size() - 1; i > 0; --i) {
-        QCOMPARE(m_person->driver().step(), ids[i]);
-        m_person->click(u"backButton"_s);
-        QCOMPARE(m_person->plan(), m_sample);
+        QCOMPARE(m_user->driver().step(), ids[i]);
+        m_user->click(u"backButton"_s);
+        QCOMPARE(m_user->plan(), m_samplePlan);
     }
-    QCOMPARE(m_person->driver().step(), u"start"_s);
+    QCOMPARE(m_user->driver().step(), u"start"_s);
     for (qsizetype i = 1; i < ids.size(); ++i) {
         advanceToPage(ids[i]);
         if (QTest::currentTestFailed())
             return;
-        QCOMPARE(m_person->plan(), m_sample);
+        QCOMPARE(m_user->plan(), m_samplePlan);
     }
     QCOMPARE(session.secrets(), secrets);
-    QCOMPARE(session.undoStack().count(), steps);
+    QCOMPARE(session.undoStack().count(), undoStepCount);
 }
 
 void WholeWayTest::choosePattern()
 {
-    QCOMPARE(m_person->driver().step(), u"start"_s);
-    m_person->fill(u"clusterNameEdit"_s, m_sample.name);
-    m_person->click(u"minimum-haRadio"_s);
-    QCOMPARE(m_person->plan().pattern, Pattern::MinimumHa);
-    m_person->click(u"fully-distributedRadio"_s);
-    QCOMPARE(m_person->plan().pattern, Pattern::FullyDistributed);
+    QCOMPARE(m_user->driver().step(), u"start"_s);
+    m_user->fill(u"clusterNameEdit"_s, m_samplePlan.name);
+    m_user->click(u"minimum-haRadio"_s);
+    QCOMPARE(m_user->plan().pattern, Pattern::MinimumHa);
+    m_user->click(u"fully-distributedRadio"_s);
+    QCOMPARE(m_user->plan().pattern, Pattern::FullyDistributed);
 }
 
 void WholeWayTest::choosePack()
 {
-    m_person->fill(u"sourceEdit"_s, m_sample.source);
+    m_user->fill(u"sourceEdit"_s, m_samplePlan.source);
     advanceToPage(u"nodes"_s);
 }
 
 void WholeWayTest::enterDatabases()
 {
-    m_person->fill(u"mysqlHostEdit"_s, m_sample.connection().host);
-    m_person->fill(u"mysqlUserEdit"_s, m_sample.connection().user);
-    m_person->fill(u"mysqlPasswordEdit"_s, kMySqlPassword);
-    auto *table = m_person->driver().find<QAbstractItemView>(u"databasesTable"_s);
-    const Databases &names = m_sample.databases;
+    m_user->fill(u"mysqlHostEdit"_s, m_samplePlan.connection().host);
+    m_user->fill(u"mysqlUserEdit"_s, m_samplePlan.connection().user);
+    m_user->fill(u"mysqlPasswordEdit"_s, kMySqlPassword);
+    auto *table = m_user->driver().find<QAbstractItemView>(u"databasesTable"_s);
+    const Databases &sampleDatabases = m_samplePlan.databases;
     int row = 0;
-    for (const Database &database :
-         {names.users, names.registry, names.metrics, names.processedData})
-        m_person->fillCell(table, row++, DatabaseModel::NameColumn, database.name);
-    m_person->clickCell(table, row, DatabaseModel::NameColumn);
-    auto *places = table->findChild<QComboBox *>(u"cellChoiceBox"_s);
-    QVERIFY(places != nullptr);
-    QTRY_VERIFY(places->view()->isVisible());
-    QTest::keyClick(places->view(), Qt::Key_Home);
-    QTest::keyClick(places->view(), Qt::Key_Return);
+    for (const Database &database : {sampleDatabases.users, sampleDatabases.registry,
+                                     sampleDatabases.metrics, sampleDatabases.processedData})
+        m_user->fillCell(table, row++, DatabaseModel::NameColumn, database.name);
+    m_user->clickCell(table, row, DatabaseModel::NameColumn);
+    auto *locationBox = table->findChild<QComboBox *>(u"cellChoiceBox"_s);
+    QVERIFY(locationBox != nullptr);
+    QTRY_VERIFY(locationBox->view()->isVisible());
+    QTest::keyClick(locationBox->view(), Qt::Key_Home);
+    QTest::keyClick(locationBox->view(), Qt::Key_Return);
     advanceToPage(u"event-store"_s);
 }
 
 void WholeWayTest::enterEventStore()
 {
-    const EventStorePlan &store = m_sample.eventStore;
-    m_person->fill(u"zookeeperQuorumEdit"_s, store.zookeeperQuorum.join(u", "_s));
-    m_person->fill(u"zookeeperPortEdit"_s, QString::number(store.zookeeperPort));
-    if (!m_person->driver().find(u"hbaseMasterEdit"_s)->isVisible())
-        m_person->click(u"advancedButton"_s);
-    m_person->fill(u"hbaseMasterEdit"_s, store.hbaseMaster);
-    m_person->fill(u"hdfsEdit"_s, store.hdfs);
-    m_person->fill(u"dfsDataDirEdit"_s, store.dfsDataDir);
-    for (const HostEntry &host : m_sample.hosts) {
-        m_person->click(u"addHostButton"_s);
-        m_person->type(host.name);
-        m_person->press(Qt::Key_Tab);
-        m_person->type(host.address);
-        m_person->press(Qt::Key_Return);
+    const EventStorePlan &store = m_samplePlan.eventStore;
+    m_user->fill(u"zookeeperQuorumEdit"_s, store.zookeeperQuorum.join(u", "_s));
+    m_user->fill(u"zookeeperPortEdit"_s, QString::number(store.zookeeperPort));
+    if (!m_user->driver().find(u"hbaseMasterEdit"_s)->isVisible())
+        m_user->click(u"advancedButton"_s);
+    m_user->fill(u"hbaseMasterEdit"_s, store.hbaseMaster);
+    m_user->fill(u"hdfsEdit"_s, store.hdfs);
+    m_user->fill(u"dfsDataDirEdit"_s, store.dfsDataDir);
+    for (const HostEntry &host : m_samplePlan.hosts) {
+        m_user->click(u"addHostButton"_s);
+        m_user->type(host.name);
+        m_user->press(Qt::Key_Tab);
+        m_user->type(host.address);
+        m_user->press(Qt::Key_Return);
     }
-    QCOMPARE(m_person->plan().hosts, m_sample.hosts);
+    QCOMPARE(m_user->plan().hosts, m_samplePlan.hosts);
     advanceToPage(u"deployment-synchronizer"_s);
 }
 
 void WholeWayTest::enterNodes()
 {
-    auto *table = m_person->driver().find<QAbstractItemView>(u"nodesTable"_s);
-    m_person->clickCell(table, 0, int(NodeColumn::Address));
-    for (const NodePlan &node : m_sample.nodes) {
-        m_person->type(node.ip);
-        m_person->press(Qt::Key_Return);
+    auto *table = m_user->driver().find<QAbstractItemView>(u"nodesTable"_s);
+    m_user->clickCell(table, 0, int(NodeColumn::Address));
+    for (const NodePlan &node : m_samplePlan.nodes) {
+        m_user->type(node.ip);
+        m_user->press(Qt::Key_Return);
     }
-    m_person->clickTab(m_person->driver().find<QTabBar>(u"nodesViewTabs"_s), 1);
-    for (int row = 0; row < m_sample.nodes.size(); ++row) {
-        const NodePlan &node = m_sample.nodes[row];
-        m_person->clickCell(table, row, int(NodeColumn::HostName));
-        m_person->type(node.hostName);
-        m_person->press(Qt::Key_Tab);
-        m_person->type(node.managementHostName);
-        m_person->press(Qt::Key_Tab);
-        m_person->type(node.home);
-        m_person->press(Qt::Key_Return);
+    m_user->clickTab(m_user->driver().find<QTabBar>(u"nodesViewTabs"_s), 1);
+    for (int row = 0; row < m_samplePlan.nodes.size(); ++row) {
+        const NodePlan &node = m_samplePlan.nodes[row];
+        m_user->clickCell(table, row, int(NodeColumn::HostName));
+        m_user->type(node.hostName);
+        m_user->press(Qt::Key_Tab);
+        m_user->type(node.managementHostName);
+        m_user->press(Qt::Key_Tab);
+        m_user->type(node.home);
+        m_user->press(Qt::Key_Return);
     }
     advanceToPage(u"databases"_s);
 }
 
 void WholeWayTest::enterSynchronizer()
 {
-    const DeploymentSyncPlan &sync = m_sample.deploymentSync;
-    m_person->fill(u"svnUrlEdit"_s, sync.url);
-    m_person->fill(u"svnUserEdit"_s, sync.user);
-    m_person->fill(u"svnPasswordEdit"_s, kSvnPassword);
-    QCOMPARE(m_person->plan().deploymentSync, sync);
+    const DeploymentSyncPlan &sync = m_samplePlan.deploymentSync;
+    m_user->fill(u"svnUrlEdit"_s, sync.url);
+    m_user->fill(u"svnUserEdit"_s, sync.user);
+    m_user->fill(u"svnPasswordEdit"_s, kSvnPassword);
+    QCOMPARE(m_user->plan().deploymentSync, sync);
 }
 
-void WholeWayTest::enterCluster()
+void WholeWayTest::enterClusterSettings()
 {
-    m_person->driver().wizard().goToField(u"cluster/domain"_s);
-    m_person->fill(u"clusterDomainEdit"_s, m_sample.cluster.domain);
-    m_person->fill(u"sparkMasterCountEdit"_s, QString::number(m_sample.spark.masterCount));
-    m_person->fill(u"sparkSymbolicLinkEdit"_s, m_sample.spark.symbolicLink);
-    QVERIFY(m_person->driver().wizard().goToStep(u"deployment-synchronizer"_s));
+    m_user->driver().wizard().goToField(u"cluster/domain"_s);
+    m_user->fill(u"clusterDomainEdit"_s, m_samplePlan.cluster.domain);
+    m_user->fill(u"sparkMasterCountEdit"_s, QString::number(m_samplePlan.spark.masterCount));
+    m_user->fill(u"sparkSymbolicLinkEdit"_s, m_samplePlan.spark.symbolicLink);
+    QVERIFY(m_user->driver().wizard().goToStep(u"deployment-synchronizer"_s));
     advanceToPage(u"review"_s);
 }
 
-void WholeWayTest::review()
+void WholeWayTest::reviewChanges()
 {
-    QVERIFY(m_person->driver().find(u"topologyView"_s)->isVisible());
-    QTRY_VERIFY_WITH_TIMEOUT(hasKeystoreFile(m_person->plan()), kBackgroundWorkTimeoutMs);
-    m_sample.security.keystore = m_person->plan().security.keystore;
-    const PlannedChanges &changes = PlannedChanges::of(m_person->driver().session());
+    QVERIFY(m_user->driver().find(u"topologyView"_s)->isVisible());
+    QTRY_VERIFY_WITH_TIMEOUT(hasKeystoreFile(m_user->plan()), kBackgroundWorkTimeoutMs);
+    m_samplePlan.security.keystore = m_user->plan().security.keystore;
+    const PlannedChanges &changes = PlannedChanges::of(m_user->driver().session());
     QTRY_COMPARE_WITH_TIMEOUT(changes.state(), PlannedChanges::State::Ready,
                               kBackgroundWorkTimeoutMs);
     QVERIFY(changes.preview().passwords.missing.isEmpty());
-    QCOMPARE(changes.preview().nodes.size(), m_sample.nodes.size());
+    QCOMPARE(changes.preview().nodes.size(), m_samplePlan.nodes.size());
     advanceToPage(u"write"_s);
 }
 
-void WholeWayTest::writeBundles()
+void WholeWayTest::createBundles()
 {
-    m_person->fill(u"writeFolderEdit"_s, m_person->path(u"wizard"_s));
-    QTRY_VERIFY2_WITH_TIMEOUT(m_person->driver().isNextEnabled(),
-                              qPrintable(m_person->driver().reason()), kBackgroundWorkTimeoutMs);
-    m_person->click(u"nextButton"_s); // "Create 7 bundles"
-    QTRY_COMPARE_WITH_TIMEOUT(m_person->driver().find<QLabel>(u"writeHeadline"_s)->text(),
+    m_user->fill(u"writeFolderEdit"_s, m_user->path(u"wizard"_s));
+    QTRY_VERIFY2_WITH_TIMEOUT(m_user->driver().isNextEnabled(),
+                              qPrintable(m_user->driver().reason()), kBackgroundWorkTimeoutMs);
+    m_user->click(u"nextButton"_s); // The button now reads "Create 7 bundles".
+    QTRY_COMPARE_WITH_TIMEOUT(m_user->driver().find<QLabel>(u"writeHeadline"_s)->text(),
                               u"7 bundles created"_s, kBackgroundWorkTimeoutMs);
     advanceToPage(u"cluster"_s);
 }
 
 void WholeWayTest::advanceToPage(const QString &step)
 {
-    m_person->advanceToPage(step);
-    lookForPasswords();
+    m_user->advanceToPage(step);
+    verifyNoPasswordLeaks();
 }
 
-/// In titles, and in every file of the settings and of the program's data, recovery included.
-void WholeWayTest::lookForPasswords()
+/// Verifies that no password appears in a window title, or in a settings, data or recovery file.
+void WholeWayTest::verifyNoPasswordLeaks()
 {
     QSettings().sync();
     QStringList texts;
     for (const QWidget *window : QApplication::topLevelWidgets())
         texts.append(window->windowTitle());
-    const QMap<QString, QByteArray> files = readFilesBelow(m_person->driver().files().path(u"."_s));
+    const QMap<QString, QByteArray> files = readFilesBelow(m_user->driver().files().path(u"."_s));
     for (const QByteArray &bytes : files)
         texts.append(QString::fromLatin1(bytes));
     for (const QString &text : std::as_const(texts))

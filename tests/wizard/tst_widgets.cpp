@@ -33,12 +33,13 @@ namespace das {
 
 namespace {
 
-/// A page with a table's place and a strip below it, on the screen.
+/// A visible window with a placeholder for the node table and an issue strip below it. The first
+/// `nodesWithoutAddress` nodes have an issue.
 struct StripWindow {
-    explicit StripWindow(int brokenNodes)
+    explicit StripWindow(int nodesWithoutAddress)
     {
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
-        for (int i = 0; i < brokenNodes; ++i)
+        for (int i = 0; i < nodesWithoutAddress; ++i)
             plan.nodes[i].ip.clear();
         session.start(plan);
         session.revealMissingValueIssues();
@@ -84,10 +85,10 @@ private slots:
         const test::TemporarySettings settings;
         QWidget window;
         Dialogs(&window).saveFile({}, {}, u"plans"_s, u"cluster.dasplan"_s, [](const QString &) {});
-        auto *name = window.findChild<QLineEdit *>(u"fileNameEdit"_s);
-        QVERIFY(QTest::qWaitForWindowActive(name->window()));
-        QTest::keyClicks(name, u"orders"_s);
-        QCOMPARE(name->text(), u"orders.dasplan"_s);
+        auto *fileNameEdit = window.findChild<QLineEdit *>(u"fileNameEdit"_s);
+        QVERIFY(QTest::qWaitForWindowActive(fileNameEdit->window()));
+        QTest::keyClicks(fileNameEdit, u"orders"_s);
+        QCOMPARE(fileNameEdit->text(), u"orders.dasplan"_s);
     }
 
     void initTestCase() { applyDesktopLook(); }
@@ -106,22 +107,22 @@ private slots:
         dialogs.showText(markup, markup);
         auto *box = window.findChild<QMessageBox *>();
         QVERIFY(box != nullptr);
-        int shown = 0;
+        int markupLabelCount = 0;
         for (const QLabel *text : box->findChildren<QLabel *>()) {
-            shown += text->text() == markup ? 1 : 0;
+            markupLabelCount += text->text() == markup ? 1 : 0;
             QCOMPARE(text->textFormat(), Qt::PlainText);
         }
-        QCOMPARE(shown, 2);
+        QCOMPARE(markupLabelCount, 2);
         box->close();
 
         QToolTip::showText(QPoint(5, 5), markup, &window);
-        const QList<QWidget *> tops = QApplication::topLevelWidgets();
-        const auto tip = std::ranges::find_if(tops, [&markup](QWidget *widget) {
+        const QList<QWidget *> topLevelWidgets = QApplication::topLevelWidgets();
+        const auto toolTip = std::ranges::find_if(topLevelWidgets, [&markup](QWidget *widget) {
             const auto *text = qobject_cast<QLabel *>(widget);
             return text != nullptr && text->text() == markup;
         });
-        QVERIFY(tip != tops.end());
-        QCOMPARE(qobject_cast<QLabel *>(*tip)->textFormat(), Qt::PlainText);
+        QVERIFY(toolTip != topLevelWidgets.end());
+        QCOMPARE(qobject_cast<QLabel *>(*toolTip)->textFormat(), Qt::PlainText);
         QToolTip::hideText();
     }
 
@@ -140,98 +141,98 @@ private slots:
 
     void strip_is_hidden_without_issues()
     {
-        StripWindow under(0);
-        under.session.update(u"x"_s, [](ClusterPlan &plan) { plan.nodes.clear(); });
-        QVERIFY(under.strip->isVisible());
-        under.strip->setSettingPathPrefixes({u"nothing"_s});
-        QVERIFY(under.strip->isHidden());
+        StripWindow fixture(0);
+        fixture.session.update(u"x"_s, [](ClusterPlan &plan) { plan.nodes.clear(); });
+        QVERIFY(fixture.strip->isVisible());
+        fixture.strip->setSettingPathPrefixes({u"nothing"_s});
+        QVERIFY(fixture.strip->isHidden());
     }
 
     void strip_shows_three_rows_and_keeps_its_height_with_more()
     {
-        StripWindow under(6);
-        QVERIFY(under.isActive);
-        auto *more = under.strip->findChild<QPushButton *>(u"moreFindingsButton"_s);
-        QVERIFY(more != nullptr);
-        const int height = under.strip->height();
-        under.saveScreenshot(u"strip"_s);
-        QTest::mouseClick(more, Qt::LeftButton);
-        QTRY_VERIFY(under.strip->findChild<QPushButton *>(u"moreFindingsButton"_s) == nullptr);
+        StripWindow fixture(6);
+        QVERIFY(fixture.isActive);
+        auto *moreButton = fixture.strip->findChild<QPushButton *>(u"moreFindingsButton"_s);
+        QVERIFY(moreButton != nullptr);
+        const int height = fixture.strip->height();
+        fixture.saveScreenshot(u"strip"_s);
+        QTest::mouseClick(moreButton, Qt::LeftButton);
+        QTRY_VERIFY(fixture.strip->findChild<QPushButton *>(u"moreFindingsButton"_s) == nullptr);
         QApplication::processEvents();
-        QVERIFY(std::abs(under.strip->height() - height) <= 1);
-        under.saveScreenshot(u"strip-all"_s);
+        QVERIFY(std::abs(fixture.strip->height() - height) <= 1);
+        fixture.saveScreenshot(u"strip-all"_s);
     }
 
     void narrow_strip_takes_the_height_of_its_rows()
     {
-        StripWindow under(3);
-        QVERIFY(under.isActive);
-        under.window.resize(420, 500);
+        StripWindow fixture(3);
+        QVERIFY(fixture.isActive);
+        fixture.window.resize(420, 500);
         QCoreApplication::processEvents();
-        QCOMPARE(under.strip->height(), under.strip->heightForWidth(under.strip->width()));
-        const int height = under.strip->height();
-        under.strip->setSettingPathPrefixes(
-            {under.session.issuesForSettings({u"nodes"_s}).first().where});
+        QCOMPARE(fixture.strip->height(), fixture.strip->heightForWidth(fixture.strip->width()));
+        const int height = fixture.strip->height();
+        fixture.strip->setSettingPathPrefixes(
+            {fixture.session.issuesForSettings({u"nodes"_s}).first().where});
         QCoreApplication::processEvents();
-        QCOMPARE(under.strip->height(), under.strip->heightForWidth(under.strip->width()));
-        QVERIFY(under.strip->height() < height);
-        // No row is cut and none has room that it does not need.
-        const auto *rows = under.strip->findChild<QScrollArea *>()->widget();
-        QCOMPARE(rows->height(), under.strip->height() - 2);
+        QCOMPARE(fixture.strip->height(), fixture.strip->heightForWidth(fixture.strip->width()));
+        QVERIFY(fixture.strip->height() < height);
+        // The rows fit the strip exactly: none is clipped and none has spare room.
+        const auto *rows = fixture.strip->findChild<QScrollArea *>()->widget();
+        QCOMPARE(rows->height(), fixture.strip->height() - 2);
         QCOMPARE(rows->layout()->heightForWidth(rows->width()), rows->height());
     }
 
     void clicking_a_strip_row_activates_its_field()
     {
-        StripWindow under(1);
-        QSignalSpy activated(under.strip, &IssueStrip::issueActivated);
-        const QList<Issue> issues = under.session.issuesForSettings({u"nodes"_s});
+        StripWindow fixture(1);
+        QSignalSpy activatedSpy(fixture.strip, &IssueStrip::issueActivated);
+        const QList<Issue> issues = fixture.session.issuesForSettings({u"nodes"_s});
         QVERIFY(!issues.isEmpty());
-        const QList<QWidget *> rows = under.strip->findChildren<QWidget *>();
+        const QList<QWidget *> rows = fixture.strip->findChildren<QWidget *>();
         const auto row = std::ranges::find_if(rows, [&](const QWidget *widget) {
             return widget->accessibleName() == issues.first().message;
         });
         QVERIFY(row != rows.end());
         QTest::mouseClick(*row, Qt::LeftButton, {}, QPoint(3, 3));
-        QCOMPARE(activated.count(), 1);
-        QCOMPARE(activated.first().first().toString(), issues.first().where);
+        QCOMPARE(activatedSpy.count(), 1);
+        QCOMPARE(activatedSpy.first().first().toString(), issues.first().where);
     }
 
     void fix_in_the_strip_is_one_undo_step()
     {
-        StripWindow under(0);
-        under.session.update(u"x"_s,
-                             [](ClusterPlan &plan) { plan.nodes[1].ip = plan.nodes[0].ip; });
-        QSignalSpy fixed(under.strip, &IssueStrip::fixApplied);
-        const QList<QPushButton *> buttons = under.strip->findChildren<QPushButton *>();
-        QVERIFY(!buttons.isEmpty());
-        const ClusterPlan before = under.session.plan();
-        QTest::mouseClick(buttons.first(), Qt::LeftButton);
-        QTRY_COMPARE(fixed.count(), 1);
-        QVERIFY(under.session.plan() != before);
-        under.session.undoStack().undo();
-        QCOMPARE(under.session.plan(), before);
+        StripWindow fixture(0);
+        fixture.session.update(u"x"_s,
+                               [](ClusterPlan &plan) { plan.nodes[1].ip = plan.nodes[0].ip; });
+        QSignalSpy fixAppliedSpy(fixture.strip, &IssueStrip::fixApplied);
+        const QList<QPushButton *> fixButtons = fixture.strip->findChildren<QPushButton *>();
+        QVERIFY(!fixButtons.isEmpty());
+        const ClusterPlan planBefore = fixture.session.plan();
+        QTest::mouseClick(fixButtons.first(), Qt::LeftButton);
+        QTRY_COMPARE(fixAppliedSpy.count(), 1);
+        QVERIFY(fixture.session.plan() != planBefore);
+        fixture.session.undoStack().undo();
+        QCOMPARE(fixture.session.plan(), planBefore);
     }
 
     void focus_moves_to_the_next_fix_after_applying_one()
     {
-        StripWindow under(0);
-        QVERIFY(under.isActive);
-        under.session.update(u"x"_s, [](ClusterPlan &plan) {
+        StripWindow fixture(0);
+        QVERIFY(fixture.isActive);
+        fixture.session.update(u"x"_s, [](ClusterPlan &plan) {
             plan.nodes[1].database = plan.nodes[0].database;
             plan.nodes[3].database = plan.nodes[2].database;
         });
-        const auto buttons = [&] { return under.strip->findChildren<QPushButton *>(); };
-        QCOMPARE(buttons().size(), 2);
-        QSignalSpy fixed(under.strip, &IssueStrip::fixApplied);
-        buttons().first()->setFocus();
-        QTest::keyClick(under.window.windowHandle(), Qt::Key_Space);
-        QTRY_COMPARE(buttons().size(), 1);
-        QCOMPARE(QApplication::focusWidget(), buttons().first());
-        QCOMPARE(fixed.count(), 0);
-        QTest::keyClick(under.window.windowHandle(), Qt::Key_Space);
-        QTRY_COMPARE(fixed.count(), 1);
-        QVERIFY(buttons().isEmpty());
+        const auto fixButtons = [&] { return fixture.strip->findChildren<QPushButton *>(); };
+        QCOMPARE(fixButtons().size(), 2);
+        QSignalSpy fixAppliedSpy(fixture.strip, &IssueStrip::fixApplied);
+        fixButtons().first()->setFocus();
+        QTest::keyClick(fixture.window.windowHandle(), Qt::Key_Space);
+        QTRY_COMPARE(fixButtons().size(), 1);
+        QCOMPARE(QApplication::focusWidget(), fixButtons().first());
+        QCOMPARE(fixAppliedSpy.count(), 0);
+        QTest::keyClick(fixture.window.windowHandle(), Qt::Key_Space);
+        QTRY_COMPARE(fixAppliedSpy.count(), 1);
+        QVERIFY(fixButtons().isEmpty());
     }
 
     void popover_traps_tab_and_restores_the_focus()
@@ -242,23 +243,23 @@ private slots:
         new QLineEdit(&window);
         auto *popover = new Popover(&window);
         auto *row = new QHBoxLayout(popover->content());
-        auto *first = new QLineEdit;
-        auto *second = new QLineEdit;
-        row->addWidget(first);
-        row->addWidget(second);
+        auto *firstEdit = new QLineEdit;
+        auto *secondEdit = new QLineEdit;
+        row->addWidget(firstEdit);
+        row->addWidget(secondEdit);
         window.resize(700, 300);
         window.show();
         QVERIFY(QTest::qWaitForWindowActive(&window));
         anchor->setFocus();
         popover->openAt(anchor, 400);
-        QVERIFY(first->hasFocus());
+        QVERIFY(firstEdit->hasFocus());
         QCOMPARE(popover->y(), anchor->geometry().bottom() + 1);
-        QTest::keyClick(first, Qt::Key_Tab);
-        QVERIFY(second->hasFocus());
-        QTest::keyClick(second, Qt::Key_Tab);
-        QVERIFY(first->hasFocus());
+        QTest::keyClick(firstEdit, Qt::Key_Tab);
+        QVERIFY(secondEdit->hasFocus());
+        QTest::keyClick(secondEdit, Qt::Key_Tab);
+        QVERIFY(firstEdit->hasFocus());
         window.grab().save(u"screenshots/popover.png"_s);
-        QTest::keyClick(first, Qt::Key_Escape);
+        QTest::keyClick(firstEdit, Qt::Key_Escape);
         QVERIFY(popover->isHidden());
         QVERIFY(anchor->hasFocus());
     }
@@ -267,14 +268,14 @@ private slots:
     {
         QTreeView table;
         table.setHeaderHidden(true);
-        auto *empty = new EmptyState(u"server"_s, u"No nodes"_s,
-                                     u"Add one, or take them from a spreadsheet with Ctrl+V."_s,
-                                     table.viewport());
-        empty->buttons()->addWidget(new QPushButton(u"Add node"_s));
+        auto *emptyState = new EmptyState(
+            u"server"_s, u"No nodes"_s, u"Add one, or take them from a spreadsheet with Ctrl+V."_s,
+            table.viewport());
+        emptyState->buttons()->addWidget(new QPushButton(u"Add node"_s));
         table.resize(600, 300);
         table.show();
         QVERIFY(QTest::qWaitForWindowExposed(&table));
-        QCOMPARE(empty->geometry(), table.viewport()->rect());
+        QCOMPARE(emptyState->geometry(), table.viewport()->rect());
         table.grab().save(u"screenshots/empty.png"_s);
     }
 
@@ -282,23 +283,23 @@ private slots:
     {
         SecondaryLabel label(
             u"One line of text that is broken where there is little room for it"_s);
-        QLabel plain(label.text());
-        plain.setWordWrap(true);
+        QLabel plainLabel(label.text());
+        plainLabel.setWordWrap(true);
         constexpr std::array kWidths{90, 300, 90};
-        const auto compare = [&] {
+        const auto compareHeights = [&] {
             for (const int width : kWidths)
-                QCOMPARE(label.heightForWidth(width), plain.heightForWidth(width));
+                QCOMPARE(label.heightForWidth(width), plainLabel.heightForWidth(width));
         };
-        compare();
-        for (QLabel *one : {static_cast<QLabel *>(&label), &plain})
-            one->setText(one->text().repeated(3));
-        compare();
-        for (QLabel *one : {static_cast<QLabel *>(&label), &plain})
-            one->setFont(scaledFont(one->font(), 1.5));
-        compare();
-        for (QLabel *one : {static_cast<QLabel *>(&label), &plain})
-            one->setContentsMargins(20, 7, 20, 7);
-        compare();
+        compareHeights();
+        for (QLabel *currentLabel : {static_cast<QLabel *>(&label), &plainLabel})
+            currentLabel->setText(currentLabel->text().repeated(3));
+        compareHeights();
+        for (QLabel *currentLabel : {static_cast<QLabel *>(&label), &plainLabel})
+            currentLabel->setFont(scaledFont(currentLabel->font(), 1.5));
+        compareHeights();
+        for (QLabel *currentLabel : {static_cast<QLabel *>(&label), &plainLabel})
+            currentLabel->setContentsMargins(20, 7, 20, 7);
+        compareHeights();
     }
 
     void running_icon_rotates()
@@ -306,8 +307,8 @@ private slots:
         StateIcon icon(u"running"_s);
         icon.show();
         QVERIFY(QTest::qWaitForWindowExposed(&icon));
-        const int before = spinnerAngle(&icon);
-        QTRY_VERIFY(spinnerAngle(&icon) != before);
+        const int initialAngle = spinnerAngle(&icon);
+        QTRY_VERIFY(spinnerAngle(&icon) != initialAngle);
     }
 };
 

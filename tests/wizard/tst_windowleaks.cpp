@@ -34,25 +34,26 @@ using test::SimulatedUser;
 
 namespace {
 
-// What a keyboard types, with all that is escaped somewhere.
+// These passwords can be typed, and contain every character that some file format escapes.
 const QString kMySqlPassword = u"m&<\"'>\\%25=:#! Kq7vXz93Tm4 ]]>;$x"_s;
 const QString kSvnPassword = u"s&<\"'>\\%41/=: Wp5nRb82Yd6 ;$x"_s;
 
-const QList<QByteArray> kForms = test::encodingsOfPasswords({"Kq7vXz93Tm4", "Wp5nRb82Yd6"});
+const QList<QByteArray> kEncodedPasswords =
+    test::encodingsOfPasswords({"Kq7vXz93Tm4", "Wp5nRb82Yd6"});
 
-bool isSecret(const QByteArray &bytes)
+bool containsTestPassword(const QByteArray &bytes)
 {
-    return test::containsPassword(bytes, kForms);
+    return test::containsPassword(bytes, kEncodedPasswords);
 }
 
-QByteArray logged; ///< by Qt and by the program
+QByteArray logOutput; ///< All log messages of Qt and of the program.
 
-void keepMessage(QtMsgType /*type*/, const QMessageLogContext &context, const QString &text)
+void recordLogMessage(QtMsgType /*type*/, const QMessageLogContext &context, const QString &text)
 {
-    logged += QByteArray(context.category) + ": " + text.toUtf8() + '\n';
+    logOutput += QByteArray(context.category) + ": " + text.toUtf8() + '\n';
 }
 
-QByteArray bytesOf(const QMimeData *data)
+QByteArray mimeDataBytes(const QMimeData *data)
 {
     QByteArray bytes;
     const QStringList formats = data == nullptr ? QStringList() : data->formats();
@@ -61,8 +62,9 @@ QByteArray bytesOf(const QMimeData *data)
     return bytes;
 }
 
-/// What a model shows and gives away when its rows are dragged.
-QByteArray textsOf(const QAbstractItemModel &model, const QModelIndex &parent = {})
+/// Returns all texts of an item model, including tool tips and the data that dragging a row
+/// exports.
+QByteArray collectTexts(const QAbstractItemModel &model, const QModelIndex &parent = {})
 {
     QByteArray texts;
     for (int row = 0; row < model.rowCount(parent); ++row) {
@@ -74,16 +76,16 @@ QByteArray textsOf(const QAbstractItemModel &model, const QModelIndex &parent = 
                                    int(Qt::AccessibleTextRole), int(Qt::AccessibleDescriptionRole)})
                 texts += index.data(role).toString().toUtf8() + '\n';
             const std::unique_ptr<QMimeData> data(model.mimeData({index}));
-            texts += bytesOf(data.get());
+            texts += mimeDataBytes(data.get());
         }
         if (const QModelIndex first = model.index(row, 0, parent); model.hasChildren(first))
-            texts += textsOf(model, first);
+            texts += collectTexts(model, first);
     }
     return texts;
 }
 
-/// All that a widget says, to eyes, to a mouse that rests on it and to a screen reader.
-QByteArray textsOf(QWidget &widget)
+/// Returns all texts of a widget: visible text, tool tips and the texts for screen readers.
+QByteArray collectTexts(QWidget &widget)
 {
     QStringList texts{widget.windowTitle(),
                       widget.windowIconText(),
@@ -105,22 +107,22 @@ QByteArray textsOf(QWidget &widget)
     for (const QAction *action : widget.actions())
         texts +=
             {action->text(), action->toolTip(), action->statusTip(), action->data().toString()};
-    if (const QAccessibleInterface *face = QAccessible::queryAccessibleInterface(&widget)) {
-        for (const auto part : {QAccessible::Name, QAccessible::Description, QAccessible::Value,
-                                QAccessible::Help, QAccessible::Accelerator})
-            texts += face->text(part);
+    if (const QAccessibleInterface *accessible = QAccessible::queryAccessibleInterface(&widget)) {
+        for (const auto textKind : {QAccessible::Name, QAccessible::Description, QAccessible::Value,
+                                    QAccessible::Help, QAccessible::Accelerator})
+            texts += accessible->text(textKind);
     }
     QByteArray bytes = texts.join(u'\n').toUtf8();
     if (const auto *view = qobject_cast<const QAbstractItemView *>(&widget);
         view != nullptr && view->model() != nullptr)
-        bytes += textsOf(*view->model());
+        bytes += collectTexts(*view->model());
     return bytes;
 }
 
 } // namespace
 
-/// Types passwords into the window, does all that can be done there, and looks for them wherever
-/// they have no business.
+/// Types passwords into the window, uses its features, and verifies that the passwords appear only
+/// in the files that need them.
 class TestWindowLeaks : public QObject {
     Q_OBJECT
 
@@ -139,13 +141,13 @@ private slots:
 
 private:
     void goTo(const QString &step);
-    void copyAll();
-    void checkClipboard(const QString &by) const;
-    void checkWindows() const;
+    void copyFromAllWidgets();
+    void verifyClipboardHasNoPassword(const QString &copySource) const;
+    void verifyWindowsShowNoPassword() const;
     QStringList verifyNoFileLeaks() const;
 
     QTemporaryDir m_root;
-    std::unique_ptr<SimulatedUser> m_person;
+    std::unique_ptr<SimulatedUser> m_user;
 };
 
 void TestWindowLeaks::initTestCase()
@@ -156,39 +158,39 @@ void TestWindowLeaks::initTestCase()
         QVERIFY(QDir().mkpath(folder));
         qputenv(name, QFile::encodeName(folder));
     }
-    qInstallMessageHandler(keepMessage);
+    qInstallMessageHandler(recordLogMessage);
     QLoggingCategory::setFilterRules(u"*=true"_s);
     QCOMPARE(test::runCliCommand({u"sample"_s, u"--out"_s, m_root.filePath(u"sample"_s)}).exitCode,
              0);
     ClusterPlan plan = test::samplePlanWithHomes(m_root.filePath(u"cluster"_s));
     plan.source = m_root.filePath(u"sample/"_s) +
                   QDir(m_root.filePath(u"sample"_s)).entryList({u"*.zip"_s}).value(0);
-    m_person = std::make_unique<SimulatedUser>(plan);
-    for (const QString &step : m_person->driver().wizard().stepIds())
-        m_person->driver().session().markVisited(step);
+    m_user = std::make_unique<SimulatedUser>(plan);
+    for (const QString &step : m_user->driver().wizard().stepIds())
+        m_user->driver().session().markVisited(step);
     goTo(u"databases"_s);
-    m_person->fill(u"mysqlPasswordEdit"_s, kMySqlPassword);
+    m_user->fill(u"mysqlPasswordEdit"_s, kMySqlPassword);
     goTo(u"deployment-synchronizer"_s);
-    m_person->fill(u"svnPasswordEdit"_s, kSvnPassword);
-    QVERIFY((m_person->driver().session().secrets() ==
+    m_user->fill(u"svnPasswordEdit"_s, kSvnPassword);
+    QVERIFY((m_user->driver().session().secrets() ==
              Secrets{{kDatabasePasswordName, kMySqlPassword}, {kSvnPasswordName, kSvnPassword}}));
-    const PlannedChanges &changes = PlannedChanges::of(m_person->driver().session());
+    const PlannedChanges &changes = PlannedChanges::of(m_user->driver().session());
     goTo(u"review"_s);
     QTRY_COMPARE_WITH_TIMEOUT(changes.state(), PlannedChanges::State::Ready,
                               kBackgroundWorkTimeoutMs);
-    QVERIFY(logged.size() > 0);
+    QVERIFY(logOutput.size() > 0);
 }
 
 void TestWindowLeaks::goTo(const QString &step)
 {
-    QVERIFY(m_person->driver().wizard().goToStep(step));
+    QVERIFY(m_user->driver().wizard().goToStep(step));
     QTest::qWait(100);
 }
 
 void TestWindowLeaks::no_page_leaks_a_password_data()
 {
     QTest::addColumn<QString>("step");
-    for (const QString &step : m_person->driver().wizard().stepIds())
+    for (const QString &step : m_user->driver().wizard().stepIds())
         QTest::newRow(qPrintable(step)) << step;
 }
 
@@ -196,38 +198,39 @@ void TestWindowLeaks::no_page_leaks_a_password()
 {
     QFETCH(QString, step);
     goTo(step);
-    const auto tabs = m_person->driver().wizard().page(step)->findChildren<QTabWidget *>();
-    checkWindows();
-    copyAll();
-    for (QTabWidget *tab : tabs) {
+    const auto tabWidgets = m_user->driver().wizard().page(step)->findChildren<QTabWidget *>();
+    verifyWindowsShowNoPassword();
+    copyFromAllWidgets();
+    for (QTabWidget *tab : tabWidgets) {
         for (int i = 0; i < tab->count(); ++i) {
             tab->setCurrentIndex(i);
             QTest::qWait(50);
-            copyAll();
+            copyFromAllWidgets();
         }
         tab->setCurrentIndex(0);
     }
-    m_person->press(Qt::Key_F1);
-    QVERIFY(!isSecret(m_person->driver().dialogs().shownTexts.join(u'\n').toUtf8()));
+    m_user->press(Qt::Key_F1);
+    QVERIFY(!containsTestPassword(m_user->driver().dialogs().shownTexts.join(u'\n').toUtf8()));
 }
 
-/// Copies from every view by keyboard, and presses everything that says "Copy".
-void TestWindowLeaks::copyAll()
+/// Presses Ctrl+C in every view, triggers every Copy button and action, and checks the clipboard.
+void TestWindowLeaks::copyFromAllWidgets()
 {
-    QWidget *page = m_person->driver().wizard().currentPage();
+    QWidget *page = m_user->driver().wizard().currentPage();
     for (QWidget *widget : page->findChildren<QWidget *>()) {
         if (!widget->isVisible() || !widget->isEnabled())
             continue;
         const auto *button = qobject_cast<QAbstractButton *>(widget);
-        const bool copies = button != nullptr && QString(button->text() + button->toolTip())
-                                                     .remove(u'&')
-                                                     .contains(u"copy"_s, Qt::CaseInsensitive);
-        const bool isText = qobject_cast<QPlainTextEdit *>(widget) != nullptr ||
-                            qobject_cast<QLineEdit *>(widget) != nullptr ||
-                            qobject_cast<QAbstractItemView *>(widget) != nullptr;
-        if (copies)
+        const bool isCopyButton =
+            button != nullptr && QString(button->text() + button->toolTip())
+                                     .remove(u'&')
+                                     .contains(u"copy"_s, Qt::CaseInsensitive);
+        const bool isTextView = qobject_cast<QPlainTextEdit *>(widget) != nullptr ||
+                                qobject_cast<QLineEdit *>(widget) != nullptr ||
+                                qobject_cast<QAbstractItemView *>(widget) != nullptr;
+        if (isCopyButton)
             QTest::mouseClick(widget, Qt::LeftButton);
-        if (isText) {
+        if (isTextView) {
             widget->setFocus();
             QTest::keyClick(widget, Qt::Key_A, Qt::ControlModifier);
             QTest::keyClick(widget, Qt::Key_C, Qt::ControlModifier);
@@ -236,66 +239,67 @@ void TestWindowLeaks::copyAll()
             if (QString(action->text()).remove(u'&').contains(u"copy"_s, Qt::CaseInsensitive))
                 action->trigger();
         }
-        checkClipboard(widget->objectName());
+        verifyClipboardHasNoPassword(widget->objectName());
     }
 }
 
-void TestWindowLeaks::checkClipboard(const QString &by) const
+void TestWindowLeaks::verifyClipboardHasNoPassword(const QString &copySource) const
 {
     for (const auto mode : {QClipboard::Clipboard, QClipboard::Selection})
-        QVERIFY2(!isSecret(bytesOf(QApplication::clipboard()->mimeData(mode))), qPrintable(by));
+        QVERIFY2(!containsTestPassword(mimeDataBytes(QApplication::clipboard()->mimeData(mode))),
+                 qPrintable(copySource));
 }
 
-void TestWindowLeaks::checkWindows() const
+void TestWindowLeaks::verifyWindowsShowNoPassword() const
 {
     for (QWidget *window : QApplication::topLevelWidgets()) {
         QList<QWidget *> widgets = window->findChildren<QWidget *>();
         widgets.append(window);
         for (QWidget *widget : std::as_const(widgets))
-            QVERIFY2(!isSecret(textsOf(*widget)),
+            QVERIFY2(!containsTestPassword(collectTexts(*widget)),
                      qPrintable(widget->objectName() + u": "_s +
                                 QString::fromLatin1(widget->metaObject()->className())));
         for (const auto *field : window->findChildren<PasswordField *>())
             QVERIFY2(!field->isRevealed(), qPrintable(field->objectName()));
     }
-    const QUndoStack &steps = m_person->driver().session().undoStack();
-    for (int i = 0; i < steps.count(); ++i)
-        QVERIFY(!isSecret(steps.text(i).toUtf8()));
+    const QUndoStack &undoStack = m_user->driver().session().undoStack();
+    for (int i = 0; i < undoStack.count(); ++i)
+        QVERIFY(!containsTestPassword(undoStack.text(i).toUtf8()));
 }
 
 void TestWindowLeaks::revealed_password_is_hidden_when_its_page_is_left()
 {
     goTo(u"databases"_s);
-    auto *field = m_person->driver().find<PasswordField>(u"mysqlPasswordEdit"_s);
+    auto *field = m_user->driver().find<PasswordField>(u"mysqlPasswordEdit"_s);
     field->setRevealed(true);
     goTo(u"review"_s);
-    QTRY_COMPARE_WITH_TIMEOUT(PlannedChanges::of(m_person->driver().session()).state(),
+    QTRY_COMPARE_WITH_TIMEOUT(PlannedChanges::of(m_user->driver().session()).state(),
                               PlannedChanges::State::Ready, kBackgroundWorkTimeoutMs);
-    m_person->click(u"showChangesButton"_s);
-    auto *show = m_person->driver().find<QAbstractButton>(u"showPasswordsCheck"_s);
-    show->click();
-    auto *tree = m_person->driver().find<QTreeView>(u"changesTree"_s);
-    const auto *diff = m_person->driver().find<QPlainTextEdit>(u"changesDiff"_s);
-    bool isSeen = false;
+    m_user->click(u"showChangesButton"_s);
+    auto *showPasswordsBox = m_user->driver().find<QAbstractButton>(u"showPasswordsCheck"_s);
+    showPasswordsBox->click();
+    auto *tree = m_user->driver().find<QTreeView>(u"changesTree"_s);
+    const auto *diff = m_user->driver().find<QPlainTextEdit>(u"changesDiff"_s);
+    bool wasPasswordShown = false;
     tree->expandAll();
     for (QModelIndex row = tree->model()->index(0, 0); row.isValid(); row = tree->indexBelow(row)) {
         tree->setCurrentIndex(row);
-        isSeen = isSeen || isSecret(diff->toPlainText().toUtf8());
-        QTest::mouseClick(m_person->driver().find(u"copyDiffButton"_s), Qt::LeftButton);
-        checkClipboard(u"copyDiffButton"_s); // always masked
+        wasPasswordShown = wasPasswordShown || containsTestPassword(diff->toPlainText().toUtf8());
+        QTest::mouseClick(m_user->driver().find(u"copyDiffButton"_s), Qt::LeftButton);
+        verifyClipboardHasNoPassword(u"copyDiffButton"_s); // The copied diff is always masked.
     }
-    QVERIFY(isSeen);
+    QVERIFY(wasPasswordShown);
     goTo(u"databases"_s);
     QVERIFY(!field->isRevealed());
     goTo(u"review"_s);
-    QVERIFY(!show->isChecked());
-    checkWindows();
+    QVERIFY(!showPasswordsBox->isChecked());
+    verifyWindowsShowNoPassword();
 }
 
 void TestWindowLeaks::revealed_password_stays_visible_while_typing()
 {
     goTo(u"databases"_s);
-    auto *field = m_person->driver().find<PasswordField>(u"mysqlPasswordEdit"_s);
+    auto *field = m_user->driver().find<PasswordField>(u"mysqlPasswordEdit"_s);
     field->setRevealed(true);
     QTest::keyClick(field, Qt::Key_1);
     QVERIFY(field->isRevealed());
@@ -306,17 +310,18 @@ void TestWindowLeaks::revealed_password_stays_visible_while_typing()
 void TestWindowLeaks::hidden_password_cannot_be_copied()
 {
     goTo(u"databases"_s);
-    auto *field = m_person->driver().find<PasswordField>(u"mysqlPasswordEdit"_s);
+    auto *field = m_user->driver().find<PasswordField>(u"mysqlPasswordEdit"_s);
     field->setFocus();
     field->selectAll();
     for (const Qt::Key key : {Qt::Key_C, Qt::Key_X, Qt::Key_Insert}) {
         QTest::keyClick(field, key, Qt::ControlModifier);
-        checkClipboard(QKeySequence(key).toString());
+        verifyClipboardHasNoPassword(QKeySequence(key).toString());
     }
     QTest::mouseDClick(field, Qt::LeftButton);
-    checkClipboard(u"double click"_s);
-    m_person->fill(u"mysqlPasswordEdit"_s, kMySqlPassword); // Ctrl+X has removed it
-    QCOMPARE(m_person->driver().session().secrets().value(kDatabasePasswordName), kMySqlPassword);
+    verifyClipboardHasNoPassword(u"double click"_s);
+    // Enter the password again, because Ctrl+X has removed it.
+    m_user->fill(u"mysqlPasswordEdit"_s, kMySqlPassword);
+    QCOMPARE(m_user->driver().session().secrets().value(kDatabasePasswordName), kMySqlPassword);
 }
 
 void TestWindowLeaks::no_deployment_target_leaks_a_password_data()
@@ -330,8 +335,8 @@ void TestWindowLeaks::no_deployment_target_leaks_a_password()
 {
     QFETCH(QString, target);
     goTo(u"write"_s);
-    m_person->click(target + u"TargetRadio"_s);
-    const auto edits = m_person->driver().wizard().currentPage()->findChildren<QLineEdit *>();
+    m_user->click(target + u"TargetRadio"_s);
+    const auto edits = m_user->driver().wizard().currentPage()->findChildren<QLineEdit *>();
     for (QLineEdit *edit : edits) {
         if (!edit->isVisible() || qobject_cast<PasswordField *>(edit) != nullptr)
             continue;
@@ -339,67 +344,69 @@ void TestWindowLeaks::no_deployment_target_leaks_a_password()
         QTest::keyClicks(edit, m_root.filePath(u"out/"_s + target));
         QTest::keyClick(edit, Qt::Key_Tab);
     }
-    QTRY_VERIFY2_WITH_TIMEOUT(m_person->driver().isNextEnabled(),
-                              qPrintable(m_person->driver().reason()), kBackgroundWorkTimeoutMs);
-    m_person->click(u"nextButton"_s);
-    const auto *page = m_person->driver().wizard().page(u"write"_s);
+    QTRY_VERIFY2_WITH_TIMEOUT(m_user->driver().isNextEnabled(),
+                              qPrintable(m_user->driver().reason()), kBackgroundWorkTimeoutMs);
+    m_user->click(u"nextButton"_s);
+    const auto *page = m_user->driver().wizard().page(u"write"_s);
     QTRY_VERIFY_WITH_TIMEOUT(page->status().state != StepState::Running, kBackgroundWorkTimeoutMs);
     QTest::qWait(500);
-    checkWindows();
-    copyAll();
+    verifyWindowsShowNoPassword();
+    copyFromAllWidgets();
 }
 
 void TestWindowLeaks::saving_and_recovery_leak_no_password()
 {
-    PlanSession &session = m_person->driver().session();
+    PlanSession &session = m_user->driver().session();
     session.update(u"change"_s, [](ClusterPlan &plan) { plan.cluster.domain += u"x"_s; });
-    QTest::qWait(1500); // the recovery file is written a second later
+    QTest::qWait(1500); // The recovery file is written one second after the change.
     verifyNoFileLeaks();
-    m_person->driver().dialogs().path = m_root.filePath(u"saved.dasplan"_s);
-    m_person->press(Qt::Key_S, Qt::ControlModifier);
+    m_user->driver().dialogs().path = m_root.filePath(u"saved.dasplan"_s);
+    m_user->press(Qt::Key_S, Qt::ControlModifier);
     QVERIFY(QFile::exists(m_root.filePath(u"saved.dasplan"_s)));
-    // A plan that cannot be saved.
-    m_person->driver().dialogs().path = m_root.filePath(u"saved.dasplan/x"_s);
-    m_person->press(Qt::Key_S, Qt::ControlModifier | Qt::ShiftModifier);
-    checkWindows();
-    QVERIFY(!isSecret(m_person->driver().dialogs().shownTexts.join(u'\n').toUtf8()));
+    // Try to save the plan to an invalid path.
+    m_user->driver().dialogs().path = m_root.filePath(u"saved.dasplan/x"_s);
+    m_user->press(Qt::Key_S, Qt::ControlModifier | Qt::ShiftModifier);
+    verifyWindowsShowNoPassword();
+    QVERIFY(!containsTestPassword(m_user->driver().dialogs().shownTexts.join(u'\n').toUtf8()));
 }
 
-/// Fails where a file should not hold a password; returns those that do and may.
+/// Returns the files that contain a password. Fails the test if one of them is in an unexpected
+/// place or is readable by other users.
 QStringList TestWindowLeaks::verifyNoFileLeaks() const
 {
     QSettings().sync();
-    QStringList found;
-    static const QRegularExpression place(QRegularExpression::anchoredPattern(
+    QStringList filesWithPassword;
+    static const QRegularExpression allowedPathPattern(QRegularExpression::anchoredPattern(
         u"(cluster/homes/[^/]+/(das-setup-backup/[^/]+/(files|written)/)?|out/bundles/[^/]+\\.zip!)"
         "repository/conf/(carbon|datasources/(master|analytics|metrics)-datasources)\\.xml"_s));
     for (const QString &folder :
-         {m_root.path(), m_person->path(u"."_s), m_person->driver().files().path(u"."_s)}) {
-        for (const test::FileWithPassword &file : test::findFilesWithPassword(folder, kForms)) {
-            const bool isClosed = (file.mode & 0077) == 0 || file.isInPrivateFolder;
-            if (!isClosed || !place.match(file.path).hasMatch())
+         {m_root.path(), m_user->path(u"."_s), m_user->driver().files().path(u"."_s)}) {
+        for (const test::FileWithPassword &file :
+             test::findFilesWithPassword(folder, kEncodedPasswords)) {
+            const bool isPrivate = (file.mode & 0077) == 0 || file.isInPrivateFolder;
+            if (!isPrivate || !allowedPathPattern.match(file.path).hasMatch())
                 QTest::qFail(qPrintable(file.path), __FILE__, __LINE__);
-            found.append(file.path);
+            filesWithPassword.append(file.path);
         }
     }
-    return found;
+    return filesWithPassword;
 }
 
 void TestWindowLeaks::cleanup()
 {
     verifyNoFileLeaks();
-    for (const QByteArray &line : logged.split('\n'))
-        QVERIFY2(!isSecret(line), line.constData());
+    for (const QByteArray &line : logOutput.split('\n'))
+        QVERIFY2(!containsTestPassword(line), line.constData());
 }
 
 void TestWindowLeaks::cleanupTestCase()
 {
-    // Everything was written.
-    const QStringList found = verifyNoFileLeaks();
-    for (const QString &place : {u"receiver1.zip!"_s, u"homes/receiver1/repository"_s,
-                                 u"homes/receiver1/das-setup-backup"_s})
-        QVERIFY2(!found.filter(place).isEmpty(), qPrintable(place));
-    m_person.reset();
+    // Finding the passwords in the expected files proves that the search works.
+    const QStringList filesWithPassword = verifyNoFileLeaks();
+    for (const QString &expectedPath : {u"receiver1.zip!"_s, u"homes/receiver1/repository"_s,
+                                        u"homes/receiver1/das-setup-backup"_s})
+        QVERIFY2(!filesWithPassword.filter(expectedPath).isEmpty(), qPrintable(expectedPath));
+    m_user.reset();
     qInstallMessageHandler(nullptr);
 }
 

@@ -12,13 +12,13 @@ namespace {
 
 const QString kProgram = u"das-setup-wizard"_s;
 
-struct Output {
+struct ProcessOutput {
     int exitCode = -1;
     QString out;
     QString err;
 };
 
-Output run(const QStringList &arguments)
+ProcessOutput runWizard(const QStringList &arguments)
 {
     QProcess process;
     process.start(QStringLiteral(DAS_SETUP_WIZARD_PROGRAM), arguments);
@@ -44,7 +44,8 @@ QStringList sorted(QStringList list)
 
 } // namespace
 
-/// What the wizard, its man page and the completions of the shells say of its options and pages.
+/// Checks that the wizard's --help, its man page and the shell completions list the same options
+/// and pages.
 class TestWizardHelp : public QObject {
     Q_OBJECT
 
@@ -61,35 +62,35 @@ private:
 
 void TestWizardHelp::initTestCase()
 {
-    m_options = longOptionsIn(run({u"--help"_s}).out);
+    m_options = longOptionsIn(runWizard({u"--help"_s}).out);
     QVERIFY(m_options.contains({u"--help"_s, u"--page"_s, u"--screenshots"_s}));
 }
 
 void TestWizardHelp::help_lists_every_page()
 {
-    const Output help = run({u"--help"_s});
+    const ProcessOutput help = runWizard({u"--help"_s});
     QCOMPARE(help.exitCode, 0);
     QVERIFY(help.out.simplified().contains(pageIds().join(u", "_s)));
 }
 
 void TestWizardHelp::usage_error_is_explained()
 {
-    const Output page = run({u"--page"_s, u"nonsense"_s});
-    QCOMPARE(page.exitCode, 2);
-    QVERIFY(page.err.contains(u"Unknown page nonsense. Pages: start, nodes, "_s));
-    const Output option = run({u"--frob"_s});
-    QCOMPARE(option.exitCode, 2);
-    QVERIFY(option.err.contains(u"frob"_s));
+    const ProcessOutput unknownPageRun = runWizard({u"--page"_s, u"nonsense"_s});
+    QCOMPARE(unknownPageRun.exitCode, 2);
+    QVERIFY(unknownPageRun.err.contains(u"Unknown page nonsense. Pages: start, nodes, "_s));
+    const ProcessOutput unknownOptionRun = runWizard({u"--frob"_s});
+    QCOMPARE(unknownOptionRun.exitCode, 2);
+    QVERIFY(unknownOptionRun.err.contains(u"frob"_s));
 }
 
 void TestWizardHelp::man_page_lists_all_options_and_pages()
 {
-    const QString page = manPageSource(kProgram);
-    QCOMPARE(longOptionsIn(page), m_options);
-    static const QRegularExpression row(u"^\\.TP\n([a-z-]+)$"_s,
-                                        QRegularExpression::MultilineOption);
+    const QString manPage = manPageSource(kProgram);
+    QCOMPARE(longOptionsIn(manPage), m_options);
+    static const QRegularExpression pageEntryPattern(u"^\\.TP\n([a-z-]+)$"_s,
+                                                     QRegularExpression::MultilineOption);
     QStringList ids;
-    for (const auto &match : row.globalMatch(manSection(page, u".SH PAGES"_s)))
+    for (const auto &match : pageEntryPattern.globalMatch(manSection(manPage, u".SH PAGES"_s)))
         ids.append(match.captured(1));
     QCOMPARE(ids, pageIds());
 }
