@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 const QByteArray kPassword = "Own-Passw0rd";
-const QByteArray kElement = "<Password>" + kPassword + "</Password>";
+const QByteArray kPasswordElement = "<Password>" + kPassword + "</Password>";
 const QString kUserFile = u"user-mgt.xml"_s;
 
 } // namespace
@@ -47,11 +47,12 @@ private slots:
         QVERIFY2(deployment.exitCode == ExitDone, deployment.err.constData());
         QVERIFY(!(diff.out + diff.err + deployment.out + deployment.err).contains(kPassword));
         QVERIFY(!deployment.err.contains("management console"));
-        QVERIFY(pair.file(kUserFile, u"node2"_s).contains(kElement));
-        const QByteArray dataApi = pair.file(u"analytics/analytics-data-config.xml"_s);
-        QVERIFY(dataApi.isEmpty() || dataApi.contains(kElement));
-        const QByteArray vault = pair.file(u"security/cipher-text.properties"_s);
-        QCOMPARE(vault.contains("AdminUser.Password=[" + kPassword), pair.plan.cluster.secureVault);
+        QVERIFY(pair.file(kUserFile, u"node2"_s).contains(kPasswordElement));
+        const QByteArray dataApiConfig = pair.file(u"analytics/analytics-data-config.xml"_s);
+        QVERIFY(dataApiConfig.isEmpty() || dataApiConfig.contains(kPasswordElement));
+        const QByteArray vaultProperties = pair.file(u"security/cipher-text.properties"_s);
+        QCOMPARE(vaultProperties.contains("AdminUser.Password=[" + kPassword),
+                 pair.plan.cluster.secureVault);
         QVERIFY(!QFileInfo::exists(pair.path(u"pair.secrets.json"_s)));
     }
 
@@ -66,9 +67,9 @@ private slots:
         QVERIFY(!QFileInfo::exists(file));
         const CliRun deployment = pair.deploy();
         QVERIFY2(deployment.err.contains(file.toUtf8()), deployment.err.constData());
-        const Result<Secrets> saved = readSecretsFile(file);
-        QVERIFY_OK(saved);
-        const QByteArray password = saved->value(kAdminPasswordName).toUtf8();
+        const Result<Secrets> savedSecrets = readSecretsFile(file);
+        QVERIFY_OK(savedSecrets);
+        const QByteArray password = savedSecrets->value(kAdminPasswordName).toUtf8();
         QCOMPARE(password.size(), 20);
         QVERIFY(!(deployment.out + deployment.err).contains(password));
         QVERIFY(pair.file(kUserFile).contains(password));
@@ -131,7 +132,7 @@ private slots:
         QVERIFY(pair.deploy().err.contains("the cluster has one already"));
         qputenv(kAdminPasswordVariable, kPassword);
         QVERIFY(pair.deploy().err.contains("management console"));
-        QVERIFY(pair.file(kUserFile).contains(kElement));
+        QVERIFY(pair.file(kUserFile).contains(kPasswordElement));
     }
 
     void encrypted_password_stays_in_the_vault()
@@ -141,12 +142,12 @@ private slots:
         pair.plan.security.ownAdminPassword = true;
         qputenv(kAdminPasswordVariable, kPassword);
         QCOMPARE(pair.deploy().exitCode, int(ExitDone));
-        // These edits are those of ciphertool.sh.
+        // These edits imitate what ciphertool.sh does.
         pair.edit(u"security/cipher-text.properties"_s, uR"(=\[[^\n]*\])"_s, u"=Y2lwaGVy"_s);
         pair.edit(kUserFile, u"<UserManager>"_s,
                   u"<UserManager xmlns:svns=\"http://org.wso2.securevault/configuration\">"_s);
         pair.edit(
-            kUserFile, QString::fromUtf8(kElement),
+            kUserFile, QString::fromUtf8(kPasswordElement),
             uR"(<Password svns:secretAlias="UserManager.AdminUser.Password">password</Password>)"_s);
         const CliRun deployment = pair.deploy();
         QVERIFY2(deployment.exitCode == ExitDone, deployment.err.constData());

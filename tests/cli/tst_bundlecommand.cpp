@@ -26,7 +26,7 @@ namespace {
 
 const QString kProduct = u"wso2das-3.0.0"_s;
 
-/// Every file below `folder`, hidden ones too, with its bytes.
+/// Returns the content of every file below `folder`, including hidden files, by relative path.
 QMap<QString, QByteArray> snapshotTree(const QString &folder)
 {
     QMap<QString, QByteArray> files;
@@ -39,7 +39,7 @@ QMap<QString, QByteArray> snapshotTree(const QString &folder)
     return files;
 }
 
-QByteArray zipEntry(const QString &zip, const QString &entry)
+QByteArray readZipEntry(const QString &zip, const QString &entry)
 {
     QProcess unzip;
     unzip.start(u"unzip"_s, {u"-p"_s, zip, entry});
@@ -67,52 +67,53 @@ private slots:
 
     void seven_nodes_give_seven_bundles_and_the_cluster_folder()
     {
-        const CliRun run = runCliCommand({u"bundle"_s, sample(), u"--out"_s, path(u"out"_s)});
+        const CliRun run = runCliCommand({u"bundle"_s, writeSample(), u"--out"_s, path(u"out"_s)});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
-        const QStringList written{u"analyzer1.zip"_s,
-                                  u"analyzer2.zip"_s,
-                                  u"cluster/RUNBOOK.md"_s,
-                                  u"cluster/clients.md"_s,
-                                  u"cluster/create-databases.sql"_s,
-                                  u"cluster/databases.sh"_s,
-                                  u"cluster/ports.csv"_s,
-                                  u"cluster/report.html"_s,
-                                  u"cluster/topology.svg"_s,
-                                  u"dashboard.zip"_s,
-                                  u"indexer1.zip"_s,
-                                  u"indexer2.zip"_s,
-                                  u"receiver1.zip"_s,
-                                  u"receiver2.zip"_s};
-        QCOMPARE(snapshotTree(path(u"out"_s)).keys(), QStringList{u".das-setup-files"_s} + written);
-        QCOMPARE(run.out.count('\n'), written.size());
+        const QStringList expectedFiles{u"analyzer1.zip"_s,
+                                        u"analyzer2.zip"_s,
+                                        u"cluster/RUNBOOK.md"_s,
+                                        u"cluster/clients.md"_s,
+                                        u"cluster/create-databases.sql"_s,
+                                        u"cluster/databases.sh"_s,
+                                        u"cluster/ports.csv"_s,
+                                        u"cluster/report.html"_s,
+                                        u"cluster/topology.svg"_s,
+                                        u"dashboard.zip"_s,
+                                        u"indexer1.zip"_s,
+                                        u"indexer2.zip"_s,
+                                        u"receiver1.zip"_s,
+                                        u"receiver2.zip"_s};
+        QCOMPARE(snapshotTree(path(u"out"_s)).keys(),
+                 QStringList{u".das-setup-files"_s} + expectedFiles);
+        QCOMPARE(run.out.count('\n'), expectedFiles.size());
     }
 
     void bundles_of_another_plan_are_kept()
     {
-        const QString first = sample();
-        QCOMPARE(runCliCommand({u"bundle"_s, first, u"--out"_s, path(u"out"_s)}).exitCode,
+        const QString firstPlanFile = writeSample();
+        QCOMPARE(runCliCommand({u"bundle"_s, firstPlanFile, u"--out"_s, path(u"out"_s)}).exitCode,
                  int(ExitDone));
-        const QMap<QString, QByteArray> before = snapshotTree(path(u"out"_s));
-        ClusterPlan other = *planFromJson(*readFile(first), first);
-        other.cluster.domain = u"second"_s;
-        const QString second = saved(other);
-        QVERIFY(second != first);
-        const CliRun run = runCliCommand({u"bundle"_s, second, u"--out"_s, path(u"out"_s)});
+        const QMap<QString, QByteArray> filesBefore = snapshotTree(path(u"out"_s));
+        ClusterPlan otherPlan = *planFromJson(*readFile(firstPlanFile), firstPlanFile);
+        otherPlan.cluster.domain = u"second"_s;
+        const QString secondPlanFile = savePlan(otherPlan);
+        QVERIFY(secondPlanFile != firstPlanFile);
+        const CliRun run = runCliCommand({u"bundle"_s, secondPlanFile, u"--out"_s, path(u"out"_s)});
         QCOMPARE(run.exitCode, int(ExitFailure));
-        QVERIFY2(run.err.contains("contains the files of another plan, " + first.toUtf8()),
+        QVERIFY2(run.err.contains("contains the files of another plan, " + firstPlanFile.toUtf8()),
                  run.err.constData());
-        QCOMPARE(snapshotTree(path(u"out"_s)), before);
+        QCOMPARE(snapshotTree(path(u"out"_s)), filesBefore);
 
-        // The same one, in another place.
-        const QString moved = path(u"moved.dasplan"_s);
-        QVERIFY(QFile::rename(first, moved));
-        QCOMPARE(runCliCommand({u"bundle"_s, moved, u"--out"_s, path(u"out"_s)}).exitCode,
+        // The original plan may still replace its bundles after its file has moved.
+        const QString movedPlanFile = path(u"moved.dasplan"_s);
+        QVERIFY(QFile::rename(firstPlanFile, movedPlanFile));
+        QCOMPARE(runCliCommand({u"bundle"_s, movedPlanFile, u"--out"_s, path(u"out"_s)}).exitCode,
                  int(ExitDone));
     }
 
     void second_run_gives_the_same_bytes()
     {
-        const QString plan = sample();
+        const QString plan = writeSample();
         QCOMPARE(runCliCommand({u"bundle"_s, plan, u"--out"_s, path(u"one"_s)}).exitCode,
                  int(ExitDone));
         QCOMPARE(runCliCommand({u"bundle"_s, plan, u"--out"_s, path(u"two"_s)}).exitCode,
@@ -124,12 +125,12 @@ private slots:
 
     void unzipped_bundle_has_no_further_difference()
     {
-        QVERIFY(!sample().isEmpty());
+        QVERIFY(!writeSample().isEmpty());
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         plan.source = u"wso2das-3.0.0-sample.zip"_s;
         for (NodePlan &node : plan.nodes)
             node.home = path(u"homes/"_s + node.id);
-        const QString file = saved(plan);
+        const QString file = savePlan(plan);
         QCOMPARE(runCliCommand({u"bundle"_s, file, u"--out"_s, path(u"out"_s)}).exitCode,
                  int(ExitDone));
         for (const NodePlan &node : plan.nodes) {
@@ -137,41 +138,42 @@ private slots:
             QVERIFY(QDir().mkpath(path(u"homes"_s)));
             QVERIFY(QDir().rename(path(u"packs/wso2das-3.0.0-sample"_s), node.home));
         }
-        const CliRun before = runCliCommand({u"diff"_s, file});
-        QCOMPARE(before.exitCode, int(ExitIssuesFound));
+        const CliRun diffBefore = runCliCommand({u"diff"_s, file});
+        QCOMPARE(diffBefore.exitCode, int(ExitIssuesFound));
         for (const NodePlan &node : plan.nodes)
             QVERIFY(unzip(path(u"out/"_s + node.id + u".zip"_s), node.home));
-        const CliRun after = runCliCommand({u"diff"_s, file});
-        QCOMPARE(after.exitCode, int(ExitDone));
-        QCOMPARE(after.out, QByteArray());
+        const CliRun diffAfter = runCliCommand({u"diff"_s, file});
+        QCOMPARE(diffAfter.exitCode, int(ExitDone));
+        QCOMPARE(diffAfter.out, QByteArray());
     }
 
     void passwords_appear_only_in_the_files_that_need_them()
     {
-        const CliRun run = runCliCommand({u"bundle"_s, sample(), u"--out"_s, path(u"out"_s)});
+        const CliRun run = runCliCommand({u"bundle"_s, writeSample(), u"--out"_s, path(u"out"_s)});
         QCOMPARE(run.exitCode, int(ExitDone));
         QVERIFY(!(run.out + run.err).contains("-secret"));
         for (const QByteArray &bytes : snapshotTree(path(u"out/cluster"_s)))
             QVERIFY(!bytes.contains("-secret"));
-        QProcess list;
-        list.start(u"unzip"_s, {u"-Z1"_s, path(u"out/receiver1.zip"_s)});
-        QVERIFY(list.waitForFinished());
-        QStringList holders;
-        for (const QByteArray &entry : list.readAllStandardOutput().trimmed().split('\n')) {
-            if (zipEntry(path(u"out/receiver1.zip"_s), QString::fromUtf8(entry))
+        QProcess unzipListing;
+        unzipListing.start(u"unzip"_s, {u"-Z1"_s, path(u"out/receiver1.zip"_s)});
+        QVERIFY(unzipListing.waitForFinished());
+        QStringList filesWithPassword;
+        for (const QByteArray &entry : unzipListing.readAllStandardOutput().trimmed().split('\n')) {
+            if (readZipEntry(path(u"out/receiver1.zip"_s), QString::fromUtf8(entry))
                     .replace("--with-secrets", "")
                     .contains("-secret"))
-                holders.append(QString::fromUtf8(entry).section(u'/', -1));
+                filesWithPassword.append(QString::fromUtf8(entry).section(u'/', -1));
         }
-        holders.sort();
-        QCOMPARE(holders, QStringList({u"analytics-datasources.xml"_s, u"carbon.xml"_s,
-                                       u"master-datasources.xml"_s, u"metrics-datasources.xml"_s}));
-        const CliRun diff = runCliCommand({u"diff"_s, m_plan});
+        filesWithPassword.sort();
+        QCOMPARE(filesWithPassword,
+                 QStringList({u"analytics-datasources.xml"_s, u"carbon.xml"_s,
+                              u"master-datasources.xml"_s, u"metrics-datasources.xml"_s}));
+        const CliRun diff = runCliCommand({u"diff"_s, m_planFile});
         QCOMPARE(diff.exitCode, int(ExitIssuesFound));
         QVERIFY(!(diff.out + diff.err).contains("-secret"));
     }
 
-    void stock_trees_give_bundles_with_a_manifest_data()
+    void real_product_packs_give_bundles_with_a_manifest_data()
     {
         QTest::addColumn<QString>("tree");
         for (const QString &tree : test::unpackedPackNames()) {
@@ -182,22 +184,22 @@ private slots:
             QTest::newRow("none") << QString();
     }
 
-    void stock_trees_give_bundles_with_a_manifest()
+    void real_product_packs_give_bundles_with_a_manifest()
     {
         DAS_NEEDS_STOCK();
         QFETCH(QString, tree);
         const Pattern pattern = profileById(tree)->patterns.first();
         ClusterPlan plan = samplePlan(pattern, tree);
         plan.source = test::unpackedPacksFolder() + u'/' + tree;
-        const QString file = saved(plan);
+        const QString file = savePlan(plan);
         const CliRun check = runCliCommand({u"check"_s, file});
         QVERIFY2(check.exitCode == ExitDone, check.out.constData());
         const CliRun run = runCliCommand({u"bundle"_s, file, u"--out"_s, path(u"out"_s)});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         for (const NodePlan &node : plan.nodes) {
             const QJsonObject manifest =
-                QJsonDocument::fromJson(
-                    zipEntry(path(u"out/"_s + node.id + u".zip"_s), u"das-setup/manifest.json"_s))
+                QJsonDocument::fromJson(readZipEntry(path(u"out/"_s + node.id + u".zip"_s),
+                                                     u"das-setup/manifest.json"_s))
                     .object();
             QCOMPARE(manifest[u"product"_s].toString(), tree);
             QCOMPARE(manifest[u"node"_s].toString(), node.id);
@@ -213,11 +215,11 @@ private slots:
         QTest::addColumn<int>("exitCode");
         QTest::addColumn<QByteArray>("message");
         const QString sourceFolder = u"pack"_s;
-        const QByteArray none;
-        QTest::newRow("source that is not there") << u"missing.zip"_s << QString() << none
+        const QByteArray noBytes;
+        QTest::newRow("source that is not there") << u"missing.zip"_s << QString() << noBytes
                                                   << int(ExitFailure) << QByteArray("missing.zip");
-        QTest::newRow("source that is no zip")
-            << u"x.dasplan"_s << QString() << none << int(ExitFailure) << QByteArray("x.dasplan");
+        QTest::newRow("source that is no zip") << u"x.dasplan"_s << QString() << noBytes
+                                               << int(ExitFailure) << QByteArray("x.dasplan");
         QTest::newRow("file malformed") << sourceFolder << u"repository/conf/carbon.xml"_s
                                         << QByteArray("<Server>\n<a></Server>") << int(ExitFailure)
                                         << QByteArray("carbon.xml:2");
@@ -242,30 +244,30 @@ private slots:
         QFETCH(QByteArray, bytes);
         QFETCH(int, exitCode);
         QFETCH(QByteArray, message);
-        QVERIFY(!sample().isEmpty());
+        QVERIFY(!writeSample().isEmpty());
         QVERIFY(unzip(path(u"wso2das-3.0.0-sample.zip"_s), path(u"pack"_s)));
         if (!brokenFile.isEmpty())
             QVERIFY_OK(writeFile(path(u"pack/wso2das-3.0.0-sample/"_s + brokenFile), bytes,
                                  kPublicFileMode));
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         plan.source = source;
-        const QString file = saved(plan);
-        const QMap<QString, QByteArray> before = snapshotTree(m_folder->path());
+        const QString file = savePlan(plan);
+        const QMap<QString, QByteArray> filesBefore = snapshotTree(m_folder->path());
         const CliRun run = runCliCommand({u"bundle"_s, file, u"--out"_s, path(u"out"_s)});
         QCOMPARE(run.exitCode, exitCode);
         QVERIFY2(run.err.contains(message), run.err.constData());
         QVERIFY(!QFileInfo::exists(path(u"out"_s)));
-        QCOMPARE(snapshotTree(m_folder->path()), before);
+        QCOMPARE(snapshotTree(m_folder->path()), filesBefore);
     }
 
     void error_names_the_missing_file()
     {
-        QVERIFY(!sample().isEmpty());
+        QVERIFY(!writeSample().isEmpty());
         QVERIFY(unzip(path(u"wso2das-3.0.0-sample.zip"_s), path(u"pack"_s)));
         QVERIFY(QFile::remove(path(u"pack/wso2das-3.0.0-sample/repository/conf/user-mgt.xml"_s)));
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         plan.source = u"pack"_s;
-        const CliRun run = runCliCommand({u"bundle"_s, saved(plan), u"--out"_s, path(u"out"_s)});
+        const CliRun run = runCliCommand({u"bundle"_s, savePlan(plan), u"--out"_s, path(u"out"_s)});
         QCOMPARE(run.exitCode, int(ExitFailure));
         QVERIFY2(run.err.contains("repository/conf/user-mgt.xml"), run.err.constData());
         QVERIFY(!QFileInfo::exists(path(u"out"_s)));
@@ -273,11 +275,11 @@ private slots:
 
     void plan_with_an_error_writes_nothing()
     {
-        QVERIFY(!sample().isEmpty());
+        QVERIFY(!writeSample().isEmpty());
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         plan.source = u"wso2das-3.0.0-sample.zip"_s;
         plan.nodes[1].ip = plan.nodes[0].ip;
-        const CliRun run = runCliCommand({u"bundle"_s, saved(plan), u"--out"_s, path(u"out"_s)});
+        const CliRun run = runCliCommand({u"bundle"_s, savePlan(plan), u"--out"_s, path(u"out"_s)});
         QCOMPARE(run.exitCode, int(ExitUsage));
         QVERIFY2(run.err.contains("receiver2"), run.err.constData());
         QVERIFY(!QFileInfo::exists(path(u"out"_s)));
@@ -295,10 +297,10 @@ private slots:
         QFETCH(QString, verb);
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, kProduct);
         plan.source.clear();
-        QStringList call{verb, saved(plan)};
+        QStringList arguments{verb, savePlan(plan)};
         if (verb == u"bundle"_s)
-            call += {u"--out"_s, path(u"out"_s)};
-        const CliRun run = runCliCommand(call);
+            arguments += {u"--out"_s, path(u"out"_s)};
+        const CliRun run = runCliCommand(arguments);
         QCOMPARE(run.exitCode, int(ExitUsage));
         QVERIFY2(run.err.contains("source: enter the product pack"), run.err.constData());
         QVERIFY2(run.err.contains(".dasplan"), run.err.constData());
@@ -308,17 +310,17 @@ private slots:
 
     void traces_of_earlier_use_in_the_pack_give_warnings()
     {
-        QVERIFY(!sample().isEmpty());
+        QVERIFY(!writeSample().isEmpty());
         QVERIFY(unzip(path(u"wso2das-3.0.0-sample.zip"_s), path(u"pack"_s)));
         const QString root = path(u"pack/wso2das-3.0.0-sample/"_s);
-        const QString sources = root + u"repository/conf/datasources/"_s;
+        const QString datasourcesFolder = root + u"repository/conf/datasources/"_s;
         QVERIFY_OK(writeFile(root + u"wso2carbon.pid"_s, "99999999\n", kPublicFileMode));
-        QVERIFY(
-            QFile::copy(sources + u"master-datasources.xml"_s, sources + u"old-datasources.xml"_s));
+        QVERIFY(QFile::copy(datasourcesFolder + u"master-datasources.xml"_s,
+                            datasourcesFolder + u"old-datasources.xml"_s));
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, kProduct);
         plan.source = u"pack"_s;
-        const QString file = saved(plan);
-        const QByteArrayList inPack{
+        const QString file = savePlan(plan);
+        const QByteArrayList packWarnings{
             "warning  pack.pid  source  The product pack has been started",
             "warning  pack.datasources  source  The product pack: "
             "the server also loads old-datasources.xml, which defines WSO2_CARBON_DB",
@@ -330,50 +332,53 @@ private slots:
         QCOMPARE(diff.exitCode, int(ExitIssuesFound));
         const CliRun bundle = runCliCommand({u"bundle"_s, file, u"--out"_s, path(u"out"_s)});
         QCOMPARE(bundle.exitCode, int(ExitDone));
-        for (const QByteArray &line : inPack) {
+        for (const QByteArray &line : packWarnings) {
             QVERIFY2(check.out.contains(line), check.out.constData());
             QVERIFY2(diff.err.contains(line), diff.err.constData());
             QVERIFY2(bundle.err.contains(line), bundle.err.constData());
         }
 
-        // The same folder as the home of a node: what matters there is told of the node.
+        // If the same folder is a node's installation folder, the warning names that node.
         plan.nodes[1].home = root;
-        const QString withHome = saved(plan);
-        const QByteArray copy =
+        const QString planFileWithHome = savePlan(plan);
+        const QByteArray homeWarning =
             "warning  pack.datasources  nodes/1/home  The installation folder of node2: "
             "the server also loads old-datasources.xml";
-        const QByteArray checked = runCliCommand({u"check"_s, withHome}).out;
-        QVERIFY2(checked.contains(copy), checked.constData());
-        const CliRun one = runCliCommand({u"diff"_s, u"--node"_s, u"node2"_s, withHome});
-        QVERIFY2(one.err.contains(copy), one.err.constData());
-        QVERIFY2(!one.err.contains("  source  "), one.err.constData());
-        QVERIFY(
-            !runCliCommand({u"bundle"_s, withHome, u"--out"_s, path(u"out"_s)}).err.contains(copy));
+        const QByteArray checkOutput = runCliCommand({u"check"_s, planFileWithHome}).out;
+        QVERIFY2(checkOutput.contains(homeWarning), checkOutput.constData());
+        const CliRun nodeDiff =
+            runCliCommand({u"diff"_s, u"--node"_s, u"node2"_s, planFileWithHome});
+        QVERIFY2(nodeDiff.err.contains(homeWarning), nodeDiff.err.constData());
+        QVERIFY2(!nodeDiff.err.contains("  source  "), nodeDiff.err.constData());
+        QVERIFY(!runCliCommand({u"bundle"_s, planFileWithHome, u"--out"_s, path(u"out"_s)})
+                     .err.contains(homeWarning));
     }
 
     void check_reports_an_unusable_pack()
     {
-        QVERIFY(!sample().isEmpty());
+        QVERIFY(!writeSample().isEmpty());
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         plan.source = u"wso2das-3.0.0-sample.zip"_s;
-        const CliRun other = runCliCommand({u"check"_s, saved(plan)});
-        QCOMPARE(other.exitCode, int(ExitIssuesFound));
-        QVERIFY2(other.out.contains("error  pack.product  source  The product pack is WSO2 DAS "
-                                    "3.0.0, but the plan is for WSO2 DAS 3.1.0. Change the plan"),
-                 other.out.constData());
+        const CliRun wrongProductRun = runCliCommand({u"check"_s, savePlan(plan)});
+        QCOMPARE(wrongProductRun.exitCode, int(ExitIssuesFound));
+        QVERIFY2(wrongProductRun.out.contains(
+                     "error  pack.product  source  The product pack is WSO2 DAS "
+                     "3.0.0, but the plan is for WSO2 DAS 3.1.0. Change the plan"),
+                 wrongProductRun.out.constData());
         QVERIFY_OK(writeFile(path(u"bad.zip"_s), "PK", kPublicFileMode));
         plan.source = u"bad.zip"_s;
-        const CliRun bad = runCliCommand({u"check"_s, saved(plan)});
-        QCOMPARE(bad.exitCode, int(ExitIssuesFound));
-        QVERIFY2(bad.out.contains("error  pack.unusable  source  "), bad.out.constData());
-        plan.source = u"absent.zip"_s; // it may be on another machine
-        QCOMPARE(runCliCommand({u"check"_s, saved(plan)}).exitCode, int(ExitDone));
+        const CliRun invalidZipRun = runCliCommand({u"check"_s, savePlan(plan)});
+        QCOMPARE(invalidZipRun.exitCode, int(ExitIssuesFound));
+        QVERIFY2(invalidZipRun.out.contains("error  pack.unusable  source  "),
+                 invalidZipRun.out.constData());
+        plan.source = u"absent.zip"_s; // The pack may be on another computer.
+        QCOMPARE(runCliCommand({u"check"_s, savePlan(plan)}).exitCode, int(ExitDone));
     }
 
     void error_names_the_missing_password()
     {
         qunsetenv("DAS_SETUP_SVN_PASSWORD");
-        const CliRun run = runCliCommand({u"bundle"_s, sample(), u"--out"_s, path(u"out"_s)});
+        const CliRun run = runCliCommand({u"bundle"_s, writeSample(), u"--out"_s, path(u"out"_s)});
         QCOMPARE(run.exitCode, int(ExitUsage));
         QVERIFY2(run.err.contains("svn.password"), run.err.constData());
     }
@@ -381,7 +386,7 @@ private slots:
     void diff_prints_one_node_as_json()
     {
         const CliRun run =
-            runCliCommand({u"diff"_s, sample(), u"--node"_s, u"indexer1"_s, u"--json"_s});
+            runCliCommand({u"diff"_s, writeSample(), u"--node"_s, u"indexer1"_s, u"--json"_s});
         QCOMPARE(run.exitCode, int(ExitIssuesFound));
         const QJsonArray array = QJsonDocument::fromJson(run.out).array();
         QVERIFY(array.size() > 5);
@@ -394,27 +399,27 @@ private slots:
             QVERIFY(object[u"diff"_s].toString().startsWith(isNew ? u"--- /dev/null"_s
                                                                   : u"--- a/indexer1/"_s));
         }
-        QCOMPARE(runCliCommand({u"diff"_s, m_plan, u"--node"_s, u"nobody"_s}).exitCode,
+        QCOMPARE(runCliCommand({u"diff"_s, m_planFile, u"--node"_s, u"nobody"_s}).exitCode,
                  int(ExitUsage));
     }
 
     void relative_jar_path_is_resolved_against_the_plan_file()
     {
-        QVERIFY(!sample().isEmpty());
+        QVERIFY(!writeSample().isEmpty());
         QVERIFY_OK(writeFile(path(u"mysql-connector-java-5.1.49.jar"_s), "jar", kPublicFileMode));
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         plan.source = u"wso2das-3.0.0-sample.zip"_s;
         plan.connection().driverJar = u"mysql-connector-java-5.1.49.jar"_s;
-        const CliRun run = runCliCommand({u"bundle"_s, saved(plan), u"--out"_s, path(u"out"_s)});
+        const CliRun run = runCliCommand({u"bundle"_s, savePlan(plan), u"--out"_s, path(u"out"_s)});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
-        QCOMPARE(zipEntry(path(u"out/receiver1.zip"_s),
-                          u"repository/components/lib/mysql-connector-java-5.1.49.jar"_s),
+        QCOMPARE(readZipEntry(path(u"out/receiver1.zip"_s),
+                              u"repository/components/lib/mysql-connector-java-5.1.49.jar"_s),
                  QByteArray("jar"));
     }
 
     void diagram_and_sql_are_written()
     {
-        const QString plan = sample();
+        const QString plan = writeSample();
         QCOMPARE(runCliCommand({u"diagram"_s, plan, u"--out"_s, path(u"t.svg"_s)}).exitCode,
                  int(ExitDone));
         QVERIFY(readFile(path(u"t.svg"_s)).value_or("").contains("receiver1"));
@@ -428,16 +433,17 @@ private slots:
 private:
     QString path(const QString &name) const { return m_folder->filePath(name); }
 
-    /// Writes the sample plan and pack; the plan's path, empty on failure.
-    QString sample()
+    /// Writes the sample plan and its product pack. Returns the path of the plan, or an empty
+    /// string on failure.
+    QString writeSample()
     {
-        m_plan = path(u"sample.dasplan"_s);
+        m_planFile = path(u"sample.dasplan"_s);
         return runCliCommand({u"sample"_s, u"--out"_s, m_folder->path()}).exitCode == ExitDone
-                   ? m_plan
+                   ? m_planFile
                    : QString();
     }
 
-    QString saved(const ClusterPlan &plan) const
+    QString savePlan(const ClusterPlan &plan) const
     {
         const QString file = path(u"x.dasplan"_s);
         return writeFile(file, planToJson(plan), kPublicFileMode) ? file : QString();
@@ -451,7 +457,7 @@ private:
     }
 
     std::unique_ptr<QTemporaryDir> m_folder;
-    QString m_plan;
+    QString m_planFile;
 };
 
 } // namespace das

@@ -46,12 +46,12 @@ private slots:
     void explain_describes_every_rule();
 
 private:
-    QString saved(const ClusterPlan &plan);
+    QString savePlan(const ClusterPlan &plan);
 
     QTemporaryDir m_folder;
 };
 
-QString TestCheckCommand::saved(const ClusterPlan &plan)
+QString TestCheckCommand::savePlan(const ClusterPlan &plan)
 {
     QFile file(m_folder.filePath(u"x.dasplan"_s));
     if (!file.open(QIODevice::WriteOnly))
@@ -118,7 +118,7 @@ void TestCheckCommand::products_are_listed_as_json()
 void TestCheckCommand::sample_plan_has_no_errors()
 {
     const Run result =
-        run({u"check"_s, saved(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s))});
+        run({u"check"_s, savePlan(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s))});
     QCOMPARE(result.exitCode, int(ExitDone));
     QVERIFY(result.out.contains("hint  pattern.fully-distributed.two-each  nodes  Only one "
                                 "dashboard node. Add a second dashboard node\n"));
@@ -130,7 +130,7 @@ void TestCheckCommand::plan_with_an_error_exits_with_1()
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.nodes[4].ip = plan.nodes[0].ip;
     plan.nodes[4].portOffset = 1;
-    const Run result = run({u"check"_s, saved(plan)});
+    const Run result = run({u"check"_s, savePlan(plan)});
     QCOMPARE(result.exitCode, int(ExitIssuesFound));
     QVERIFY2(result.out.contains(
                  "error  cluster.port.shared  nodes/4/port  receiver1 and indexer1 have the same "
@@ -142,21 +142,21 @@ void TestCheckCommand::issues_are_printed_as_json()
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.connection().port = 0;
-    const Run result = run({u"check"_s, u"--json"_s, saved(plan)});
+    const Run result = run({u"check"_s, u"--json"_s, savePlan(plan)});
     QCOMPARE(result.exitCode, int(ExitIssuesFound));
-    const QJsonObject first = QJsonDocument::fromJson(result.out).array().first().toObject();
-    QCOMPARE(first, (QJsonObject{{u"rule"_s, u"mysql.port.range"_s},
-                                 {u"severity"_s, u"error"_s},
-                                 {u"where"_s, u"connections/main/port"_s},
-                                 {u"message"_s, u"0 is not a valid port"_s},
-                                 {u"fix"_s, u"Use 3306"_s}}));
+    const QJsonObject firstIssue = QJsonDocument::fromJson(result.out).array().first().toObject();
+    QCOMPARE(firstIssue, (QJsonObject{{u"rule"_s, u"mysql.port.range"_s},
+                                      {u"severity"_s, u"error"_s},
+                                      {u"where"_s, u"connections/main/port"_s},
+                                      {u"message"_s, u"0 is not a valid port"_s},
+                                      {u"fix"_s, u"Use 3306"_s}}));
 }
 
 void TestCheckCommand::each_issue_stays_on_one_line()
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.hosts.append({u"a\nb\x1b[31m"_s, u"10.0.0.1"_s});
-    const Run result = run({u"check"_s, saved(plan)});
+    const Run result = run({u"check"_s, savePlan(plan)});
     QCOMPARE(result.exitCode, int(ExitIssuesFound));
     QVERIFY(result.out.startsWith("error  hosts.name.invalid  hosts/a b [31m  "));
 }
@@ -167,25 +167,25 @@ void TestCheckCommand::driver_of_each_connection_is_checked()
     plan.connections.append(plan.connection());
     plan.connections.last().name = u"second"_s;
     plan.connections.last().driverJar = u"/nowhere/driver.jar"_s;
-    QVERIFY(run({u"check"_s, saved(plan)})
+    QVERIFY(run({u"check"_s, savePlan(plan)})
                 .out.contains("warning  jar.unreadable  connections/second/driverJar  "));
 }
 
 void TestCheckCommand::unreadable_plan_is_a_usage_error()
 {
     QCOMPARE(run({u"check"_s}).exitCode, int(ExitUsage));
-    const Run absent = run({u"check"_s, u"/nowhere/x.dasplan"_s});
-    QCOMPARE(absent.exitCode, int(ExitUsage));
-    QVERIFY(absent.err.contains("/nowhere/x.dasplan"));
+    const Run missingFileRun = run({u"check"_s, u"/nowhere/x.dasplan"_s});
+    QCOMPARE(missingFileRun.exitCode, int(ExitUsage));
+    QVERIFY(missingFileRun.err.contains("/nowhere/x.dasplan"));
 
     QFile file(m_folder.filePath(u"bad.dasplan"_s));
     QVERIFY(file.open(QIODevice::WriteOnly));
     file.write("{\n\"format\": 1 }");
     file.close();
-    const Run broken = run({u"check"_s, file.fileName()});
-    QCOMPARE(broken.exitCode, int(ExitUsage));
-    QVERIFY(broken.err.contains("bad.dasplan:2: format: must be text in quotes"));
-    QCOMPARE(broken.out, QByteArray());
+    const Run invalidFileRun = run({u"check"_s, file.fileName()});
+    QCOMPARE(invalidFileRun.exitCode, int(ExitUsage));
+    QVERIFY(invalidFileRun.err.contains("bad.dasplan:2: format: must be text in quotes"));
+    QCOMPARE(invalidFileRun.out, QByteArray());
 }
 
 void TestCheckCommand::missing_pack_is_a_warning()
@@ -204,7 +204,8 @@ void TestCheckCommand::missing_pack_is_a_warning()
 
 void TestCheckCommand::mistyped_keys_are_named()
 {
-    const auto checkWith = [this](const QByteArray &text, const QByteArray &replacement) {
+    const auto checkPlanWithReplacement = [this](const QByteArray &text,
+                                                 const QByteArray &replacement) {
         const QString path = m_folder.filePath(u"mistyped.dasplan"_s);
         QByteArray json = planToJson(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         if (!writeFile(path, json.replace(text, replacement), kPublicFileMode))
@@ -212,29 +213,30 @@ void TestCheckCommand::mistyped_keys_are_named()
         const Run result = run({u"check"_s, path});
         return QByteArray(result.out + result.err);
     };
-    QVERIFY(checkWith(R"("host":)", R"("hostname":)")
+    QVERIFY(checkPlanWithReplacement(R"("host":)", R"("hostname":)")
                 .contains(R"(connections/main/hostname: unknown key. Did you mean "host"?)"));
     QVERIFY(
-        checkWith(R"("portOffset":)", R"("heapsize": "4g", "portOffset":)")
+        checkPlanWithReplacement(R"("portOffset":)", R"("heapsize": "4g", "portOffset":)")
             .contains(
                 R"(nodes/1/heapsize  The unknown key "heapsize" is ignored. Did you mean "heapSize"?)"));
-    QVERIFY(checkWith(R"("port": 4000,)", "").contains("nodes/0/port: is missing"));
+    QVERIFY(checkPlanWithReplacement(R"("port": 4000,)", "").contains("nodes/0/port: is missing"));
 }
 
 void TestCheckCommand::explain_describes_every_rule()
 {
-    const Run list = run({u"explain"_s});
-    QCOMPARE(list.exitCode, int(ExitDone));
-    QVERIFY(list.out.contains("\ncluster.receiver.too-many\tevent processing, two receivers\n"));
-    const Run one = run({u"explain"_s, u"cluster.receiver.too-many"_s});
-    QCOMPARE(one.exitCode, int(ExitDone));
-    QVERIFY2(one.out.startsWith("Two receivers\n\nHA knows one active"), one.out.constData());
-    QVERIFY(one.out.contains("\nRead: "));
+    const Run listRun = run({u"explain"_s});
+    QCOMPARE(listRun.exitCode, int(ExitDone));
+    QVERIFY(listRun.out.contains("\ncluster.receiver.too-many\tevent processing, two receivers\n"));
+    const Run singleRuleRun = run({u"explain"_s, u"cluster.receiver.too-many"_s});
+    QCOMPARE(singleRuleRun.exitCode, int(ExitDone));
+    QVERIFY2(singleRuleRun.out.startsWith("Two receivers\n\nHA knows one active"),
+             singleRuleRun.out.constData());
+    QVERIFY(singleRuleRun.out.contains("\nRead: "));
     const Run json = run({u"explain"_s, u"--json"_s});
-    QCOMPARE(QJsonDocument::fromJson(json.out).array().size(), list.out.count('\n'));
-    const Run unknown = run({u"explain"_s, u"receiver"_s});
-    QCOMPARE(unknown.exitCode, int(ExitUsage));
-    QVERIFY(unknown.err.contains("das-setup explain"));
+    QCOMPARE(QJsonDocument::fromJson(json.out).array().size(), listRun.out.count('\n'));
+    const Run unknownRuleRun = run({u"explain"_s, u"receiver"_s});
+    QCOMPARE(unknownRuleRun.exitCode, int(ExitUsage));
+    QVERIFY(unknownRuleRun.err.contains("das-setup explain"));
 }
 
 QTEST_GUILESS_MAIN(TestCheckCommand)

@@ -11,7 +11,7 @@ namespace {
 
 const QString kProgram = u"das-setup"_s;
 
-QSet<QString> verbNames()
+QSet<QString> commandNames()
 {
     QSet<QString> names;
     for (const Command &command : visibleCommands())
@@ -19,46 +19,46 @@ QSet<QString> verbNames()
     return names;
 }
 
-QSet<QString> setOf(const QStringList &offers)
+QSet<QString> toSet(const QStringList &completions)
 {
-    return {offers.begin(), offers.end()};
+    return {completions.begin(), completions.end()};
 }
 
-void writeScene(const QTemporaryDir &folder)
+void createSampleFiles(const QTemporaryDir &folder)
 {
     QDir(folder.path()).mkdir(u"folder"_s);
     for (const QString &name : {u"orders.dasplan"_s, u"other.txt"_s}) {
         QFile file(folder.filePath(name));
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write(runCliCommand({u"sample"_s}).out);
-        // No shell may run what stands in a plan.
+        // No shell may execute the content of a plan.
         file.write("\"id\": \"receiver$(touch folder/owned)\"\n");
     }
 }
 
 } // namespace
 
-/// What the shells offer for the verbs.
+/// Tests the completions of bash, fish and zsh for the commands of das-setup.
 class TestCompletion : public QObject {
     Q_OBJECT
 
 private slots:
-    void shell_offers_every_verb_and_option_data();
-    void shell_offers_every_verb_and_option();
+    void shell_offers_every_command_and_option_data();
+    void shell_offers_every_command_and_option();
     void bash_completes_option_values_data();
     void bash_completes_option_values();
     void fish_completes_option_values();
-    void zsh_offers_values();
+    void zsh_completes_option_values();
 };
 
-void TestCompletion::shell_offers_every_verb_and_option_data()
+void TestCompletion::shell_offers_every_command_and_option_data()
 {
     QTest::addColumn<QString>("shell");
     for (const char *shell : {"bash", "fish", "zsh"})
         QTest::newRow(shell) << QString::fromLatin1(shell);
 }
 
-void TestCompletion::shell_offers_every_verb_and_option()
+void TestCompletion::shell_offers_every_command_and_option()
 {
     QFETCH(const QString, shell);
     auto *complete = bashCompletions;
@@ -69,10 +69,10 @@ void TestCompletion::shell_offers_every_verb_and_option()
         DAS_NEEDS_PROGRAM("zsh");
         complete = zshCompletions;
     }
-    QCOMPARE(setOf(complete({kProgram, {}}, {})), verbNames());
-    QCOMPARE(setOf(complete({kProgram, u"--"_s}, {})), (QSet{u"--help"_s, u"--version"_s}));
+    QCOMPARE(toSet(complete({kProgram, {}}, {})), commandNames());
+    QCOMPARE(toSet(complete({kProgram, u"--"_s}, {})), (QSet{u"--help"_s, u"--version"_s}));
     for (const Command &command : visibleCommands())
-        QCOMPARE(setOf(complete({kProgram, command.name, u"--"_s}, {})),
+        QCOMPARE(toSet(complete({kProgram, command.name, u"--"_s}, {})),
                  acceptedLongOptions(command) + QSet{u"--help"_s});
 }
 
@@ -110,7 +110,7 @@ void TestCompletion::bash_completes_option_values()
 {
     QFETCH(const QStringList, line);
     const QTemporaryDir folder;
-    writeScene(folder);
+    createSampleFiles(folder);
     QTEST(bashCompletions(QStringList{kProgram} + line, folder.path()), "offers");
     QVERIFY(!QFile::exists(folder.filePath(u"folder/owned"_s)));
 }
@@ -119,35 +119,35 @@ void TestCompletion::fish_completes_option_values()
 {
     DAS_NEEDS_PROGRAM("fish");
     const QTemporaryDir folder;
-    writeScene(folder);
-    const auto offered = [&](const QString &line) {
+    createSampleFiles(folder);
+    const auto completionsFor = [&](const QString &line) {
         return fishCompletions({kProgram, line}, folder.path());
     };
-    QCOMPARE(offered(u"check "_s).first(), u"orders.dasplan"_s);
-    QCOMPARE(offered(u"bundle orders.dasplan --out "_s), QStringList{u"folder/"_s});
-    QCOMPARE(offered(u"diff orders.dasplan --node re"_s),
+    QCOMPARE(completionsFor(u"check "_s).first(), u"orders.dasplan"_s);
+    QCOMPARE(completionsFor(u"bundle orders.dasplan --out "_s), QStringList{u"folder/"_s});
+    QCOMPARE(completionsFor(u"diff orders.dasplan --node re"_s),
              (QStringList{u"receiver1"_s, u"receiver2"_s}));
-    QCOMPARE(offered(u"status orders.dasplan --logs dashboard=ot"_s),
+    QCOMPARE(completionsFor(u"status orders.dasplan --logs dashboard=ot"_s),
              QStringList{u"dashboard=other.txt"_s});
-    QCOMPARE(offered(u"test orders.dasplan --only mysql,s"_s), QStringList{u"mysql,svn"_s});
-    QCOMPARE(offered(u"sample --product wso2das-3.1"_s), QStringList{u"wso2das-3.1.0"_s});
+    QCOMPARE(completionsFor(u"test orders.dasplan --only mysql,s"_s), QStringList{u"mysql,svn"_s});
+    QCOMPARE(completionsFor(u"sample --product wso2das-3.1"_s), QStringList{u"wso2das-3.1.0"_s});
 }
 
-void TestCompletion::zsh_offers_values()
+void TestCompletion::zsh_completes_option_values()
 {
     DAS_NEEDS_PROGRAM("zsh");
     const QTemporaryDir folder;
-    writeScene(folder);
-    const auto offered = [&](const QString &line) {
+    createSampleFiles(folder);
+    const auto completionsFor = [&](const QString &line) {
         return zshCompletions({kProgram, line}, folder.path());
     };
-    QCOMPARE(offered(u"check o"_s), QStringList{u"orders.dasplan"_s});
-    QCOMPARE(offered(u"bundle orders.dasplan --out "_s), QStringList{u"folder"_s});
-    QCOMPARE(offered(u"diff orders.dasplan --node re"_s),
+    QCOMPARE(completionsFor(u"check o"_s), QStringList{u"orders.dasplan"_s});
+    QCOMPARE(completionsFor(u"bundle orders.dasplan --out "_s), QStringList{u"folder"_s});
+    QCOMPARE(completionsFor(u"diff orders.dasplan --node re"_s),
              (QStringList{u"receiver1"_s, u"receiver2"_s}));
-    QCOMPARE(offered(u"status orders.dasplan --logs dash"_s), QStringList{u"dashboard"_s});
-    QCOMPARE(offered(u"test orders.dasplan --only hbase,s"_s), QStringList{u"svn"_s});
-    QCOMPARE(offered(u"sample --product=wso2das-3.1"_s), QStringList{u"wso2das-3.1.0"_s});
+    QCOMPARE(completionsFor(u"status orders.dasplan --logs dash"_s), QStringList{u"dashboard"_s});
+    QCOMPARE(completionsFor(u"test orders.dasplan --only hbase,s"_s), QStringList{u"svn"_s});
+    QCOMPARE(completionsFor(u"sample --product=wso2das-3.1"_s), QStringList{u"wso2das-3.1.0"_s});
     QVERIFY(!QFile::exists(folder.filePath(u"folder/owned"_s)));
 }
 

@@ -20,7 +20,8 @@ using test::CliRun;
 using test::runCliCommand;
 using test::StandInPack;
 
-/// Each product in each of its patterns, from the sample plan to configured homes.
+/// Tests every product in each of its deployment patterns, from the sample plan to configured
+/// installation folders.
 class TestEveryProduct : public QObject {
     Q_OBJECT
 
@@ -65,10 +66,10 @@ private slots:
 
         const CliRun check = runCliCommand({u"check"_s, file});
         QVERIFY2(check.exitCode == ExitDone, check.out.constData());
-        const CliRun before = runCliCommand({u"diff"_s, file});
-        QCOMPARE(before.exitCode, int(ExitIssuesFound));
+        const CliRun diffBefore = runCliCommand({u"diff"_s, file});
+        QCOMPARE(diffBefore.exitCode, int(ExitIssuesFound));
         for (const NodePlan &node : plan->nodes)
-            QVERIFY(before.out.contains("+++ b/" + node.id.toUtf8() + '/'));
+            QVERIFY(diffBefore.out.contains("+++ b/" + node.id.toUtf8() + '/'));
         const CliRun bundle = runCliCommand({u"bundle"_s, file, u"--out"_s, path(u"out"_s)});
         QVERIFY2(bundle.exitCode == ExitDone, bundle.err.constData());
         for (const NodePlan &node : plan->nodes) {
@@ -76,9 +77,9 @@ private slots:
                                         u"-d"_s, node.home};
             QCOMPARE(QProcess::execute(u"unzip"_s, arguments), 0);
         }
-        const CliRun after = runCliCommand({u"diff"_s, file});
-        QCOMPARE(after.out, QByteArray());
-        QCOMPARE(after.exitCode, int(ExitDone));
+        const CliRun diffAfter = runCliCommand({u"diff"_s, file});
+        QCOMPARE(diffAfter.out, QByteArray());
+        QCOMPARE(diffAfter.exitCode, int(ExitDone));
     }
 
     void sample_uses_the_first_pattern_of_the_product()
@@ -127,10 +128,10 @@ private slots:
         plan.source = folder.filePath(u"pack"_s);
         const QString file = folder.filePath(u"cluster.dasplan"_s);
         QVERIFY_OK(writeFile(file, planToJson(plan), kPublicFileMode));
-        for (const QStringList &verb :
+        for (const QStringList &commandLine :
              {QStringList{u"diff"_s, file},
               QStringList{u"bundle"_s, file, u"--out"_s, folder.filePath(u"out"_s)}}) {
-            const CliRun run = runCliCommand(verb);
+            const CliRun run = runCliCommand(commandLine);
             QCOMPARE(run.exitCode, int(ExitUsage));
             QVERIFY2(run.err.contains(reason), run.err.constData());
             QVERIFY2(run.err.contains("WSO2 EI Analytics 6.3.0"), run.err.constData());

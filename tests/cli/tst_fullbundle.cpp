@@ -27,7 +27,7 @@ using test::CliRun;
 using test::runCliCommand;
 using test::StandInPack;
 
-/// `das-setup bundle --full`.
+/// Tests `das-setup bundle --full`, which puts the complete product pack into each node bundle.
 class TestFullBundle : public QObject {
     Q_OBJECT
 
@@ -49,8 +49,8 @@ private slots:
     void packs_and_the_cluster_folder_are_written()
     {
         QVERIFY(test::makePackZip(path(u"pack.zip"_s), {u"--odd"_s}));
-        const CliRun run = runCliCommand(
-            {u"bundle"_s, planOf(u"pack.zip"_s), u"--out"_s, path(u"out"_s), u"--full"_s});
+        const CliRun run = runCliCommand({u"bundle"_s, savePlanWithSource(u"pack.zip"_s),
+                                          u"--out"_s, path(u"out"_s), u"--full"_s});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QVERIFY(run.out.contains("/out/node1.zip\n"));
         QVERIFY(run.out.contains("/out/cluster/RUNBOOK.md\n"));
@@ -70,7 +70,7 @@ private slots:
         QFETCH(QString, product);
         ClusterPlan plan = samplePlan(profileById(product)->patterns.first(), product);
         QVERIFY_OK(StandInPack(product).writeTo(path(product)));
-        QVERIFY(runIn(m_folder->path(), u"zip"_s, {u"-qry"_s, u"pack.zip"_s, product}));
+        QVERIFY(runInFolder(m_folder->path(), u"zip"_s, {u"-qry"_s, u"pack.zip"_s, product}));
         plan.source = u"pack.zip"_s;
         for (NodePlan &node : plan.nodes)
             node.home = path(u"homes'/"_s + node.id);
@@ -86,21 +86,22 @@ private slots:
                                      product + u"/das-setup/README.md"_s});
             QVERIFY(unzip.waitForFinished());
             const QString readme = QString::fromUtf8(unzip.readAllStandardOutput());
-            const QString lines =
+            const QString unpackCommands =
                 readme.section(u"```sh\n"_s, 1, 1).section(u"sh das-setup/node.sh"_s, 0, 0);
-            QVERIFY(runIn(path(u"out"_s), u"sh"_s, {u"-ec"_s, lines}));
+            QVERIFY(runInFolder(path(u"out"_s), u"sh"_s, {u"-ec"_s, unpackCommands}));
         }
-        const CliRun after = runCliCommand({u"diff"_s, file});
-        QCOMPARE(after.out, QByteArray());
-        QCOMPARE(after.exitCode, int(ExitDone));
+        const CliRun diffAfter = runCliCommand({u"diff"_s, file});
+        QCOMPARE(diffAfter.out, QByteArray());
+        QCOMPARE(diffAfter.exitCode, int(ExitDone));
     }
 
     void interrupted_program_leaves_nothing()
     {
         QVERIFY(test::makePackZip(path(u"pack.zip"_s), {u"--megabytes"_s, u"300"_s}));
         QProcess program;
-        program.start(QStringLiteral(DAS_SETUP_PROGRAM), {u"bundle"_s, planOf(u"pack.zip"_s),
-                                                          u"--out"_s, path(u"out"_s), u"--full"_s});
+        program.start(QStringLiteral(DAS_SETUP_PROGRAM),
+                      {u"bundle"_s, savePlanWithSource(u"pack.zip"_s), u"--out"_s, path(u"out"_s),
+                       u"--full"_s});
         const auto isWriting = [this] {
             return QDirIterator(path(u"out"_s), {u"*.zip"_s}, QDir::Files | QDir::Hidden,
                                 QDirIterator::Subdirectories)
@@ -119,9 +120,10 @@ private slots:
     void folder_as_source_is_a_usage_error()
     {
         QVERIFY(QDir(m_folder->path()).mkdir(u"pack"_s));
-        qunsetenv("DAS_SETUP_MYSQL_PASSWORD"); // no password is asked for in vain
+        // The source must be refused before a password is requested.
+        qunsetenv("DAS_SETUP_MYSQL_PASSWORD");
         const CliRun run = runCliCommand(
-            {u"bundle"_s, planOf(u"pack"_s), u"--out"_s, path(u"out"_s), u"--full"_s});
+            {u"bundle"_s, savePlanWithSource(u"pack"_s), u"--out"_s, path(u"out"_s), u"--full"_s});
         QCOMPARE(run.exitCode, int(ExitUsage));
         QVERIFY2(run.err.contains("pack: is a folder, but whole packs need a zip"),
                  run.err.constData());
@@ -131,8 +133,8 @@ private slots:
     void error_names_the_unreadable_zip()
     {
         QVERIFY_OK(writeFile(path(u"pack.zip"_s), "PK", kPublicFileMode));
-        const CliRun run = runCliCommand(
-            {u"bundle"_s, planOf(u"pack.zip"_s), u"--out"_s, path(u"out"_s), u"--full"_s});
+        const CliRun run = runCliCommand({u"bundle"_s, savePlanWithSource(u"pack.zip"_s),
+                                          u"--out"_s, path(u"out"_s), u"--full"_s});
         QCOMPARE(run.exitCode, int(ExitFailure));
         QVERIFY2(run.err.contains("pack.zip: cannot be opened as a zip"), run.err.constData());
         QVERIFY(!QFileInfo::exists(path(u"out"_s)));
@@ -142,14 +144,16 @@ private slots:
     {
         QVERIFY(test::makePackZip(path(u"pack.zip"_s), {u"--megabytes"_s, u"300"_s}));
         QProcess program;
-        program.start(QStringLiteral(DAS_SETUP_PROGRAM), {u"bundle"_s, planOf(u"pack.zip"_s),
-                                                          u"--out"_s, path(u"out"_s), u"--full"_s});
+        program.start(QStringLiteral(DAS_SETUP_PROGRAM),
+                      {u"bundle"_s, savePlanWithSource(u"pack.zip"_s), u"--out"_s, path(u"out"_s),
+                       u"--full"_s});
         QVERIFY(program.waitForFinished(120'000));
         QVERIFY2(program.exitCode() == 0, program.readAllStandardError().constData());
-        rusage children{}; // the largest of them
-        QCOMPARE(::getrusage(RUSAGE_CHILDREN, &children), 0);
+        rusage childUsage{}; // ru_maxrss is the peak memory of the largest child process, in KiB.
+        QCOMPARE(::getrusage(RUSAGE_CHILDREN, &childUsage), 0);
 #if !DAS_HAS_SANITIZER
-        QVERIFY2(children.ru_maxrss < 64L * 1024, qPrintable(u"%1 KiB"_s.arg(children.ru_maxrss)));
+        QVERIFY2(childUsage.ru_maxrss < 64L * 1024,
+                 qPrintable(u"%1 KiB"_s.arg(childUsage.ru_maxrss)));
 #endif
         QVERIFY(QFileInfo(path(u"out/node2.zip"_s)).size() > 300'000'000);
     }
@@ -160,7 +164,8 @@ private:
         return m_folder->filePath(name);
     }
 
-    static bool runIn(const QString &folder, const QString &program, const QStringList &arguments)
+    static bool runInFolder(const QString &folder, const QString &program,
+                            const QStringList &arguments)
     {
         QProcess process;
         process.setWorkingDirectory(folder);
@@ -169,8 +174,9 @@ private:
         return process.waitForFinished() && process.exitCode() == 0;
     }
 
-    /// A plan of two nodes that starts from this pack.
-    QString planOf(const QString &source) const
+    /// Saves a plan with two nodes and the product pack `source`. Returns its path, or an empty
+    /// string on failure.
+    QString savePlanWithSource(const QString &source) const
     {
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.0.0"_s);
         plan.source = source;

@@ -29,33 +29,34 @@ using test::runCliCommand;
 
 namespace {
 
-/// By name, such as "sample/minimum-ha/node1/das-setup/README.md".
+/// File contents by output name, such as "sample/minimum-ha/node1/das-setup/README.md".
 using Outputs = QMap<QString, QByteArray>;
 
-const QString kRecord = u"DAS_SETUP_RECORD"_s;
+const QString kRecordVariable = u"DAS_SETUP_RECORD"_s;
 
-QString goldens()
+QString goldensFolder()
 {
     return test::testSourcesFolder() + u"/goldens/"_s;
 }
 
 bool isRecording()
 {
-    return qEnvironmentVariableIsSet(kRecord.toLatin1().constData());
+    return qEnvironmentVariableIsSet(kRecordVariable.toLatin1().constData());
 }
 
 void addFolder(Outputs &outputs, const QString &name, const QString &folder)
 {
     const test::FolderSnapshot tree = test::snapshotTree(folder);
     for (auto file = tree.cbegin(); file != tree.cend(); ++file) {
-        const bool isRecord = file.key().endsWith(u".das-setup-files"_s); // hashes of the others
-        if (!isRecord && QFileInfo(folder + u'/' + file.key()).isFile())
+        // The file .das-setup-files contains only the hashes of the other files.
+        const bool isHashList = file.key().endsWith(u".das-setup-files"_s);
+        if (!isHashList && QFileInfo(folder + u'/' + file.key()).isFile())
             outputs.insert(name + file.key(), file->content);
     }
 }
 
-/// The files in the zips of a folder, by "ZIP/PATH".
-Result<Outputs> unpackedZips(const QString &folder)
+/// Returns the files of all zips in `folder`, by "ZIP/PATH". Fails if a zip cannot be unpacked.
+Result<Outputs> readFilesInZips(const QString &folder)
 {
     Outputs files;
     for (const QFileInfo &zip : QDir(folder).entryInfoList({u"*.zip"_s}, QDir::Files)) {
@@ -67,40 +68,41 @@ Result<Outputs> unpackedZips(const QString &folder)
     return files;
 }
 
-/// The diff of each node by itself.
+/// Splits `diff` by node, and adds each part to `outputs` as "NODE/changes.diff".
 void addDiffs(Outputs &outputs, const QByteArray &diff)
 {
-    for (qsizetype at = 0; at < diff.size();) {
-        const qsizetype next = diff.indexOf("\n--- ", at);
-        const qsizetype end = next < 0 ? diff.size() : next + 1;
-        const QByteArray file = diff.sliced(at, end - at);
-        const qsizetype node = file.indexOf("\n+++ b/") + 7;
-        outputs[QString::fromUtf8(file.sliced(node, file.indexOf('/', node) - node)) +
-                u"/changes.diff"_s] += file;
-        at = end;
+    for (qsizetype start = 0; start < diff.size();) {
+        const qsizetype nextHeader = diff.indexOf("\n--- ", start);
+        const qsizetype end = nextHeader < 0 ? diff.size() : nextHeader + 1;
+        const QByteArray fileDiff = diff.sliced(start, end - start);
+        const qsizetype nodeNameStart = fileDiff.indexOf("\n+++ b/") + 7;
+        outputs[QString::fromUtf8(fileDiff.sliced(
+                    nodeNameStart, fileDiff.indexOf('/', nodeNameStart) - nodeNameStart)) +
+                u"/changes.diff"_s] += fileDiff;
+        start = end;
     }
 }
 
-/// What stands in the sources as it is, or was written by `bundle` or `diff` too, is not recorded
-/// twice.
-void removeKnown(Outputs &outputs)
+/// Removes the files of the Ansible export that are unchanged copies from resources/ansible/, or
+/// that equal an output of `bundle` or `diff`, so that nothing is recorded twice.
+void removeDuplicateOutputs(Outputs &outputs)
 {
-    const QString sources = test::projectRootFolder() + u"/resources/ansible/"_s;
-    const Outputs all = outputs;
+    const QString ansibleSourceFolder = test::projectRootFolder() + u"/resources/ansible/"_s;
+    const Outputs allOutputs = outputs;
     outputs.removeIf([&](const Outputs::iterator &output) {
         if (!output.key().startsWith("rollout/"_L1))
             return false;
         const QString name = output.key().mid(8);
         const QString diff = QFileInfo(name).completeBaseName() + u"/changes.diff"_s;
-        return output.value() == all.value(name) ||
-               (name.endsWith(".diff"_L1) && output.value() == all.value(diff)) ||
-               readFile(sources + name) == output.value();
+        return output.value() == allOutputs.value(name) ||
+               (name.endsWith(".diff"_L1) && output.value() == allOutputs.value(diff)) ||
+               readFile(ansibleSourceFolder + name) == output.value();
     });
 }
 
-/// What every verb that writes or prints something makes of the sample plan, over the pack at
-/// `source`. Fails with what a verb said.
-Result<Outputs> outputsOf(const QString &product, Pattern pattern, const QString &source)
+/// Runs check, diff, bundle, ansible and diagram on the sample plan with the product pack `source`,
+/// and returns their outputs. Fails with the error message of a failed command.
+Result<Outputs> generateOutputs(const QString &product, Pattern pattern, const QString &source)
 {
     const QTemporaryDir folder;
     const auto path = [&folder](const QString &name) { return folder.filePath(name); };
@@ -109,61 +111,63 @@ Result<Outputs> outputsOf(const QString &product, Pattern pattern, const QString
     outputs.insert(u"plan.json"_s, planToJson(plan));
     plan.source = source;
     const QString file = path(u"cluster.dasplan"_s);
-    if (Result<> written = writeFile(file, planToJson(plan), kPublicFileMode); !written)
-        return tl::unexpected(written.error());
-    const QList<QStringList> calls{{u"check"_s, file, u"--json"_s},
-                                   {u"diff"_s, file},
-                                   {u"bundle"_s, file, u"--out"_s, path(u"bundles"_s)},
-                                   {u"ansible"_s, file, u"--out"_s, path(u"rollout"_s)},
-                                   {u"diagram"_s, file, u"--out"_s, path(u"diagram.svg"_s)}};
-    for (const QStringList &call : calls) {
-        const CliRun run = runCliCommand(call);
+    if (Result<> writeResult = writeFile(file, planToJson(plan), kPublicFileMode); !writeResult)
+        return tl::unexpected(writeResult.error());
+    const QList<QStringList> commandLines{{u"check"_s, file, u"--json"_s},
+                                          {u"diff"_s, file},
+                                          {u"bundle"_s, file, u"--out"_s, path(u"bundles"_s)},
+                                          {u"ansible"_s, file, u"--out"_s, path(u"rollout"_s)},
+                                          {u"diagram"_s, file, u"--out"_s, path(u"diagram.svg"_s)}};
+    for (const QStringList &commandLine : commandLines) {
+        const CliRun run = runCliCommand(commandLine);
         if (run.exitCode > ExitIssuesFound)
-            return fail(call.first() + u": "_s + QString::fromUtf8(run.err));
-        if (call.first() == "check"_L1)
+            return fail(commandLine.first() + u": "_s + QString::fromUtf8(run.err));
+        if (commandLine.first() == "check"_L1)
             outputs.insert(u"check.json"_s, run.out);
-        else if (call.first() == "diff"_L1)
+        else if (commandLine.first() == "diff"_L1)
             addDiffs(outputs, run.out);
     }
     addFolder(outputs, {}, path(u"bundles"_s));
     addFolder(outputs, u"rollout/"_s, path(u"rollout"_s));
-    removeKnown(outputs);
+    removeDuplicateOutputs(outputs);
     outputs.removeIf([](const Outputs::iterator &it) { return it.key().endsWith(".zip"_L1); });
-    const Result<Outputs> bundles = unpackedZips(path(u"bundles"_s));
-    const Result<Outputs> unfilled = unpackedZips(path(u"rollout/bundles"_s));
-    if (!bundles || !unfilled)
-        return bundles ? unfilled : bundles;
+    const Result<Outputs> bundles = readFilesInZips(path(u"bundles"_s));
+    const Result<Outputs> placeholderBundles = readFilesInZips(path(u"rollout/bundles"_s));
+    if (!bundles || !placeholderBundles)
+        return bundles ? placeholderBundles : bundles;
     outputs.insert(*bundles);
-    // The same files with placeholders in place of passwords: one sum is enough for each host.
-    for (auto entry = unfilled->cbegin(); entry != unfilled->cend(); ++entry)
+    // The bundles of the Ansible export differ only by placeholders for passwords, so one checksum
+    // for each node is enough.
+    for (auto entry = placeholderBundles->cbegin(); entry != placeholderBundles->cend(); ++entry)
         outputs[u"rollout/bundles/"_s + entry.key().section(u'/', 0, 0) + u"/all"_s] +=
             entry.key().toUtf8() + '\0' + entry.value();
     outputs.insert(u"diagram.svg"_s, readFile(path(u"diagram.svg"_s)).value_or(QByteArray()));
     return outputs;
 }
 
-/// What people read is recorded as text where it comes from our own sample pack; the rest, and all
-/// of other packs, as SHA-256. A changed file of the pack stands in changes.diff.
-bool isText(const QString &name)
+/// Returns true if the output `name` is recorded as text instead of as a SHA-256 checksum. This
+/// applies only to the human-readable outputs for the sample pack. Changed files of the pack appear
+/// in changes.diff.
+bool isRecordedAsText(const QString &name)
 {
-    static const QRegularExpression text(
+    static const QRegularExpression textNamePattern(
         u"^sample/[^/]+/(plan.json|check.json|cluster/.*|[^/]+/(changes.diff|das-setup/README.md)|"
         "rollout/(?!bundles/|cluster/).*)$"_s);
-    return text.match(name).hasMatch();
+    return textNamePattern.match(name).hasMatch();
 }
 
-QByteArray sumOf(const QByteArray &bytes)
+QByteArray sha256Hex(const QByteArray &bytes)
 {
     return QCryptographicHash::hash(bytes, QCryptographicHash::Sha256).toHex();
 }
 
-/// The recorded outputs whose names begin with `prefix`: texts, and the sums of the others. Those
-/// of one name stand in one file, so that changes of different outputs do not meet.
-Outputs recorded(const QString &prefix)
+/// Returns the recorded texts and checksums whose names begin with `prefix`. Checksums are stored
+/// in one file per output file name, so that changes to different outputs cause no merge conflicts.
+Outputs readGoldens(const QString &prefix)
 {
     Outputs outputs;
-    addFolder(outputs, {}, goldens() + u"texts"_s);
-    for (const QFileInfo &file : QDir(goldens() + u"sums"_s).entryInfoList(QDir::Files)) {
+    addFolder(outputs, {}, goldensFolder() + u"texts"_s);
+    for (const QFileInfo &file : QDir(goldensFolder() + u"sums"_s).entryInfoList(QDir::Files)) {
         for (const QByteArray &line :
              readFile(file.filePath()).value_or(QByteArray()).split('\n')) {
             if (!line.isEmpty())
@@ -174,47 +178,48 @@ Outputs recorded(const QString &prefix)
     return outputs;
 }
 
-/// Writes `outputs` in place of what was recorded under the prefix.
-Result<> record(const QString &prefix, const Outputs &outputs)
+/// Replaces the golden files below `prefix` with `outputs`. Fails if a file cannot be written.
+Result<> recordGoldens(const QString &prefix, const Outputs &outputs)
 {
-    QDir(goldens() + u"texts/"_s + prefix).removeRecursively();
-    Outputs all = recorded({});
-    all.removeIf([&](const Outputs::iterator &it) { return it.key().startsWith(prefix); });
-    all.insert(outputs);
-    QMap<QString, QByteArray> sums; // by the names of their files
-    for (auto output = all.cbegin(); output != all.cend(); ++output) {
-        if (!isText(output.key())) {
-            sums[output.key().section(u'/', -1)] +=
+    QDir(goldensFolder() + u"texts/"_s + prefix).removeRecursively();
+    Outputs allOutputs = readGoldens({});
+    allOutputs.removeIf([&](const Outputs::iterator &it) { return it.key().startsWith(prefix); });
+    allOutputs.insert(outputs);
+    QMap<QString, QByteArray> checksumFiles; // The content of each checksum file, by file name.
+    for (auto output = allOutputs.cbegin(); output != allOutputs.cend(); ++output) {
+        if (!isRecordedAsText(output.key())) {
+            checksumFiles[output.key().section(u'/', -1)] +=
                 output.value() + "  " + output.key().toUtf8() + '\n';
             continue;
         }
-        const QString path = goldens() + u"texts/"_s + output.key();
+        const QString path = goldensFolder() + u"texts/"_s + output.key();
         QDir().mkpath(QFileInfo(path).path());
-        if (Result<> written = writeFile(path, output.value(), kPublicFileMode); !written)
-            return written;
+        if (Result<> writeResult = writeFile(path, output.value(), kPublicFileMode); !writeResult)
+            return writeResult;
     }
-    QDir(goldens() + u"sums"_s).removeRecursively();
-    QDir().mkpath(goldens() + u"sums"_s);
-    for (auto file = sums.cbegin(); file != sums.cend(); ++file) {
-        if (Result<> written =
-                writeFile(goldens() + u"sums/"_s + file.key(), file.value(), kPublicFileMode);
-            !written)
-            return written;
+    QDir(goldensFolder() + u"sums"_s).removeRecursively();
+    QDir().mkpath(goldensFolder() + u"sums"_s);
+    for (auto file = checksumFiles.cbegin(); file != checksumFiles.cend(); ++file) {
+        if (Result<> writeResult =
+                writeFile(goldensFolder() + u"sums/"_s + file.key(), file.value(), kPublicFileMode);
+            !writeResult)
+            return writeResult;
     }
     return {};
 }
 
-/// The names of what is another, or in one of both only.
-QStringList differences(const Outputs &outputs, const Outputs &recorded)
+/// Returns the names of the outputs that are changed, new or missing compared with the golden
+/// files.
+QStringList differingOutputNames(const Outputs &outputs, const Outputs &goldenOutputs)
 {
     QStringList names;
     for (auto output = outputs.cbegin(); output != outputs.cend(); ++output) {
-        if (!recorded.contains(output.key()))
+        if (!goldenOutputs.contains(output.key()))
             names.append(output.key() + u" (new)"_s);
-        else if (recorded[output.key()] != output.value())
+        else if (goldenOutputs[output.key()] != output.value())
             names.append(output.key());
     }
-    for (auto output = recorded.cbegin(); output != recorded.cend(); ++output) {
+    for (auto output = goldenOutputs.cbegin(); output != goldenOutputs.cend(); ++output) {
         if (!outputs.contains(output.key()))
             names.append(output.key() + u" (gone)"_s);
     }
@@ -223,7 +228,8 @@ QStringList differences(const Outputs &outputs, const Outputs &recorded)
 
 } // namespace
 
-/// Outputs change on purpose only: every one of every sample plan is as tests/goldens has it.
+/// Compares every output of every sample plan with the golden files in tests/goldens, so that no
+/// output changes by accident.
 class TestGoldens : public QObject {
     Q_OBJECT
 
@@ -232,7 +238,8 @@ private slots:
     {
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "db-secret");
         qputenv("DAS_SETUP_SVN_PASSWORD", "svn-secret");
-        qputenv("HOME", "/nowhere"); // jars that lie there would be offered
+        // Jars in the real home folder would be suggested in the outputs.
+        qputenv("HOME", "/nowhere");
     }
 
     void outputs_match_the_golden_files_data()
@@ -266,26 +273,28 @@ private slots:
             source = writeSamplePack(folder.path()).value();
         else
             QVERIFY_OK(test::StandInPack(product).writeTo(source));
-        const Result<Outputs> made = outputsOf(product, pattern, source);
-        QVERIFY_OK(made);
+        const Result<Outputs> generatedOutputs = generateOutputs(product, pattern, source);
+        QVERIFY_OK(generatedOutputs);
         const QString prefix = pack + u'/' + patternName(pattern) + u'/';
         Outputs outputs;
-        for (auto output = made->cbegin(); output != made->cend(); ++output) {
+        for (auto output = generatedOutputs->cbegin(); output != generatedOutputs->cend();
+             ++output) {
             const QString name = prefix + output.key();
-            outputs.insert(name, isText(name) ? output.value() : sumOf(output.value()));
+            outputs.insert(name,
+                           isRecordedAsText(name) ? output.value() : sha256Hex(output.value()));
         }
         if (isRecording())
-            QVERIFY_OK(record(prefix, outputs));
-        const QStringList differing = differences(outputs, recorded(prefix));
+            QVERIFY_OK(recordGoldens(prefix, outputs));
+        const QStringList differingNames = differingOutputNames(outputs, readGoldens(prefix));
         QVERIFY2(
-            differing.isEmpty(),
+            differingNames.isEmpty(),
             qPrintable(u"these outputs are not as recorded:\n  %1\nIf that is meant, record them "
                        "with\n  %2=1 ctest --test-dir build/dev -R '^tst_goldens$'\nand look at "
                        "`git diff tests/goldens` before you commit it"_s.arg(
-                           differing.join(u"\n  "_s), kRecord)));
+                           differingNames.join(u"\n  "_s), kRecordVariable)));
     }
 
-    void skips_if_the_stock_trees_are_missing() { DAS_NEEDS_STOCK(); }
+    void skips_if_the_real_product_packs_are_missing() { DAS_NEEDS_STOCK(); }
 };
 
 } // namespace das

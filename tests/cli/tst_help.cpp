@@ -14,8 +14,9 @@ namespace {
 
 const QString kProgram = u"das-setup"_s;
 
-/// Translates every text of the command line into itself, marked.
-class Marker : public QTranslator {
+/// Translates each text of the command line to itself in angle brackets, which shows whether it is
+/// translatable.
+class MarkingTranslator : public QTranslator {
 public:
     QString translate(const char *context, const char *text, const char * /*what*/,
                       int /*n*/) const override
@@ -25,7 +26,7 @@ public:
     bool isEmpty() const override { return false; }
 };
 
-QByteArray fileText(const QString &path)
+QByteArray readProjectFile(const QString &path)
 {
     QFile file(projectRootFolder() + u'/' + path);
     if (!file.open(QIODevice::ReadOnly))
@@ -33,86 +34,89 @@ QByteArray fileText(const QString &path)
     return file.readAll();
 }
 
-/// The calls of the program that stand at the start of a line, without what a shell does with them.
-QStringList callsIn(const QString &text)
+/// Returns the das-setup commands that begin a line of `text`, without comments, redirections and
+/// pipes.
+QStringList findCommandLines(const QString &text)
 {
-    static const QRegularExpression call(u"^ *(das-setup [a-z][^#>&|\n]*)"_s,
-                                         QRegularExpression::MultilineOption);
-    QStringList calls;
-    for (const QRegularExpressionMatch &match : call.globalMatch(text))
-        calls.append(match.captured(1).trimmed());
-    return calls;
+    static const QRegularExpression commandLinePattern(u"^ *(das-setup [a-z][^#>&|\n]*)"_s,
+                                                       QRegularExpression::MultilineOption);
+    QStringList commandLines;
+    for (const QRegularExpressionMatch &match : commandLinePattern.globalMatch(text))
+        commandLines.append(match.captured(1).trimmed());
+    return commandLines;
 }
 
-/// What is wrong with a call; empty: nothing.
-QString faultOf(const QString &call)
+/// Returns the reason why `commandLine` is invalid, or an empty string if it is valid.
+QString commandLineError(const QString &commandLine)
 {
-    const QList<Command> known = commands();
-    const auto command = std::ranges::find(known, call.section(u' ', 1, 1), &Command::name);
-    if (command == known.end())
+    const QList<Command> allCommands = commands();
+    const auto command =
+        std::ranges::find(allCommands, commandLine.section(u' ', 1, 1), &Command::name);
+    if (command == allCommands.end())
         return u"no such verb"_s;
-    const QSet<QString> given = longOptionsIn(call);
-    if (!acceptedLongOptions(*command).contains(given))
+    const QSet<QString> givenOptions = longOptionsIn(commandLine);
+    if (!acceptedLongOptions(*command).contains(givenOptions))
         return u"no such option"_s;
-    const QStringList words = call.split(u' ').mid(2);
+    const QStringList words = commandLine.split(u' ').mid(2);
     for (const CommandOption &option : command->options) {
         const bool isRequired =
             option.kind == OptionKind::Required || option.kind == OptionKind::PositionalList;
-        const bool isThere = option.isPositional()
-                                 ? !words.isEmpty() && !words.first().startsWith(u"--"_s)
-                                 : given.contains(option.name);
-        if (isRequired && !isThere)
+        const bool isPresent = option.isPositional()
+                                   ? !words.isEmpty() && !words.first().startsWith(u"--"_s)
+                                   : givenOptions.contains(option.name);
+        if (isRequired && !isPresent)
             return option.name + u" is missing"_s;
     }
     return {};
 }
 
-QString block(const QStringList &lines)
+QString shellCodeBlock(const QStringList &lines)
 {
     return u"\n```sh\n"_s + lines.join(u'\n') + u"\n```\n"_s;
 }
 
-/// resources/guide/verbs.md, as the help of the program has it.
-QString verbsPage()
+/// Generates the content of resources/guide/verbs.md from the help texts of the commands.
+QString generateCommandsPage()
 {
-    QString list;
-    QString verbs;
+    QString overviewRows;
+    QString sections;
     for (const Command &command : visibleCommands()) {
         const QString text = command.description + u". "_s + command.longDescription;
-        list += u"| [`%1`](#%1) | %2 |\n"_s.arg(command.name, command.description);
-        verbs += u"\n## "_s + command.name + u"\n\n"_s + text.trimmed() + u'\n' +
-                 block({subcommandSynopsis(command)}) +
-                 u"\n| option | meaning |\n| --- | --- |\n"_s;
+        overviewRows += u"| [`%1`](#%1) | %2 |\n"_s.arg(command.name, command.description);
+        sections += u"\n## "_s + command.name + u"\n\n"_s + text.trimmed() + u'\n' +
+                    shellCodeBlock({subcommandSynopsis(command)}) +
+                    u"\n| option | meaning |\n| --- | --- |\n"_s;
         for (const CommandOption &option : command.options)
-            verbs += u"| `%1` | %2%3 |\n"_s.arg(
+            sections += u"| `%1` | %2%3 |\n"_s.arg(
                 (option.name + u' ' + option.value).trimmed(), option.help,
                 option.defaultValue.isEmpty() ? QString()
                                               : u"; by default "_s + option.defaultValue);
-        verbs += u"\nFor example:\n"_s + block(command.examples);
+        sections += u"\nFor example:\n"_s + shellCodeBlock(command.examples);
     }
-    return u"# The commands of das-setup\n\n| command | does |\n| --- | --- |\n"_s + list + verbs;
+    return u"# The commands of das-setup\n\n| command | does |\n| --- | --- |\n"_s + overviewRows +
+           sections;
 }
 
 } // namespace
 
-/// What the program, its man page and the guide say of the verbs.
+/// Checks that --help, the man page and the guide describe every command consistently.
 class TestHelp : public QObject {
     Q_OBJECT
 
 private slots:
-    void every_verb_has_help();
+    void every_command_has_help();
     void every_help_text_is_translatable();
-    void main_help_lists_verbs_variables_and_exit_codes();
+    void main_help_lists_commands_variables_and_exit_codes();
     void help_is_printed_without_arguments_and_for_the_word_help();
     void hidden_command_works_but_is_not_listed();
     void usage_error_is_explained_data();
     void usage_error_is_explained();
-    void man_page_lists_every_verb();
-    void guide_lists_every_verb();
+    void man_page_lists_every_command();
+    void guide_lists_every_command();
     void every_example_is_a_valid_command();
 };
 
-void TestHelp::every_verb_has_help()
+void TestHelp::every_command_has_help()
 {
     for (const Command &command : commands()) {
         const CliRun run = runCliCommand({command.name, u"--help"_s});
@@ -137,8 +141,8 @@ void TestHelp::every_verb_has_help()
 
 void TestHelp::every_help_text_is_translatable()
 {
-    Marker marker;
-    QCoreApplication::installTranslator(&marker);
+    MarkingTranslator translator;
+    QCoreApplication::installTranslator(&translator);
     for (const Command &command : commands()) {
         QVERIFY(command.description.startsWith(u'<'));
         QVERIFY(command.longDescription.isEmpty() || command.longDescription.startsWith(u'<'));
@@ -147,19 +151,20 @@ void TestHelp::every_help_text_is_translatable()
     }
     QVERIFY(runCliCommand({u"--help"_s}).out.startsWith("<Usage: "));
     QVERIFY(runCliCommand({u"nonsense"_s}).err.startsWith("<unknown command"));
-    QCoreApplication::removeTranslator(&marker);
+    QCoreApplication::removeTranslator(&translator);
 }
 
-void TestHelp::main_help_lists_verbs_variables_and_exit_codes()
+void TestHelp::main_help_lists_commands_variables_and_exit_codes()
 {
     const CliRun run = runCliCommand({u"--help"_s});
     QCOMPARE(run.exitCode, 0);
     const QString help = QString::fromUtf8(run.out);
     for (const Command &command : visibleCommands())
         QVERIFY(help.simplified().contains(command.name + u' ' + command.description));
-    for (const char *word : {"DAS_SETUP_MYSQL_PASSWORD", "DAS_SETUP_SVN_PASSWORD", "--secrets",
-                             "--version", "man das-setup", "  0  ", "  1  ", "  2  ", "  3  "})
-        QVERIFY2(run.out.contains(word), word);
+    for (const char *expectedText :
+         {"DAS_SETUP_MYSQL_PASSWORD", "DAS_SETUP_SVN_PASSWORD", "--secrets", "--version",
+          "man das-setup", "  0  ", "  1  ", "  2  ", "  3  "})
+        QVERIFY2(run.out.contains(expectedText), expectedText);
 }
 
 void TestHelp::help_is_printed_without_arguments_and_for_the_word_help()
@@ -223,10 +228,10 @@ void TestHelp::usage_error_is_explained()
     QTEST(run.err, "message");
 }
 
-void TestHelp::man_page_lists_every_verb()
+void TestHelp::man_page_lists_every_command()
 {
     const QString page = manPageSource(kProgram);
-    QSet<QString> all{u"--help"_s, u"--version"_s};
+    QSet<QString> allOptions{u"--help"_s, u"--version"_s};
     for (const Command &command : visibleCommands()) {
         const QString section = manSection(page, u".SS "_s + command.name + u'\n');
         QVERIFY2(section.contains(subcommandSynopsis(command)), qPrintable(command.name));
@@ -234,40 +239,42 @@ void TestHelp::man_page_lists_every_verb()
             QVERIFY2(section.contains(u"\n.TP\n"_s + option.name), qPrintable(option.name));
         for (const QString &example : command.examples)
             QVERIFY2(section.contains(example), qPrintable(example));
-        all += acceptedLongOptions(command);
+        allOptions += acceptedLongOptions(command);
     }
-    QCOMPARE(longOptionsIn(page), all); // The template must not name an option that is gone.
+    QCOMPARE(longOptionsIn(page),
+             allOptions); // The man page template must not mention a removed option.
     QVERIFY(manSection(page, u".SH ENVIRONMENT"_s).contains(u"DAS_SETUP_SVN_PASSWORD"_s));
     QVERIFY(manSection(page, u".SH EXIT STATUS"_s).contains(u"\n.TP\n3\n"_s));
     QVERIFY(!page.contains(QRegularExpression(u"\n@[A-Z_]+@"_s)));
 }
 
-void TestHelp::guide_lists_every_verb()
+void TestHelp::guide_lists_every_command()
 {
     const QString path = u"resources/guide/verbs.md"_s;
     if (qEnvironmentVariableIsSet("DAS_SETUP_RECORD")) {
         QFile file(projectRootFolder() + u'/' + path);
         QVERIFY(file.open(QIODevice::WriteOnly));
-        file.write(verbsPage().toUtf8());
+        file.write(generateCommandsPage().toUtf8());
     }
-    QVERIFY2(QString::fromUtf8(fileText(path)) == verbsPage(),
+    QVERIFY2(QString::fromUtf8(readProjectFile(path)) == generateCommandsPage(),
              "write it anew: DAS_SETUP_RECORD=1 ctest -R tst_help");
 }
 
 void TestHelp::every_example_is_a_valid_command()
 {
-    QCOMPARE(faultOf(u"das-setup nonsense"_s), u"no such verb"_s);
-    QCOMPARE(faultOf(u"das-setup check a --frob"_s), u"no such option"_s);
-    QCOMPARE(faultOf(u"das-setup bundle --out b"_s), u"PLAN is missing"_s);
+    QCOMPARE(commandLineError(u"das-setup nonsense"_s), u"no such verb"_s);
+    QCOMPARE(commandLineError(u"das-setup check a --frob"_s), u"no such option"_s);
+    QCOMPARE(commandLineError(u"das-setup bundle --out b"_s), u"PLAN is missing"_s);
     QString text = QString::fromUtf8(runCliCommand({u"--help"_s}).out) + manPageSource(kProgram) +
-                   QString::fromUtf8(fileText(u"README.md"_s));
+                   QString::fromUtf8(readProjectFile(u"README.md"_s));
     for (const QString &page :
          QDir(projectRootFolder() + u"/resources/guide"_s).entryList({u"*.md"_s}, QDir::Files))
-        text += QString::fromUtf8(fileText(u"resources/guide/"_s + page));
-    const QStringList calls = callsIn(text);
-    QVERIFY(calls.size() > 40);
-    for (const QString &call : calls)
-        QVERIFY2(faultOf(call).isEmpty(), qPrintable(call + u": "_s + faultOf(call)));
+        text += QString::fromUtf8(readProjectFile(u"resources/guide/"_s + page));
+    const QStringList commandLines = findCommandLines(text);
+    QVERIFY(commandLines.size() > 40);
+    for (const QString &commandLine : commandLines)
+        QVERIFY2(commandLineError(commandLine).isEmpty(),
+                 qPrintable(commandLine + u": "_s + commandLineError(commandLine)));
 }
 
 QTEST_GUILESS_MAIN(TestHelp)

@@ -27,53 +27,58 @@ namespace {
 
 const QString kCarbonXml = u"repository/conf/carbon.xml"_s;
 
-/// A file that somebody made to do harm, at a place of their choice.
+/// A kind of malicious or broken file, with a function that creates it at a given path.
 struct HostileFile {
     const char *name;
-    void (*make)(const QString &path);
+    void (*create)(const QString &path);
 };
 
-void put(const QString &path, const QByteArray &bytes)
+void writeFileOrAbort(const QString &path, const QByteArray &bytes)
 {
     if (!writeFile(path, bytes, kPrivateFileMode))
         qFatal("cannot write %s", qPrintable(path));
 }
 
-void putSparse(const QString &path, qint64 size)
+void writeSparseFile(const QString &path, qint64 size)
 {
-    put(path, "<a b='");
+    writeFileOrAbort(path, "<a b='");
     if (!QFile::resize(path, size))
         qFatal("cannot resize %s", qPrintable(path));
 }
 
-const HostileFile kFiles[] = {
-    {"empty", [](const QString &path) { put(path, {}); }},
+const HostileFile kHostileFiles[] = {
+    {"empty", [](const QString &path) { writeFileOrAbort(path, {}); }},
     {"binary",
      [](const QString &path) {
-         put(path, QByteArray("\x7f"
-                              "ELF\0\1\2\3",
-                              8)
-                       .repeated(1000));
+         writeFileOrAbort(path, QByteArray("\x7f"
+                                           "ELF\0\1\2\3",
+                                           8)
+                                    .repeated(1000));
      }},
-    {"100 MB", [](const QString &path) { putSparse(path, 100'000'000); }},
-    {"60 MB", [](const QString &path) { putSparse(path, 60'000'000); }},
-    {"8 GB", [](const QString &path) { putSparse(path, 8'000'000'000); }},
-    {"levels", [](const QString &path) { put(path, QByteArray("<a>").repeated(1'000'000)); }},
-    {"levels of lists", [](const QString &path) { put(path, QByteArray(1'000'000, '[')); }},
+    {"100 MB", [](const QString &path) { writeSparseFile(path, 100'000'000); }},
+    {"60 MB", [](const QString &path) { writeSparseFile(path, 60'000'000); }},
+    {"8 GB", [](const QString &path) { writeSparseFile(path, 8'000'000'000); }},
+    {"levels",
+     [](const QString &path) { writeFileOrAbort(path, QByteArray("<a>").repeated(1'000'000)); }},
+    {"levels of lists",
+     [](const QString &path) { writeFileOrAbort(path, QByteArray(1'000'000, '[')); }},
     {"laughs",
      [](const QString &path) {
-         put(path, "<!DOCTYPE a [<!ENTITY e '" + QByteArray(4000, 'x') + "'><!ATTLIST a b CDATA '" +
-                       QByteArray("&e;").repeated(200'000) + "'>]><a/>");
+         writeFileOrAbort(path, "<!DOCTYPE a [<!ENTITY e '" + QByteArray(4000, 'x') +
+                                    "'><!ATTLIST a b CDATA '" +
+                                    QByteArray("&e;").repeated(200'000) + "'>]><a/>");
      }},
-    {"UTF-16", [](const QString &path) { put(path, QByteArray("\xff\xfe{\0<\0", 6)); }},
+    {"UTF-16",
+     [](const QString &path) { writeFileOrAbort(path, QByteArray("\xff\xfe{\0<\0", 6)); }},
     {"folder", [](const QString &path) { QDir().mkpath(path); }},
     {"symbolic link to outside", [](const QString &path) { QFile::link(u"/etc/passwd"_s, path); }},
     {"link to a device", [](const QString &path) { QFile::link(u"/dev/zero"_s, path); }},
     {"link to itself", [](const QString &path) { QFile::link(path, path); }},
 };
 
-/// Runs lines of Python that write the zip `z`, which has the files of the home already.
-void makeZip(const QString &path, const QString &home, const QString &lines)
+/// Creates a zip at `path` with all files of `home` except carbon.xml. The Python code in `lines`
+/// adds further entries to the open zip `z`.
+void createZip(const QString &path, const QString &home, const QString &lines)
 {
     QString indented = lines;
     indented.replace(u'\n', u"\n    "_s);
@@ -98,8 +103,9 @@ void makeZip(const QString &path, const QString &home, const QString &lines)
     QVERIFY2(python.exitCode() == 0, python.readAllStandardError().constData());
 }
 
-/// Every name below a folder, with length and time.
-QStringList listingOf(const QString &folder)
+/// Returns a sorted list of all entries below `folder`, with the size and modification time of each
+/// file.
+QStringList listFolder(const QString &folder)
 {
     QStringList listing;
     QDirIterator iterator(folder,
@@ -115,7 +121,7 @@ QStringList listingOf(const QString &folder)
     return listing;
 }
 
-long peakMemory()
+long peakMemoryKib()
 {
     rusage usage{};
     ::getrusage(RUSAGE_SELF, &usage);
@@ -124,8 +130,8 @@ long peakMemory()
 
 } // namespace
 
-/// Whatever is put in the way of the verbs: a clear error with the file's name, nothing written,
-/// little memory, and no waiting.
+/// Verifies that the commands handle hostile input safely: they name the file in a clear error,
+/// write nothing, use little memory, and do not hang.
 class TestHostileInput : public QObject {
     Q_OBJECT
 
@@ -137,7 +143,7 @@ private slots:
         m_plan.source = m_plan.nodes.last().home;
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "db-secret");
         qputenv("DAS_SETUP_SVN_PASSWORD", "svn-secret");
-        m_memory = peakMemory();
+        m_initialPeakMemoryKib = peakMemoryKib();
     }
 
     void cleanup()
@@ -145,20 +151,20 @@ private slots:
         qunsetenv("DAS_SETUP_MYSQL_PASSWORD");
         qunsetenv("DAS_SETUP_SVN_PASSWORD");
 #if !DAS_HAS_SANITIZER
-        QCOMPARE_LT(peakMemory() - m_memory, 256L * 1024);
+        QCOMPARE_LT(peakMemoryKib() - m_initialPeakMemoryKib, 256L * 1024);
 #endif
     }
 
-    void invalid_plan_file_fails_every_verb_data()
+    void invalid_plan_file_fails_every_command_data()
     {
-        addFiles();
+        addHostileFileRows();
     }
-    void invalid_plan_file_fails_every_verb()
+    void invalid_plan_file_fails_every_command()
     {
         const QString plan = path(u"x.dasplan"_s);
-        make(plan);
-        for (const QStringList &verb : verbs(plan)) {
-            const CliRun run = runCliCommand(verb);
+        createHostileFile(plan);
+        for (const QStringList &commandLine : offlineCommandLines(plan)) {
+            const CliRun run = runCliCommand(commandLine);
             QCOMPARE(run.exitCode, int(ExitUsage));
             QCOMPARE(run.out, QByteArray());
             QCOMPARE(run.err.count('\n'), 1);
@@ -170,47 +176,48 @@ private slots:
 
     void invalid_secrets_file_is_a_usage_error_data()
     {
-        addFiles();
+        addHostileFileRows();
     }
     void invalid_secrets_file_is_a_usage_error()
     {
         const QString secrets = path(u"secrets"_s);
-        make(secrets);
+        createHostileFile(secrets);
         const CliRun run = runCliCommand(
-            {u"bundle"_s, savedPlan(), u"--out"_s, path(u"out"_s), u"--secrets"_s, secrets});
+            {u"bundle"_s, savePlan(), u"--out"_s, path(u"out"_s), u"--secrets"_s, secrets});
         QCOMPARE(run.exitCode, int(ExitUsage));
         QVERIFY2(run.err.startsWith(secrets.toUtf8() + ':'), run.err.constData());
         QVERIFY2(run.err.size() < 400, run.err.constData());
         QVERIFY(!QFileInfo::exists(path(u"out"_s)));
     }
 
-    /// In the source and in a home at once.
-    void invalid_configuration_file_fails_every_verb_that_reads_it_data()
+    /// The invalid file is in a folder that is both the product pack and a node's installation
+    /// folder.
+    void invalid_configuration_file_fails_every_command_that_reads_it_data()
     {
-        addFiles();
+        addHostileFileRows();
     }
-    void invalid_configuration_file_fails_every_verb_that_reads_it()
+    void invalid_configuration_file_fails_every_command_that_reads_it()
     {
         const QString file = m_plan.source + u'/' + kCarbonXml;
         QVERIFY(QFile::remove(file));
-        make(file);
-        const QStringList before = listingOf(path(u"homes"_s));
-        for (const QStringList &verb :
-             verbs(savedPlan()) + QList<QStringList>{{u"import"_s, m_plan.source}}) {
-            const CliRun run = runCliCommand(verb);
-            // What does not read it goes on; a check tells of it in an issue, where it does.
-            const bool reads =
+        createHostileFile(file);
+        const QStringList listingBefore = listFolder(path(u"homes"_s));
+        for (const QStringList &commandLine :
+             offlineCommandLines(savePlan()) + QList<QStringList>{{u"import"_s, m_plan.source}}) {
+            const CliRun run = runCliCommand(commandLine);
+            // Commands that do not need carbon.xml may succeed or report it as an issue.
+            const bool readsCarbonXml =
                 !QStringList{u"check"_s, u"diagram"_s, u"report"_s, u"databases"_s, u"verify"_s}
-                     .contains(verb.first());
-            QVERIFY2(!reads || run.exitCode == ExitFailure || run.exitCode == ExitUsage,
-                     qPrintable(verb.join(u' ') + u": "_s + QString::fromUtf8(run.err)));
-            QVERIFY2(!reads || run.err.contains("carbon.xml"), run.err.constData());
+                     .contains(commandLine.first());
+            QVERIFY2(!readsCarbonXml || run.exitCode == ExitFailure || run.exitCode == ExitUsage,
+                     qPrintable(commandLine.join(u' ') + u": "_s + QString::fromUtf8(run.err)));
+            QVERIFY2(!readsCarbonXml || run.err.contains("carbon.xml"), run.err.constData());
             QVERIFY2(run.err.size() < 20'000, run.err.constData());
             QVERIFY2(!run.out.contains("root:x:0") && !run.err.contains("root:x:0"),
                      "a file outside of the pack was read");
-            QVERIFY(!reads || !QFileInfo::exists(path(u"out"_s)));
+            QVERIFY(!readsCarbonXml || !QFileInfo::exists(path(u"out"_s)));
         }
-        QCOMPARE(listingOf(path(u"homes"_s)), before);
+        QCOMPARE(listFolder(path(u"homes"_s)), listingBefore);
     }
 
     void pipe_in_a_pack_does_not_block()
@@ -218,10 +225,10 @@ private slots:
         const QString file = m_plan.source + u'/' + kCarbonXml;
         QVERIFY(QFile::remove(file));
         QCOMPARE(::mkfifo(qPrintable(file), 0600), 0);
-        for (const QStringList &verb : verbs(savedPlan()))
-            QVERIFY2(runCliCommand(verb).exitCode >= 0, "it returns");
+        for (const QStringList &commandLine : offlineCommandLines(savePlan()))
+            QVERIFY2(runCliCommand(commandLine).exitCode >= 0, "it returns");
         m_plan.source = file;
-        const CliRun run = runCliCommand({u"bundle"_s, savedPlan(), u"--out"_s, path(u"out"_s)});
+        const CliRun run = runCliCommand({u"bundle"_s, savePlan(), u"--out"_s, path(u"out"_s)});
         QCOMPARE(run.exitCode, int(ExitFailure));
         QVERIFY2(run.err.contains("is a pipe or a device"), run.err.constData());
     }
@@ -262,13 +269,13 @@ private slots:
     {
         QFETCH(QString, lines);
         QFETCH(QByteArray, reason);
-        makeZip(path(u"pack.zip"_s), m_plan.source, lines);
+        createZip(path(u"pack.zip"_s), m_plan.source, lines);
         m_plan.source = u"pack.zip"_s;
-        for (const QString &full : {u"--full"_s, QString()}) {
-            QStringList call{u"bundle"_s, savedPlan(), u"--out"_s, path(u"out"_s)};
-            if (!full.isEmpty())
-                call.append(full);
-            const CliRun run = runCliCommand(call);
+        for (const QString &fullOption : {u"--full"_s, QString()}) {
+            QStringList arguments{u"bundle"_s, savePlan(), u"--out"_s, path(u"out"_s)};
+            if (!fullOption.isEmpty())
+                arguments.append(fullOption);
+            const CliRun run = runCliCommand(arguments);
             QCOMPARE(run.exitCode, int(ExitFailure));
             QVERIFY2(run.err.contains(reason), run.err.constData());
             QVERIFY(!QFileInfo::exists(path(u"out"_s)));
@@ -276,15 +283,16 @@ private slots:
         }
     }
 
-    /// What a bundle does not read is copied as it is, however long it would unpack to.
+    /// A zip entry that the bundle does not need to read is copied without being unpacked, whatever
+    /// its unpacked size.
     void unread_zip_bomb_is_copied_without_unpacking()
     {
-        makeZip(path(u"pack.zip"_s), m_plan.source,
-                u"z.write(sys.argv[2] + '/' + carbon, 'pack/' + carbon)\n"
-                "z.writestr(entry('bomb'), bytes(500 << 20))"_s);
+        createZip(path(u"pack.zip"_s), m_plan.source,
+                  u"z.write(sys.argv[2] + '/' + carbon, 'pack/' + carbon)\n"
+                  "z.writestr(entry('bomb'), bytes(500 << 20))"_s);
         m_plan.source = u"pack.zip"_s;
         const CliRun run =
-            runCliCommand({u"bundle"_s, savedPlan(), u"--out"_s, path(u"out"_s), u"--full"_s});
+            runCliCommand({u"bundle"_s, savePlan(), u"--out"_s, path(u"out"_s), u"--full"_s});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QVERIFY(QFileInfo(path(u"out/receiver1.zip"_s)).size() < 2'000'000);
     }
@@ -304,29 +312,30 @@ private slots:
         QFETCH(QString, log);
         QFETCH(bool, isRead);
         QCOMPARE(::mkfifo(qPrintable(path(u"pipe"_s)), 0600), 0);
-        putSparse(path(u"long"_s), 100'000'000);
-        put(path(u"binary"_s), QByteArray("TID: [\xff\0\x1b]\r{ERROR} - \n", 20).repeated(100'000));
+        writeSparseFile(path(u"long"_s), 100'000'000);
+        writeFileOrAbort(path(u"binary"_s),
+                         QByteArray("TID: [\xff\0\x1b]\r{ERROR} - \n", 20).repeated(100'000));
         const QString file = QDir(m_folder->path()).absoluteFilePath(log);
         const NodePlan node = m_plan.nodes.first();
         const CliRun run =
-            runCliCommand({u"verify"_s, savedPlan(), u"--logs"_s, node.id + u'=' + file});
+            runCliCommand({u"verify"_s, savePlan(), u"--logs"_s, node.id + u'=' + file});
         QVERIFY(run.exitCode == ExitFailure || isRead);
         QVERIFY2(run.err.contains(file.toUtf8()) || isRead, run.err.constData());
         QVERIFY2(run.err.size() < 20'000, run.err.constData());
     }
 
 private:
-    static void addFiles()
+    static void addHostileFileRows()
     {
         QTest::addColumn<int>("file");
-        for (int i = 0; i < int(std::size(kFiles)); ++i)
-            QTest::newRow(kFiles[i].name) << i;
+        for (int i = 0; i < int(std::size(kHostileFiles)); ++i)
+            QTest::newRow(kHostileFiles[i].name) << i;
     }
 
-    static void make(const QString &path)
+    static void createHostileFile(const QString &path)
     {
         QFETCH(const int, file);
-        kFiles[file].make(path);
+        kHostileFiles[file].create(path);
     }
 
     QString path(const QString &name) const
@@ -334,8 +343,8 @@ private:
         return m_folder->filePath(name);
     }
 
-    /// Every verb that takes a plan and connects to nothing.
-    QList<QStringList> verbs(const QString &plan) const
+    /// Returns a command line for every command that takes a plan and makes no network connection.
+    QList<QStringList> offlineCommandLines(const QString &plan) const
     {
         const QString out = path(u"out"_s);
         return {{u"bundle"_s, plan, u"--out"_s, out},
@@ -349,16 +358,16 @@ private:
                 {u"report"_s, plan, u"--out"_s, out + u".html"_s}};
     }
 
-    QString savedPlan() const
+    QString savePlan() const
     {
         const QString file = test::samplePlanPath(m_folder->path());
-        put(file, planToJson(m_plan));
+        writeFileOrAbort(file, planToJson(m_plan));
         return file;
     }
 
     std::unique_ptr<QTemporaryDir> m_folder;
     ClusterPlan m_plan;
-    long m_memory = 0;
+    long m_initialPeakMemoryKib = 0;
 };
 
 } // namespace das

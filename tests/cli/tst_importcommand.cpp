@@ -26,9 +26,9 @@ using test::StandInPack;
 
 namespace {
 
-/// The plan without what its homes cannot tell (model/import/importhomes.h). Custom nodes carry no
-/// roles in their names.
-ClusterPlan tellable(ClusterPlan plan)
+/// Returns `plan` without the values that an import cannot read from installation folders (see
+/// model/import/importhomes.h). The names of custom nodes do not reveal their roles.
+ClusterPlan withoutUnimportableValues(ClusterPlan plan)
 {
     plan.source.clear();
     plan.hosts.clear();
@@ -39,7 +39,7 @@ ClusterPlan tellable(ClusterPlan plan)
     return plan;
 }
 
-QStringList homesOf(const ClusterPlan &plan)
+QStringList homePaths(const ClusterPlan &plan)
 {
     QStringList homes;
     for (const NodePlan &node : plan.nodes)
@@ -65,7 +65,7 @@ private slots:
         QTest::addColumn<Pattern>("pattern");
         QTest::addColumn<EventStoreKind>("store");
         QTest::addColumn<QString>("stock");
-        const QStringList trees = test::unpackedPackNames();
+        const QStringList realPackNames = test::unpackedPackNames();
         for (const ProductProfile &profile : builtInProfiles()) {
             for (const Pattern pattern : profile.patterns) {
                 const QString name = profile.id + u", "_s + patternName(pattern);
@@ -75,7 +75,7 @@ private slots:
                 if (plan.eventStore.kind == EventStoreKind::HBase)
                     QTest::newRow(qPrintable(name + u", MySQL"_s))
                         << profile.id << pattern << EventStoreKind::Database << QString();
-                if (trees.contains(profile.id))
+                if (realPackNames.contains(profile.id))
                     QTest::newRow(qPrintable(name + u", stock"_s))
                         << profile.id << pattern << plan.eventStore.kind
                         << QString(test::unpackedPacksFolder() + u'/' + profile.id);
@@ -111,25 +111,26 @@ private slots:
         }
         const QString file = folder.filePath(u"cluster.dasplan"_s);
         QVERIFY_OK(writeFile(file, planToJson(plan), kPublicFileMode));
-        const CliRun applied = runCliCommand({u"apply"_s, file});
-        QVERIFY2(applied.exitCode == ExitDone, applied.err.constData());
+        const CliRun applyRun = runCliCommand({u"apply"_s, file});
+        QVERIFY2(applyRun.exitCode == ExitDone, applyRun.err.constData());
 
-        const QString again = folder.filePath(u"imported.dasplan"_s);
-        const CliRun run = runCliCommand(QStringList{u"import"_s} + homesOf(plan) +
-                                         QStringList{u"--out"_s, again});
+        const QString importedPlanFile = folder.filePath(u"imported.dasplan"_s);
+        const CliRun run = runCliCommand(QStringList{u"import"_s} + homePaths(plan) +
+                                         QStringList{u"--out"_s, importedPlanFile});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QVERIFY(run.out.isEmpty());
-        const Result<QByteArray> bytes = readFile(again);
+        const Result<QByteArray> bytes = readFile(importedPlanFile);
         QVERIFY_OK(bytes);
-        const Result<ClusterPlan> imported = planFromJson(*bytes, again);
+        const Result<ClusterPlan> imported = planFromJson(*bytes, importedPlanFile);
         QVERIFY_OK(imported);
-        QCOMPARE(planToJson(tellable(*imported)), planToJson(tellable(plan)));
+        QCOMPARE(planToJson(withoutUnimportableValues(*imported)),
+                 planToJson(withoutUnimportableValues(plan)));
         for (const QByteArray &password : {"db-secret"_ba, "svn-secret"_ba}) {
             QVERIFY(!bytes->contains(password));
             QVERIFY(!run.err.contains(password));
         }
 
-        const CliRun diff = runCliCommand({u"diff"_s, again});
+        const CliRun diff = runCliCommand({u"diff"_s, importedPlanFile});
         QCOMPARE(diff.out, QByteArray());
         QVERIFY2(diff.exitCode == ExitDone, diff.err.constData());
     }
@@ -149,7 +150,7 @@ private slots:
                  run.err.constData());
     }
 
-    void parent_folder_stands_for_the_installation_folders_in_it()
+    void parent_folder_imports_the_installation_folders_in_it()
     {
         const QTemporaryDir folder;
         for (const QString &name : {u"one"_s, u"two"_s})
@@ -167,10 +168,10 @@ private slots:
         QCOMPARE(run.exitCode, int(ExitIssuesFound));
         const QJsonArray array = QJsonDocument::fromJson(run.out).array();
         QVERIFY(!array.isEmpty());
-        const QJsonObject first = array.first().toObject();
-        QCOMPARE(first.keys(), (QStringList{u"file"_s, u"fix"_s, u"line"_s, u"message"_s, u"rule"_s,
-                                            u"severity"_s, u"where"_s}));
-        QCOMPARE(first.value(u"severity"_s).toString(), u"error"_s);
+        const QJsonObject firstIssue = array.first().toObject();
+        QCOMPARE(firstIssue.keys(), (QStringList{u"file"_s, u"fix"_s, u"line"_s, u"message"_s,
+                                                 u"rule"_s, u"severity"_s, u"where"_s}));
+        QCOMPARE(firstIssue.value(u"severity"_s).toString(), u"error"_s);
         QVERIFY(run.err.isEmpty());
     }
 
@@ -183,14 +184,17 @@ private slots:
                              kPublicFileMode));
         QVERIFY_OK(writeFile(home + u"/bin/wso2carbon-version.txt"_s,
                              "WSO2 Carbon Framework v4.4.16\n", kPublicFileMode));
-        const CliRun asked = runCliCommand({u"import"_s, home});
-        QCOMPARE(asked.exitCode, int(ExitUsage));
-        QVERIFY2(asked.err.contains("--product wso2ei-6.1.0 | wso2ei-6.1.1"),
-                 asked.err.constData());
-        const CliRun told = runCliCommand({u"import"_s, home, u"--product"_s, u"wso2ei-6.1.0"_s});
-        QVERIFY2(told.out.contains("\"product\": \"wso2ei-6.1.0\""), told.err.constData());
-        const CliRun wrong = runCliCommand({u"import"_s, home, u"--product"_s, u"wso2das-3.1.0"_s});
-        QCOMPARE(wrong.exitCode, int(ExitUsage));
+        const CliRun runWithoutProduct = runCliCommand({u"import"_s, home});
+        QCOMPARE(runWithoutProduct.exitCode, int(ExitUsage));
+        QVERIFY2(runWithoutProduct.err.contains("--product wso2ei-6.1.0 | wso2ei-6.1.1"),
+                 runWithoutProduct.err.constData());
+        const CliRun runWithProduct =
+            runCliCommand({u"import"_s, home, u"--product"_s, u"wso2ei-6.1.0"_s});
+        QVERIFY2(runWithProduct.out.contains("\"product\": \"wso2ei-6.1.0\""),
+                 runWithProduct.err.constData());
+        const CliRun runWithWrongProduct =
+            runCliCommand({u"import"_s, home, u"--product"_s, u"wso2das-3.1.0"_s});
+        QCOMPARE(runWithWrongProduct.exitCode, int(ExitUsage));
     }
 
     void unusable_folders_are_refused_with_the_reason_data()

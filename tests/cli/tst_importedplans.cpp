@@ -17,7 +17,7 @@ const QString kMasterDatasources = u"datasources/master-datasources.xml"_s;
 
 } // namespace
 
-/// Tests what the user is told about a cluster that someone else has configured.
+/// Tests the issues that are reported for an imported cluster that was configured by hand.
 class TestImportedPlans : public QObject {
     Q_OBJECT
 
@@ -30,17 +30,18 @@ private slots:
         QTest::addColumn<QString>("pattern");
         QTest::addColumn<QString>("replacement");
         QTest::addColumn<bool>("changesFiles");
-        const auto row = [](const char *name, const QString &file, const QString &pattern,
-                            const QString &replacement, bool changesFiles = true) {
+        const auto addCase = [](const char *name, const QString &file, const QString &pattern,
+                                const QString &replacement, bool changesFiles = true) {
             QTest::newRow(name) << file << pattern << replacement << changesFiles;
         };
-        row("unused AutoCommit", u"carbon.xml"_s, u"<AutoCommit>false"_s, u"<AutoCommit>true"_s,
-            false);
-        row("no members", u"axis2/axis2.xml"_s, u"<member>.*?</member>"_s, {});
-        row("no mount", u"registry.xml"_s, u"<mount path=\"/_system/governance\".*?</mount>"_s, {});
-        row("no Spark master count", u"analytics/spark/spark-defaults.conf"_s,
-            u"\ncarbon.spark.master.count[^\n]*"_s, {});
-        row("space around a value", u"user-mgt.xml"_s, u"(name=\"dataSource\">)"_s, u"\\1 "_s);
+        addCase("unused AutoCommit", u"carbon.xml"_s, u"<AutoCommit>false"_s, u"<AutoCommit>true"_s,
+                false);
+        addCase("no members", u"axis2/axis2.xml"_s, u"<member>.*?</member>"_s, {});
+        addCase("no mount", u"registry.xml"_s, u"<mount path=\"/_system/governance\".*?</mount>"_s,
+                {});
+        addCase("no Spark master count", u"analytics/spark/spark-defaults.conf"_s,
+                u"\ncarbon.spark.master.count[^\n]*"_s, {});
+        addCase("space around a value", u"user-mgt.xml"_s, u"(name=\"dataSource\">)"_s, u"\\1 "_s);
     }
 
     void import_names_each_file_that_diff_changes()
@@ -81,7 +82,7 @@ private slots:
                  import.out.constData());
     }
 
-    void unused_user_database_is_named_and_taken()
+    void unused_user_database_is_reported_and_imported()
     {
         LocalPair pair;
         pair.configureByHand();
@@ -103,12 +104,12 @@ private slots:
         pair.import();
         pair.plan.source = pair.path(u"pack"_s);
         pair.plan.pattern = Pattern::Custom;
-        NodePlan added = pair.plan.nodes.first();
-        added.id = added.database = added.hostName = added.managementHostName = u"node3"_s;
-        added.ip = u"192.0.2.99"_s;
-        added.roles = Role::Indexer;
-        added.home = pair.unpack(added.id);
-        pair.plan.nodes.append(added);
+        NodePlan newNode = pair.plan.nodes.first();
+        newNode.id = newNode.database = newNode.hostName = newNode.managementHostName = u"node3"_s;
+        newNode.ip = u"192.0.2.99"_s;
+        newNode.roles = Role::Indexer;
+        newNode.home = pair.unpack(newNode.id);
+        pair.plan.nodes.append(newNode);
         QVERIFY(pair.run(u"check"_s).out.contains("node.like.missing  nodes/2/like"));
         for (const CliRun &run :
              {pair.deploy(), pair.run(u"bundle"_s, {u"--out"_s, pair.path(u"out"_s)})})
@@ -142,13 +143,15 @@ private slots:
         QFETCH(QString, driverClass);
         QFETCH(QString, title);
         LocalPair pair;
-        DatabaseConnection &connection = pair.plan.connection(); // Its type stays MySQL.
+        // The type of the connection remains MySQL.
+        DatabaseConnection &connection = pair.plan.connection();
         connection.url = u"jdbc:%1://192.0.2.53:1234/{database}"_s.arg(scheme);
         connection.driverClass = driverClass;
         QCOMPARE(driverTitle(pair.plan, connection), title);
         const QByteArray issues = pair.run(u"check"_s).out;
-        for (const char *wrong : {"mysql-connector", "of Connector/J", "com.mysql", "MySQL driver"})
-            QVERIFY2(!issues.contains(wrong), issues.constData());
+        for (const char *mysqlAdvice :
+             {"mysql-connector", "of Connector/J", "com.mysql", "MySQL driver"})
+            QVERIFY2(!issues.contains(mysqlAdvice), issues.constData());
     }
 };
 

@@ -36,7 +36,8 @@ const QString kTruststore = u"/repository/resources/security/client-truststore.j
 const QString kCarbonXml = u"/repository/conf/carbon.xml"_s;
 const QString kTomcatXml = u"/repository/conf/tomcat/catalina-server.xml"_s;
 const QString kReceiversXml = u"/repository/conf/data-bridge/data-bridge-config.xml"_s;
-const QByteArray kLocation = "${carbon.home}/repository/resources/security/wso2carbon.jks";
+const QByteArray kDefaultKeystoreLocation =
+    "${carbon.home}/repository/resources/security/wso2carbon.jks";
 const QByteArray kPassword = "Key-Secret-1";
 
 /// Creates the keystores that the tests share. stock.jks and trust.jks imitate those of a pack.
@@ -66,21 +67,21 @@ const QString kKeystoresScript =
     "-alias $alias; done\n"
     "echo text >text.jks\n"_s;
 
-void put(const QString &path, const QByteArray &bytes)
+void createFile(const QString &path, const QByteArray &bytes)
 {
     QDir().mkpath(QFileInfo(path).path());
     QVERIFY_OK(writeFile(path, bytes, kPublicFileMode));
 }
 
-QByteArray contentOf(const QString &path)
+QByteArray fileContent(const QString &path)
 {
     return readFile(path).value_or(QByteArray());
 }
 
-void replaceIn(const QString &path, const QByteArray &before, const QByteArray &after)
+void replaceInFile(const QString &path, const QByteArray &before, const QByteArray &after)
 {
-    QVERIFY2(contentOf(path).contains(before), before.constData());
-    put(path, contentOf(path).replace(before, after));
+    QVERIFY2(fileContent(path).contains(before), before.constData());
+    createFile(path, fileContent(path).replace(before, after));
 }
 
 CliRun runShell(const QString &folder, const QStringList &arguments)
@@ -106,8 +107,8 @@ bool isPrivate(const QString &path)
         QVERIFY2(outcome.exitCode == (code), (outcome.out + outcome.err).constData());             \
     } while (false)
 
-/// Tests `das-setup keys`, and what `check` and the deployments do with keystores. Java's keytool
-/// makes the keystores, and reads the results.
+/// Tests `das-setup keys`, and how `check` and the deployments handle keystores. Java's keytool
+/// creates the keystores and reads the results.
 class TestKeysCommand : public QObject {
     Q_OBJECT
 
@@ -118,10 +119,13 @@ class TestKeysCommand : public QObject {
     QString path(const QString &name) const { return m_folder->filePath(name); }
     QString planFile() const { return test::samplePlanPath(m_folder->path()); }
     QString home() const { return m_plan.nodes.first().home; }
-    QByteArray keystore(const QString &name) const { return contentOf(m_keystores.filePath(name)); }
-    void save() const { put(planFile(), planToJson(m_plan)); }
-    void reload() { m_plan = planFromJson(contentOf(planFile()), planFile()).value(); }
-    test::FolderSnapshot files() const { return test::snapshotTree(m_folder->path()); }
+    QByteArray sharedKeystore(const QString &name) const
+    {
+        return fileContent(m_keystores.filePath(name));
+    }
+    void savePlan() const { createFile(planFile(), planToJson(m_plan)); }
+    void reloadPlan() { m_plan = planFromJson(fileContent(planFile()), planFile()).value(); }
+    test::FolderSnapshot snapshotFolder() const { return test::snapshotTree(m_folder->path()); }
 
     CliRun run(const QString &command) const
     {
@@ -132,19 +136,19 @@ class TestKeysCommand : public QObject {
 
     void useKeystore(const QString &name)
     {
-        put(path(name), keystore(name));
+        createFile(path(name), sharedKeystore(name));
         m_plan.security.keystore = name;
-        save();
+        savePlan();
     }
 
     /// Returns a line "SEVERITY RULE MESSAGE" for each issue about keys that `check` reports.
     QString keyIssues() const
     {
-        static const QRegularExpression aboutKeys(u"key|pack.certificate"_s);
+        static const QRegularExpression keyRulePattern(u"key|pack.certificate"_s);
         QString lines;
         for (const auto &issue : QJsonDocument::fromJson(run(u"check --json"_s).out).array()) {
             const QJsonObject fields = issue.toObject();
-            if (fields[u"rule"_s].toString().contains(aboutKeys))
+            if (fields[u"rule"_s].toString().contains(keyRulePattern))
                 lines += u"%1 %2 %3\n"_s.arg(fields[u"severity"_s].toString(),
                                              fields[u"rule"_s].toString(),
                                              fields[u"message"_s].toString());
@@ -153,7 +157,7 @@ class TestKeysCommand : public QObject {
     }
 
     /// Returns what keytool prints about a keystore, or an empty array if it cannot open it.
-    QByteArray listing(const QString &file, const QByteArray &password) const
+    QByteArray describeKeystore(const QString &file, const QByteArray &password) const
     {
         const CliRun list = runShell(
             m_folder->path(),
@@ -165,13 +169,13 @@ class TestKeysCommand : public QObject {
     /// Makes the plan start from the current files of its nodes, as an imported plan does.
     void takeSnapshots()
     {
-        put(path(u"snapshot.sh"_s), snapshotScript(builtInProfiles(), {}));
-        reload();
+        createFile(path(u"snapshot.sh"_s), snapshotScript(builtInProfiles(), {}));
+        reloadPlan();
         for (NodePlan &node : m_plan.nodes) {
             node.snapshot = node.id + kSnapshotSuffix;
-            put(path(node.snapshot), runShell(path({}), {u"snapshot.sh"_s, node.home}).out);
+            createFile(path(node.snapshot), runShell(path({}), {u"snapshot.sh"_s, node.home}).out);
         }
-        save();
+        savePlan();
     }
 
     CliRun installBundle() const
@@ -186,19 +190,20 @@ class TestKeysCommand : public QObject {
 
     void verifyNodeUses(const QString &planKeystore) const
     {
-        const QByteArray expected = contentOf(path(planKeystore));
-        QCOMPARE(contentOf(home() + kKeystore), expected);
+        const QByteArray expected = fileContent(path(planKeystore));
+        QCOMPARE(fileContent(home() + kKeystore), expected);
         QVERIFY(isPrivate(home() + kKeystore));
-        QCOMPARE(contentOf(home() + kCarbonXml).count(kPassword), 2);
-        QVERIFY(contentOf(home() + kTomcatXml).contains("keystorePass=\"" + kPassword + '"'));
-        QVERIFY(contentOf(home() + kReceiversXml).contains('>' + kPassword + '<'));
+        QCOMPARE(fileContent(home() + kCarbonXml).count(kPassword), 2);
+        QVERIFY(fileContent(home() + kTomcatXml).contains("keystorePass=\"" + kPassword + '"'));
+        QVERIFY(fileContent(home() + kReceiversXml).contains('>' + kPassword + '<'));
         const KeystoreSurvey survey = surveyKeystore(expected, QString::fromUtf8(kPassword));
         QVERIFY(
-            contentOf(home() + kCarbonXml).contains("<KeyAlias>" + survey.alias.toUtf8() + '<'));
-        const QByteArray trusted = listing(home() + kTruststore, "wso2carbon");
-        QVERIFY2(trusted.contains("Alias name: partner") && !trusted.contains("O=WSO2"),
-                 trusted.constData());
-        QVERIFY(trusted.contains(
+            fileContent(home() + kCarbonXml).contains("<KeyAlias>" + survey.alias.toUtf8() + '<'));
+        const QByteArray truststoreListing = describeKeystore(home() + kTruststore, "wso2carbon");
+        QVERIFY2(truststoreListing.contains("Alias name: partner") &&
+                     !truststoreListing.contains("O=WSO2"),
+                 truststoreListing.constData());
+        QVERIFY(truststoreListing.contains(
             QCryptographicHash::hash(survey.certificate.value().der, QCryptographicHash::Sha256)
                 .toHex(':')
                 .toUpper()));
@@ -210,65 +215,68 @@ private slots:
         QVERIFY_EXIT(runShell(m_keystores.path(), {u"-ec"_s, kKeystoresScript}), 0);
     }
 
-    /// Creates a pair whose installation folders have the keystores and their settings.
+    /// Creates a two-node plan whose installation folders contain the default keystores and the
+    /// settings that refer to them.
     void init()
     {
         qputenv(kDatabasePasswordVariable, "database");
         qputenv(kAdminPasswordVariable, "administrator");
         qputenv(kKeystorePasswordVariable, kPassword);
         m_folder = std::make_unique<QTemporaryDir>();
-        const ClusterPlan seven = test::samplePlanWithHomes(m_folder->path());
-        m_plan = samplePlan(Pattern::MinimumHa, seven.product);
+        const ClusterPlan sevenNodePlan = test::samplePlanWithHomes(m_folder->path());
+        m_plan = samplePlan(Pattern::MinimumHa, sevenNodePlan.product);
         m_plan.deploymentSync = {};
         m_plan.deploymentSync.kind = SyncKind::None;
         m_plan.spark.symbolicLink = path(u"link"_s);
-        m_plan.source = seven.nodes[2].home;
+        m_plan.source = sevenNodePlan.nodes[2].home;
         for (qsizetype i = 0; i < 3; ++i) {
-            const QString &folder = seven.nodes[i].home;
+            const QString &folder = sevenNodePlan.nodes[i].home;
             if (i < 2)
                 m_plan.nodes[i].home = folder;
-            put(folder + kKeystore, keystore(u"stock.jks"_s));
-            put(folder + kTruststore, keystore(u"trust.jks"_s));
-            replaceIn(folder + kCarbonXml, "</Server>",
-                      "<Security><KeyStore><Location>" + kLocation +
-                          "</Location>\n<Password>wso2carbon</Password>\n<KeyAlias>wso2carbon"
-                          "</KeyAlias>\n<KeyPassword>wso2carbon</KeyPassword></KeyStore>\n"
-                          "<TrustStore><Password>wso2carbon</Password></TrustStore></Security>"
-                          "</Server>");
-            put(folder + kTomcatXml,
-                "<Server><Service><Connector port=\"9763\"/><Connector SSLEnabled=\"true\" "
-                "keystoreFile=\"" +
-                    kLocation + "\" keystorePass=\"wso2carbon\"/></Service></Server>");
-            put(folder + kReceiversXml, "<dataBridgeConfiguration><keyStoreLocation>" + kLocation +
-                                            "</keyStoreLocation><keyStorePassword>wso2carbon"
-                                            "</keyStorePassword></dataBridgeConfiguration>");
+            createFile(folder + kKeystore, sharedKeystore(u"stock.jks"_s));
+            createFile(folder + kTruststore, sharedKeystore(u"trust.jks"_s));
+            replaceInFile(folder + kCarbonXml, "</Server>",
+                          "<Security><KeyStore><Location>" + kDefaultKeystoreLocation +
+                              "</Location>\n<Password>wso2carbon</Password>\n<KeyAlias>wso2carbon"
+                              "</KeyAlias>\n<KeyPassword>wso2carbon</KeyPassword></KeyStore>\n"
+                              "<TrustStore><Password>wso2carbon</Password></TrustStore></Security>"
+                              "</Server>");
+            createFile(folder + kTomcatXml,
+                       "<Server><Service><Connector port=\"9763\"/><Connector SSLEnabled=\"true\" "
+                       "keystoreFile=\"" +
+                           kDefaultKeystoreLocation +
+                           "\" keystorePass=\"wso2carbon\"/></Service></Server>");
+            createFile(folder + kReceiversXml, "<dataBridgeConfiguration><keyStoreLocation>" +
+                                                   kDefaultKeystoreLocation +
+                                                   "</keyStoreLocation><keyStorePassword>wso2carbon"
+                                                   "</keyStorePassword></dataBridgeConfiguration>");
         }
-        save();
+        savePlan();
     }
 
     void new_keystore_has_all_names_and_a_saved_password()
     {
         qunsetenv(kKeystorePasswordVariable);
         m_plan.hosts.append({.name = u"no_name.example.com"_s, .address = m_plan.nodes[1].ip});
-        save();
-        const CliRun created = run(u"keys"_s);
-        QVERIFY_EXIT(created, ExitDone);
+        savePlan();
+        const CliRun keysRun = run(u"keys"_s);
+        QVERIFY_EXIT(keysRun, ExitDone);
         const QByteArray password =
             readSecretsBeside(planFile()).value().value(kKeystorePasswordName).toUtf8();
         QVERIFY(password.size() >= 20);
-        QVERIFY(!(created.out + created.err + contentOf(planFile())).contains(password));
-        QVERIFY(created.err.contains("cannot contain no_name.example.com"));
+        QVERIFY(!(keysRun.out + keysRun.err + fileContent(planFile())).contains(password));
+        QVERIFY(keysRun.err.contains("cannot contain no_name.example.com"));
         m_plan.security.keystore = u"cluster.jks"_s;
-        QCOMPARE(contentOf(planFile()), planToJson(m_plan));
+        QCOMPARE(fileContent(planFile()), planToJson(m_plan));
         QVERIFY(isPrivate(path(u"cluster.jks"_s)));
-        const QByteArray description = listing(u"cluster.jks"_s, password);
+        const QByteArray description = describeKeystore(u"cluster.jks"_s, password);
         for (const QByteArray &line :
              {"Keystore type: JKS"_ba, "contains 1 entry"_ba, "2048-bit RSA"_ba,
               "Alias name: wso2carbon"_ba, "DNSName: localhost"_ba, "DNSName: node2.example.com"_ba,
               QByteArray("IPAddress: " + m_plan.nodes[1].ip.toUtf8())})
             QVERIFY2(description.contains(line), (line + '\n' + description).constData());
         QCOMPARE(keyIssues(), u""_s);
-        const QString command = QString::fromUtf8(created.out).section(u'\n', -2);
+        const QString command = QString::fromUtf8(keysRun.out).section(u'\n', -2);
         QVERIFY_EXIT(
             runShell(path({}), {u"-c"_s, command.trimmed() + u" -noprompt -storepass secret"_s}),
             0);
@@ -276,12 +284,12 @@ private slots:
 
     void existing_key_is_never_replaced()
     {
-        put(path(u"cluster.jks"_s), "another file");
+        createFile(path(u"cluster.jks"_s), "another file");
         QVERIFY_EXIT(run(u"keys"_s), ExitDone);
-        QCOMPARE(contentOf(path(u"cluster.jks"_s)), "another file"_ba);
-        const QByteArray first = contentOf(path(u"cluster-2.jks"_s));
+        QCOMPARE(fileContent(path(u"cluster.jks"_s)), "another file"_ba);
+        const QByteArray firstKeystore = fileContent(path(u"cluster-2.jks"_s));
         QVERIFY_EXIT(run(u"keys"_s), ExitDone);
-        QCOMPARE(contentOf(path(u"cluster-2.jks"_s)), first);
+        QCOMPARE(fileContent(path(u"cluster-2.jks"_s)), firstKeystore);
         QVERIFY(QFile::remove(path(u"cluster-2.jks"_s)));
         QVERIFY(run(u"keys"_s).err.contains("Restore it"));
     }
@@ -292,20 +300,20 @@ private slots:
         QVERIFY_EXIT(run(u"deploy --local"_s), ExitDone);
         verifyNodeUses(u"cluster.jks"_s);
         const auto certificate = [this] {
-            return serverCertificate(contentOf(path(u"cluster.jks"_s)), kDefaultKeyAlias).value();
+            return serverCertificate(fileContent(path(u"cluster.jks"_s)), kDefaultKeyAlias).value();
         };
-        const ServerCertificate before = certificate();
-        reload();
+        const ServerCertificate oldCertificate = certificate();
+        reloadPlan();
         m_plan.nodes[0].hostName = u"new.example.com"_s;
-        save();
+        savePlan();
         QCOMPARE(keyIssues(),
                  u"warning keystore.names The certificate lacks these names: new.example.com\n"_s);
         QVERIFY(run(u"keys --renew"_s).err.contains("also accept this one"));
-        QVERIFY(listing(u"cluster.jks"_s, kPassword).contains("CA:true"));
-        QCOMPARE(certificate().publicKey, before.publicKey);
-        QCOMPARE(certificate().subject, before.subject);
-        QCOMPARE(certificate().names, before.names + QStringList{u"new.example.com"_s});
-        QCOMPARE(contentOf(path(u"cluster-certificate.pem"_s)), certificate().toPem());
+        QVERIFY(describeKeystore(u"cluster.jks"_s, kPassword).contains("CA:true"));
+        QCOMPARE(certificate().publicKey, oldCertificate.publicKey);
+        QCOMPARE(certificate().subject, oldCertificate.subject);
+        QCOMPARE(certificate().names, oldCertificate.names + QStringList{u"new.example.com"_s});
+        QCOMPARE(fileContent(path(u"cluster-certificate.pem"_s)), certificate().toPem());
         QVERIFY_EXIT(run(u"deploy --local"_s), ExitDone);
         verifyNodeUses(u"cluster.jks"_s);
         QVERIFY_EXIT(run(u"diff"_s), ExitDone);
@@ -342,29 +350,32 @@ private slots:
         useKeystore(name);
         qputenv(kKeystorePasswordVariable, password);
         const QTemporaryDir bundles;
-        const test::FolderSnapshot before = test::withoutModificationTimes(files());
-        const CliRun failed =
+        const test::FolderSnapshot snapshotBefore =
+            test::withoutModificationTimes(snapshotFolder());
+        const CliRun failedRun =
             run(command == "bundle"_L1 ? command + u" --out "_s + bundles.path() : command);
-        QVERIFY(failed.exitCode != ExitDone);
-        QVERIFY2(failed.err.contains(message) && failed.err.contains(name.toUtf8()),
-                 failed.err.constData());
-        QVERIFY(!failed.err.contains(password));
-        QCOMPARE(test::firstDifference(test::withoutModificationTimes(files()), before), u""_s);
+        QVERIFY(failedRun.exitCode != ExitDone);
+        QVERIFY2(failedRun.err.contains(message) && failedRun.err.contains(name.toUtf8()),
+                 failedRun.err.constData());
+        QVERIFY(!failedRun.err.contains(password));
+        QCOMPARE(
+            test::firstDifference(test::withoutModificationTimes(snapshotFolder()), snapshotBefore),
+            u""_s);
         QVERIFY(QDir(bundles.path()).isEmpty());
     }
 
     void without_keytool_nothing_is_written()
     {
         const QByteArray searchPath = qgetenv("PATH");
-        const auto restore = qScopeGuard([&searchPath] { qputenv("PATH", searchPath); });
+        const auto pathRestorer = qScopeGuard([&searchPath] { qputenv("PATH", searchPath); });
         qputenv("PATH", "/nonexistent");
         qunsetenv("JAVA_HOME");
         qunsetenv(kKeystorePasswordVariable);
-        const test::FolderSnapshot before = files();
-        const CliRun failed = run(u"keys"_s);
-        QVERIFY(failed.exitCode != ExitDone);
-        QVERIFY2(failed.err.contains("keytool is missing"), failed.err.constData());
-        QCOMPARE(test::firstDifference(files(), before), u""_s);
+        const test::FolderSnapshot snapshotBefore = snapshotFolder();
+        const CliRun failedRun = run(u"keys"_s);
+        QVERIFY(failedRun.exitCode != ExitDone);
+        QVERIFY2(failedRun.err.contains("keytool is missing"), failedRun.err.constData());
+        QCOMPARE(test::firstDifference(snapshotFolder(), snapshotBefore), u""_s);
         QVERIFY(run(u"check"_s).out.contains("keytool is missing"));
     }
 
@@ -402,7 +413,7 @@ private slots:
         qunsetenv(kKeystorePasswordVariable);
         QVERIFY(keyIssues().contains("keystore.untested The contents of the keystore are not"_L1));
         m_plan.security.keystore = kNewKeystore;
-        save();
+        savePlan();
         QVERIFY(keyIssues().startsWith("error keystore.pending"_L1));
         QVERIFY_EXIT(run(u"deploy --local"_s), ExitUsage);
     }
@@ -432,12 +443,12 @@ private slots:
         QFETCH(QString, name);
         QFETCH(QString, alias);
         QFETCH(QString, issue);
-        put(home() + u"/repository/resources/security/own.jks"_s, keystore(name));
-        replaceIn(home() + kCarbonXml, "wso2carbon.jks", "own.jks");
-        replaceIn(home() + kCarbonXml, "<KeyAlias>wso2carbon", "<KeyAlias>" + alias.toUtf8());
-        replaceIn(home() + kCarbonXml, "\n<Password>wso2carbon", "\n<Password>" + kPassword);
+        createFile(home() + u"/repository/resources/security/own.jks"_s, sharedKeystore(name));
+        replaceInFile(home() + kCarbonXml, "wso2carbon.jks", "own.jks");
+        replaceInFile(home() + kCarbonXml, "<KeyAlias>wso2carbon", "<KeyAlias>" + alias.toUtf8());
+        replaceInFile(home() + kCarbonXml, "\n<Password>wso2carbon", "\n<Password>" + kPassword);
         m_plan.cluster.secureVault = true;
-        save();
+        savePlan();
         QVERIFY2(keyIssues().contains(issue), qPrintable(keyIssues()));
     }
 
@@ -447,7 +458,7 @@ private slots:
                               "(on node1, node2)\n"_s);
         for (NodePlan &node : m_plan.nodes)
             node.home = u"/opt/not-on-this-computer"_s;
-        save();
+        savePlan();
         QCOMPARE(keyIssues(),
                  u"warning pack.key The nodes will have WSO2's default private key\n"_s);
     }
@@ -458,8 +469,8 @@ private slots:
         QVERIFY_EXIT(installBundle(), 0);
         verifyNodeUses(u"expired.p12"_s);
         QVERIFY_EXIT(run(u"keys"_s), ExitDone);
-        QCOMPARE(contentOf(path(u"expired.p12"_s)), keystore(u"expired.p12"_s));
-        QVERIFY(listing(u"cluster.jks"_s, kPassword).contains("Keystore type: JKS"));
+        QCOMPARE(fileContent(path(u"expired.p12"_s)), sharedKeystore(u"expired.p12"_s));
+        QVERIFY(describeKeystore(u"cluster.jks"_s, kPassword).contains("Keystore type: JKS"));
         QVERIFY_EXIT(installBundle(), 0);
         verifyNodeUses(u"cluster.jks"_s);
     }
@@ -469,22 +480,22 @@ private slots:
         useKeystore(u"issued.jks"_s);
         QVERIFY_EXIT(installBundle(), 0);
         verifyNodeUses(u"issued.jks"_s);
-        QCOMPARE(contentOf(path(u"zips/cluster/certificate.pem"_s)),
-                 serverCertificate(keystore(u"issued.jks"_s), u"leaf"_s).value().toPem());
-        QVERIFY(contentOf(path(u"zips/cluster/clients.md"_s)).contains("-file certificate.pem"));
+        QCOMPARE(fileContent(path(u"zips/cluster/certificate.pem"_s)),
+                 serverCertificate(sharedKeystore(u"issued.jks"_s), u"leaf"_s).value().toPem());
+        QVERIFY(fileContent(path(u"zips/cluster/clients.md"_s)).contains("-file certificate.pem"));
         for (const test::TreeEntry &entry : test::snapshotTree(path(u"zips/cluster"_s)))
             QVERIFY(!entry.content.contains(kPassword));
         QVERIFY_EXIT(runShell(home(), {u"das-setup/node.sh"_s, u"undo"_s}), 0);
-        QCOMPARE(contentOf(home() + kKeystore), keystore(u"stock.jks"_s));
-        QCOMPARE(contentOf(home() + kTruststore), keystore(u"trust.jks"_s));
+        QCOMPARE(fileContent(home() + kKeystore), sharedKeystore(u"stock.jks"_s));
+        QCOMPARE(fileContent(home() + kTruststore), sharedKeystore(u"trust.jks"_s));
     }
 
     void playbooks_fill_in_only_the_right_password()
     {
         useKeystore(u"own.jks"_s);
         QVERIFY_EXIT(run(u"ansible --out "_s + path(u"out"_s)), ExitDone);
-        QVERIFY(contentOf(path(u"out/group_vars/all/vault.yml"_s)).contains("keystore.password"));
-        const auto fillIn = [this](const QByteArray &password) {
+        QVERIFY(fileContent(path(u"out/group_vars/all/vault.yml"_s)).contains("keystore.password"));
+        const auto fillInPassword = [this](const QByteArray &password) {
             const QString script =
                 u"import sys, zipfile, das_node\n"
                 "bundle = zipfile.ZipFile('../bundles/node1.zip')\n"
@@ -496,22 +507,22 @@ private slots:
                             {u"-c"_s, u"/usr/bin/python3 -B -c \"$0\" \"$1\""_s, script,
                              QString::fromUtf8(password)});
         };
-        QVERIFY(fillIn(kPassword).out.contains("keystorePass=\"" + kPassword + '"'));
-        QVERIFY(fillIn("Wrong-Secret").err.contains("does not open the keystore"));
+        QVERIFY(fillInPassword(kPassword).out.contains("keystorePass=\"" + kPassword + '"'));
+        QVERIFY(fillInPassword("Wrong-Secret").err.contains("does not open the keystore"));
     }
 
     void imported_node_gets_the_key_once_and_keeps_its_trusted_certificates()
     {
         QVERIFY_EXIT(run(u"deploy --local"_s), ExitDone);
         QVERIFY(QDir(home() + u"/das-setup-backup"_s).removeRecursively());
-        QCOMPARE(contentOf(home() + kKeystore), keystore(u"stock.jks"_s));
+        QCOMPARE(fileContent(home() + kKeystore), sharedKeystore(u"stock.jks"_s));
         useKeystore(u"usage.jks"_s);
         takeSnapshots();
-        const QByteArray checksum = keystore(u"trust.jks"_s).right(20).toHex();
-        QVERIFY(!contentOf(path(m_plan.nodes[0].snapshot)).contains(checksum));
-        put(home() + kTruststore, keystore(u"own.jks"_s));
+        const QByteArray checksum = sharedKeystore(u"trust.jks"_s).right(20).toHex();
+        QVERIFY(!fileContent(path(m_plan.nodes[0].snapshot)).contains(checksum));
+        createFile(home() + kTruststore, sharedKeystore(u"own.jks"_s));
         QVERIFY(installBundle().err.contains("client-truststore.jks has changed since"));
-        put(home() + kTruststore, keystore(u"trust.jks"_s));
+        createFile(home() + kTruststore, sharedKeystore(u"trust.jks"_s));
         QVERIFY_EXIT(installBundle(), 0);
         verifyNodeUses(u"usage.jks"_s);
         takeSnapshots();
@@ -525,28 +536,31 @@ private slots:
         const QString cipherText = u"/repository/conf/security/cipher-text.properties"_s;
         const QByteArray alias = "Carbon.Security.KeyStore.Password=";
         for (const NodePlan &node : std::as_const(m_plan.nodes)) {
-            const QString tool = node.home + u"/repository/conf/security/cipher-tool.properties"_s;
-            put(tool, contentOf(tool) + alias +
-                          "repository/conf/carbon.xml//Server/Security/KeyStore/Password,false\n");
+            const QString cipherToolFile =
+                node.home + u"/repository/conf/security/cipher-tool.properties"_s;
+            createFile(cipherToolFile,
+                       fileContent(cipherToolFile) + alias +
+                           "repository/conf/carbon.xml//Server/Security/KeyStore/Password,false\n");
         }
         m_plan.cluster.secureVault = true;
         useKeystore(u"own.jks"_s);
         QVERIFY_EXIT(run(u"deploy --local"_s), ExitDone);
-        QVERIFY(contentOf(home() + cipherText).contains(alias + '[' + kPassword + ']'));
+        QVERIFY(fileContent(home() + cipherText).contains(alias + '[' + kPassword + ']'));
         // These are the changes that ciphertool.sh makes for that alias.
-        replaceIn(home() + cipherText, '[' + kPassword + ']', "ZW5jcnlwdGVk");
-        replaceIn(
+        replaceInFile(home() + cipherText, '[' + kPassword + ']', "ZW5jcnlwdGVk");
+        replaceInFile(
             home() + kCarbonXml, "<Password>" + kPassword,
             "<Password xmlns:svns=\"a\" svns:secretAlias=\"Carbon.Security.KeyStore.Password\">"
             "password");
         QVERIFY(run(u"keys --renew"_s).err.contains("must import the new certificate"));
         QVERIFY_EXIT(run(u"deploy --local"_s), ExitDone);
-        QCOMPARE(contentOf(home() + kKeystore), contentOf(path(u"own.jks"_s)));
-        QVERIFY(contentOf(home() + kCarbonXml).contains("\">password<"));
+        QCOMPARE(fileContent(home() + kKeystore), fileContent(path(u"own.jks"_s)));
+        QVERIFY(fileContent(home() + kCarbonXml).contains("\">password<"));
         useKeystore(u"issued.jks"_s);
-        const CliRun refused = run(u"deploy --local"_s);
-        QVERIFY2(refused.err.contains("different key cannot decrypt"), refused.err.constData());
-        QCOMPARE(contentOf(home() + kKeystore), contentOf(path(u"own.jks"_s)));
+        const CliRun refusedRun = run(u"deploy --local"_s);
+        QVERIFY2(refusedRun.err.contains("different key cannot decrypt"),
+                 refusedRun.err.constData());
+        QCOMPARE(fileContent(home() + kKeystore), fileContent(path(u"own.jks"_s)));
     }
 
     void no_original_file_keeps_the_default_keystore_password_data()
@@ -569,25 +583,27 @@ private slots:
         static const QRegularExpression comment(u"(?s)<!--.*?-->"_s);
         static const QRegularExpression defaultPassword(
             uR"(wso2carbon\.jks(?s:(?!</KeyStore>).){0,300}(Password>|Pass=.)wso2carbon)"_s);
-        int namingFiles = 0;
+        int filesWithDefaultPassword = 0;
         // The other servers of Enterprise Integrator have their own keystores.
-        const QString server = m_plan.source + u'/' + profileById(product)->analyticsFolder();
-        for (QDirIterator original(server, {u"*.xml"_s}, QDir::Files, QDirIterator::Subdirectories);
+        const QString serverFolder = m_plan.source + u'/' + profileById(product)->analyticsFolder();
+        for (QDirIterator original(serverFolder, {u"*.xml"_s}, QDir::Files,
+                                   QDirIterator::Subdirectories);
              original.hasNext();) {
             const QString name = original.next().mid(m_plan.source.size());
-            const auto hasDefault = [](const QString &file) {
-                return QString::fromLatin1(contentOf(file))
+            const auto hasDefaultPassword = [](const QString &file) {
+                return QString::fromLatin1(fileContent(file))
                     .remove(comment)
                     .contains(defaultPassword);
             };
-            if (!hasDefault(original.filePath()))
+            if (!hasDefaultPassword(original.filePath()))
                 continue;
-            ++namingFiles;
-            const QString changed = path(u"bundle"_s + name);
-            QVERIFY2(contentOf(changed).contains(kPassword) && !hasDefault(changed),
+            ++filesWithDefaultPassword;
+            const QString bundledFile = path(u"bundle"_s + name);
+            QVERIFY2(fileContent(bundledFile).contains(kPassword) &&
+                         !hasDefaultPassword(bundledFile),
                      qPrintable(name));
         }
-        QVERIFY(namingFiles >= 2);
+        QVERIFY(filesWithDefaultPassword >= 2);
     }
 };
 

@@ -27,8 +27,8 @@ CommandResult runCommand(const QString &program, const QStringList &arguments)
     return {process.exitCode(), QString::fromUtf8(process.readAll())};
 }
 
-/// A copy of the scripts, and a PATH that contains a stand-in for each program that they need. It
-/// contains no package manager. Each stand-in prints its command line.
+/// A copy of the packaging scripts, with a PATH that contains a stub for each program that they
+/// need and no package manager. Each stub prints its command line.
 class SimulatedSystem {
 public:
     SimulatedSystem()
@@ -49,7 +49,8 @@ public:
         install(u"../build/release/app/das-setup-wizard"_s, {});
     }
 
-    /// Creates or replaces the stand-in for the program `name`, which also runs `commands`.
+    /// Creates or replaces the stub for the program `name`. The stub also runs the shell code in
+    /// `commands`.
     void install(const QString &name, const QByteArray &commands) const
     {
         QFile file(programPath(name));
@@ -137,7 +138,7 @@ private slots:
                  qPrintable(output));
     }
 
-    void user_without_sudo_learns_the_packages_and_continues()
+    void user_without_sudo_is_shown_the_packages_and_continues()
     {
         const SimulatedSystem system;
         system.installApt({});

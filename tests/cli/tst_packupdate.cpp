@@ -23,21 +23,21 @@ using test::runCliCommand;
 
 namespace {
 
-const QString kApps = u"/repository/deployment/server/"_s;
-const QString kApp = kApps + u"carbonapps/my orders.car"_s;
-const QString kIndex = u"/repository/data/index_data/0/segments"_s;
-const QString kNodeId = u"/repository/conf/analytics/my-node-id.dat"_s;
-const QString kOwnSetting = u"/repository/conf/log4j.properties"_s;
+const QString kArtifactsFolder = u"/repository/deployment/server/"_s;
+const QString kCarbonAppFile = kArtifactsFolder + u"carbonapps/my orders.car"_s;
+const QString kIndexFile = u"/repository/data/index_data/0/segments"_s;
+const QString kNodeIdFile = u"/repository/conf/analytics/my-node-id.dat"_s;
+const QString kCustomizedFile = u"/repository/conf/log4j.properties"_s;
 const QString kCarbonXml = u"/repository/conf/carbon.xml"_s;
-const QString kPortal = kApps + u"jaggeryapps/portal/index.jag"_s;
+const QString kPortalFile = kArtifactsFolder + u"jaggeryapps/portal/index.jag"_s;
 
-void put(const QString &path, const QByteArray &bytes)
+void createFile(const QString &path, const QByteArray &bytes)
 {
     QDir().mkpath(QFileInfo(path).path());
     QVERIFY_OK(writeFile(path, bytes, kPublicFileMode));
 }
 
-QByteArray contentOf(const QString &path)
+QByteArray fileContent(const QString &path)
 {
     return readFile(path).value_or("missing");
 }
@@ -54,22 +54,23 @@ CliRun runProgram(const QString &program, const QStringList &arguments)
 
 #define VERIFY_RUN(call, expectedCode)                                                             \
     do {                                                                                           \
-        m_run = (call);                                                                            \
-        QVERIFY2(m_run.exitCode == (expectedCode), output().constData());                          \
+        m_lastRun = (call);                                                                        \
+        QVERIFY2(m_lastRun.exitCode == (expectedCode), output().constData());                      \
     } while (false)
 #define VERIFY_OUTPUT(text) QVERIFY2(output().contains(text), output().constData())
 
-/// The sample cluster in local folders. Its node analyzer1 has run, and gets an updated pack.
+/// Tests product pack updates on the sample cluster in local folders. The node analyzer1 has
+/// already run, and moves to a folder with the updated pack.
 class TestPackUpdate : public QObject {
     Q_OBJECT
 
     std::unique_ptr<QTemporaryDir> m_folder;
     ClusterPlan m_plan;
-    QString m_old;
-    QString m_new;
-    CliRun m_run;
+    QString m_oldHome;
+    QString m_newHome;
+    CliRun m_lastRun;
 
-    QByteArray output() const { return m_run.out + m_run.err; }
+    QByteArray output() const { return m_lastRun.out + m_lastRun.err; }
     QString path(const QString &name) const { return m_folder->filePath(name); }
     NodePlan &node(const QString &id = u"analyzer1"_s)
     {
@@ -77,24 +78,25 @@ class TestPackUpdate : public QObject {
     }
     CliRun run(const QString &command, const QStringList &options = {u"--local"_s}) const
     {
-        put(test::samplePlanPath(m_folder->path()), planToJson(m_plan));
+        createFile(test::samplePlanPath(m_folder->path()), planToJson(m_plan));
         return runCliCommand(QStringList{command, test::samplePlanPath(m_folder->path())} +
                              options);
     }
     void unpackUpdatedPack() const
     {
-        QDir().mkpath(QFileInfo(m_new).path());
-        QCOMPARE(runProgram(u"cp"_s, {u"-a"_s, path(u"stock"_s), m_new}).exitCode, 0);
-        put(m_new + kPortal, "corrected");
-        put(m_new + kApps + u"webapps/analytics.war"_s, "corrected");
-        put(m_new + kOwnSetting, "of the new pack");
-        put(m_new + u"/repository/components/lib/common-1.1.jar"_s, "corrected");
+        QDir().mkpath(QFileInfo(m_newHome).path());
+        QCOMPARE(runProgram(u"cp"_s, {u"-a"_s, path(u"stock"_s), m_newHome}).exitCode, 0);
+        createFile(m_newHome + kPortalFile, "corrected");
+        createFile(m_newHome + kArtifactsFolder + u"webapps/analytics.war"_s, "corrected");
+        createFile(m_newHome + kCustomizedFile, "of the new pack");
+        createFile(m_newHome + u"/repository/components/lib/common-1.1.jar"_s, "corrected");
     }
     void takeSnapshot(const QString &id, const QStringList &options = {})
     {
-        put(path(u"snapshot.sh"_s), runCliCommand({u"snapshot-script"_s}).out);
+        createFile(path(u"snapshot.sh"_s), runCliCommand({u"snapshot-script"_s}).out);
         node(id).snapshot = path(id + u".snapshot"_s);
-        put(node(id).snapshot,
+        createFile(
+            node(id).snapshot,
             runProgram(u"sh"_s, QStringList{path(u"snapshot.sh"_s)} + options << node(id).home)
                 .out);
     }
@@ -106,18 +108,18 @@ class TestPackUpdate : public QObject {
                      .exitCode,
                  0);
     }
-    CliRun runBundle(const QStringList &arguments) const
+    CliRun runNodeScript(const QStringList &arguments) const
     {
         return runProgram(u"sh"_s, QStringList{path(u"bundle/das-setup/node.sh"_s)} + arguments
                                        << u"--no-host-check"_s);
     }
     void verifyNodeIsIn(const QString &home) const
     {
-        QCOMPARE(contentOf(home + kNodeId), "the ID");
-        QCOMPARE(contentOf(home + kIndex), "index");
-        QCOMPARE(contentOf(home + kApp), "orders");
-        QCOMPARE(contentOf(home + kOwnSetting), "own");
-        QVERIFY(contentOf(home + u"/repository/conf/datasources/master-datasources.xml"_s)
+        QCOMPARE(fileContent(home + kNodeIdFile), "the ID");
+        QCOMPARE(fileContent(home + kIndexFile), "index");
+        QCOMPARE(fileContent(home + kCarbonAppFile), "orders");
+        QCOMPARE(fileContent(home + kCustomizedFile), "own");
+        QVERIFY(fileContent(home + u"/repository/conf/datasources/master-datasources.xml"_s)
                     .contains("db-secret"));
         QCOMPARE(QFileInfo(m_plan.spark.symbolicLink).symLinkTarget(), home);
     }
@@ -129,8 +131,8 @@ private slots:
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "db-secret");
         qputenv("DAS_SETUP_SVN_PASSWORD", "svn-secret");
         m_plan = test::samplePlanWithHomes(m_folder->path());
-        m_plan.nodes.removeIf([](const NodePlan &other) {
-            return other.id == "analyzer2"_L1 || other.id == "indexer2"_L1;
+        m_plan.nodes.removeIf([](const NodePlan &candidate) {
+            return candidate.id == "analyzer2"_L1 || candidate.id == "indexer2"_L1;
         });
         m_plan.spark.masterCount = 1;
         m_plan.spark.symbolicLink = path(u"link"_s);
@@ -138,166 +140,169 @@ private slots:
         m_plan.deploymentSync.kind = SyncKind::None;
         m_plan.source = path(u"sample/wso2das-3.0.0-sample.zip"_s);
         VERIFY_RUN(runCliCommand({u"sample"_s, u"--out"_s, path(u"sample"_s)}), ExitDone);
-        m_old = node().home;
-        m_new = path(u"homes/updated"_s);
-        QCOMPARE(runProgram(u"cp"_s, {u"-a"_s, m_old, path(u"stock"_s)}).exitCode, 0);
+        m_oldHome = node().home;
+        m_newHome = path(u"homes/updated"_s);
+        QCOMPARE(runProgram(u"cp"_s, {u"-a"_s, m_oldHome, path(u"stock"_s)}).exitCode, 0);
         VERIFY_RUN(run(u"deploy"_s), ExitDone);
-        QVERIFY(QFile::link(m_old, m_plan.spark.symbolicLink));
-        put(m_old + u"/repository/logs/wso2carbon.log"_s, "started");
-        put(m_old + kNodeId, "the ID");
-        put(m_old + kIndex, "index");
-        put(m_old + kApp, "orders");
-        put(m_old + kOwnSetting, "own");
-        put(m_old + kPortal, "vulnerable");
+        QVERIFY(QFile::link(m_oldHome, m_plan.spark.symbolicLink));
+        createFile(m_oldHome + u"/repository/logs/wso2carbon.log"_s, "started");
+        createFile(m_oldHome + kNodeIdFile, "the ID");
+        createFile(m_oldHome + kIndexFile, "index");
+        createFile(m_oldHome + kCarbonAppFile, "orders");
+        createFile(m_oldHome + kCustomizedFile, "own");
+        createFile(m_oldHome + kPortalFile, "vulnerable");
     }
 
     void local_deployment_moves_the_node_and_leaves_the_old_folder()
     {
         unpackUpdatedPack();
-        const test::FolderSnapshot before = test::snapshotTree(m_old + u"/repository"_s);
-        node().home = m_new;
+        const test::FolderSnapshot snapshotBefore =
+            test::snapshotTree(m_oldHome + u"/repository"_s);
+        node().home = m_newHome;
         VERIFY_RUN(run(u"diff"_s, {}), ExitIssuesFound);
-        VERIFY_OUTPUT("analyzer1: moves from " + m_old.toUtf8() + " to " + m_new.toUtf8());
+        VERIFY_OUTPUT("analyzer1: moves from " + m_oldHome.toUtf8() + " to " + m_newHome.toUtf8());
         VERIFY_RUN(run(u"deploy"_s), ExitDone);
         VERIFY_OUTPUT("analyzer1: has moved to");
-        verifyNodeIsIn(m_new);
-        QCOMPARE(test::firstDifference(test::snapshotTree(m_old + u"/repository"_s), before),
-                 QString());
+        verifyNodeIsIn(m_newHome);
+        QCOMPARE(
+            test::firstDifference(test::snapshotTree(m_oldHome + u"/repository"_s), snapshotBefore),
+            QString());
         VERIFY_RUN(run(u"diff"_s, {}), ExitDone);
     }
 
     void corrections_of_the_pack_are_kept_and_differences_are_listed()
     {
-        put(m_old + kApps + u"webapps/analytics.war"_s, "vulnerable");
-        put(m_old + kApps + u"webapps/analytics/index.jsp"_s, "vulnerable");
-        put(m_old + u"/repository/components/lib/common-1.0.jar"_s, "vulnerable");
-        put(m_old + u"/repository/components/patches/patch0007/core.jar"_s, "outdated");
-        put(m_old + u"/repository/conf/own.xml"_s, m_old.toUtf8() + "/own.jks");
-        QVERIFY(
-            QFile::setPermissions(m_old, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner));
+        createFile(m_oldHome + kArtifactsFolder + u"webapps/analytics.war"_s, "vulnerable");
+        createFile(m_oldHome + kArtifactsFolder + u"webapps/analytics/index.jsp"_s, "vulnerable");
+        createFile(m_oldHome + u"/repository/components/lib/common-1.0.jar"_s, "vulnerable");
+        createFile(m_oldHome + u"/repository/components/patches/patch0007/core.jar"_s, "outdated");
+        createFile(m_oldHome + u"/repository/conf/own.xml"_s, m_oldHome.toUtf8() + "/own.jks");
+        QVERIFY(QFile::setPermissions(m_oldHome,
+                                      QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner));
         unpackUpdatedPack();
-        node().home = m_new;
+        node().home = m_newHome;
         VERIFY_RUN(run(u"deploy"_s), ExitDone);
         VERIFY_OUTPUT("update-notes.txt");
         QCOMPARE(runProgram(u"grep"_s, {u"-r"_s, u"-l"_s, u"-x"_s, u"-e"_s, u"vulnerable"_s,
-                                        u"-e"_s, u"outdated"_s, m_new})
+                                        u"-e"_s, u"outdated"_s, m_newHome})
                      .out,
                  "");
-        QCOMPARE(QFileInfo(m_new).permissions(), QFileInfo(m_old).permissions());
-        QCOMPARE(contentOf(m_new + u"/das-setup-backup/replaced"_s + kOwnSetting),
+        QCOMPARE(QFileInfo(m_newHome).permissions(), QFileInfo(m_oldHome).permissions());
+        QCOMPARE(fileContent(m_newHome + u"/das-setup-backup/replaced"_s + kCustomizedFile),
                  "of the new pack");
-        QStringList listed;
+        QStringList listedFiles;
         for (const QByteArray &line :
-             contentOf(m_new + u"/das-setup-backup/update-notes.txt"_s).trimmed().split('\n'))
-            listed.append(QString::fromUtf8(line)
-                              .section(u':', 0, 0)
-                              .section(u'/', -1, -1, QString::SectionSkipEmpty));
-        listed.sort();
-        QCOMPARE(listed.join(u' '),
+             fileContent(m_newHome + u"/das-setup-backup/update-notes.txt"_s).trimmed().split('\n'))
+            listedFiles.append(QString::fromUtf8(line)
+                                   .section(u':', 0, 0)
+                                   .section(u'/', -1, -1, QString::SectionSkipEmpty));
+        listedFiles.sort();
+        QCOMPARE(listedFiles.join(u' '),
                  u"analytics.war common-1.0.jar index.jag log4j.properties own.xml patch0007"_s);
     }
 
     void undo_returns_with_the_current_index_and_applications()
     {
-        const QByteArray carbonXml = contentOf(m_old + kCarbonXml);
-        put(m_old + kApps + u"carbonapps/deleted.car"_s, "deleted later");
+        const QByteArray carbonXml = fileContent(m_oldHome + kCarbonXml);
+        createFile(m_oldHome + kArtifactsFolder + u"carbonapps/deleted.car"_s, "deleted later");
         unpackUpdatedPack();
-        node().home = m_new;
+        node().home = m_newHome;
         node().managementHostName = u"changed.example.com"_s;
         const QStringList options{u"--local"_s, u"--node"_s, u"analyzer1"_s};
         VERIFY_RUN(run(u"deploy"_s, options), ExitDone);
-        QVERIFY(contentOf(m_new + kCarbonXml).contains("changed.example.com"));
-        put(m_new + kIndex + u'2', "newer");
-        put(m_new + kApps + u"eventstreams/newer.json"_s, "newer");
-        QVERIFY(QFile::remove(m_new + kApps + u"carbonapps/deleted.car"_s));
-        VERIFY_RUN(runCliCommand({u"undo"_s, m_new}), ExitDone);
-        verifyNodeIsIn(m_old);
-        QCOMPARE(contentOf(m_old + kCarbonXml), carbonXml);
-        QCOMPARE(contentOf(m_old + kIndex + u'2'), "newer");
-        QCOMPARE(contentOf(m_old + kApps + u"eventstreams/newer.json"_s), "newer");
-        QCOMPARE(contentOf(m_old + kApps + u"carbonapps/deleted.car"_s), "missing");
-        QCOMPARE(contentOf(m_old + kPortal), "vulnerable");
-        QCOMPARE(contentOf(m_old + kApps + u"webapps/analytics.war"_s), "missing");
-        VERIFY_RUN(runCliCommand({u"undo"_s, m_new}), ExitFailure);
-        VERIFY_OUTPUT("the node has moved to " + m_old.toUtf8());
+        QVERIFY(fileContent(m_newHome + kCarbonXml).contains("changed.example.com"));
+        createFile(m_newHome + kIndexFile + u'2', "newer");
+        createFile(m_newHome + kArtifactsFolder + u"eventstreams/newer.json"_s, "newer");
+        QVERIFY(QFile::remove(m_newHome + kArtifactsFolder + u"carbonapps/deleted.car"_s));
+        VERIFY_RUN(runCliCommand({u"undo"_s, m_newHome}), ExitDone);
+        verifyNodeIsIn(m_oldHome);
+        QCOMPARE(fileContent(m_oldHome + kCarbonXml), carbonXml);
+        QCOMPARE(fileContent(m_oldHome + kIndexFile + u'2'), "newer");
+        QCOMPARE(fileContent(m_oldHome + kArtifactsFolder + u"eventstreams/newer.json"_s), "newer");
+        QCOMPARE(fileContent(m_oldHome + kArtifactsFolder + u"carbonapps/deleted.car"_s),
+                 "missing");
+        QCOMPARE(fileContent(m_oldHome + kPortalFile), "vulnerable");
+        QCOMPARE(fileContent(m_oldHome + kArtifactsFolder + u"webapps/analytics.war"_s), "missing");
+        VERIFY_RUN(runCliCommand({u"undo"_s, m_newHome}), ExitFailure);
+        VERIFY_OUTPUT("the node has moved to " + m_oldHome.toUtf8());
 
-        put(m_old + kIndex + u'2', "newest");
+        createFile(m_oldHome + kIndexFile + u'2', "newest");
         VERIFY_RUN(run(u"deploy"_s, options), ExitDone);
-        verifyNodeIsIn(m_new);
-        QCOMPARE(contentOf(m_new + kIndex + u'2'), "newest");
+        verifyNodeIsIn(m_newHome);
+        QCOMPARE(fileContent(m_newHome + kIndexFile + u'2'), "newest");
     }
 
     void undo_refuses_if_the_old_folder_is_gone()
     {
-        node().home = m_new;
+        node().home = m_newHome;
         VERIFY_RUN(run(u"deploy"_s), ExitDone);
-        QVERIFY(QDir(m_old).removeRecursively());
-        VERIFY_RUN(runCliCommand({u"undo"_s, m_new}), ExitFailure);
+        QVERIFY(QDir(m_oldHome).removeRecursively());
+        VERIFY_RUN(runCliCommand({u"undo"_s, m_newHome}), ExitFailure);
         VERIFY_OUTPUT("cannot return to");
-        verifyNodeIsIn(m_new);
+        verifyNodeIsIn(m_newHome);
     }
 
     void running_server_prevents_a_local_move()
     {
-        const test::StandInServer server(m_old);
-        node().home = m_new;
+        const test::StandInServer server(m_oldHome);
+        node().home = m_newHome;
         VERIFY_RUN(run(u"deploy"_s, {u"--local"_s, u"--yes"_s}), ExitUsage);
         VERIFY_OUTPUT("stop the server of analyzer1 first");
-        QVERIFY(!QFileInfo::exists(m_new));
+        QVERIFY(!QFileInfo::exists(m_newHome));
     }
 
     void folder_of_another_cluster_is_left_alone()
     {
-        node().home = m_new;
+        node().home = m_newHome;
         m_plan.cluster.domain = u"another.domain"_s;
         VERIFY_RUN(run(u"deploy"_s), ExitDone);
-        VERIFY_OUTPUT("the product pack was unpacked in " + m_new.toUtf8());
-        QVERIFY(contentOf(m_new + kCarbonXml).contains(node().hostName.toUtf8()));
-        QCOMPARE(contentOf(m_new + kIndex), "missing");
+        VERIFY_OUTPUT("the product pack was unpacked in " + m_newHome.toUtf8());
+        QVERIFY(fileContent(m_newHome + kCarbonXml).contains(node().hostName.toUtf8()));
+        QCOMPARE(fileContent(m_newHome + kIndexFile), "missing");
     }
 
-    void outdated_copy_of_the_node_is_not_guessed_at()
+    void install_asks_for_the_source_if_two_folders_contain_the_node()
     {
-        QCOMPARE(runProgram(u"cp"_s, {u"-a"_s, m_old, m_old + u".copy"_s}).exitCode, 0);
+        QCOMPARE(runProgram(u"cp"_s, {u"-a"_s, m_oldHome, m_oldHome + u".copy"_s}).exitCode, 0);
         unpackUpdatedPack();
-        node().home = m_new;
+        node().home = m_newHome;
         unzipBundle();
-        VERIFY_RUN(runBundle({u"install"_s}), 2);
+        VERIFY_RUN(runNodeScript({u"install"_s}), 2);
         VERIFY_OUTPUT("several folders contain analyzer1");
-        VERIFY_RUN(runBundle({u"install"_s, u"--from"_s, m_old}), 0);
-        verifyNodeIsIn(m_new);
+        VERIFY_RUN(runNodeScript({u"install"_s, u"--from"_s, m_oldHome}), 0);
+        verifyNodeIsIn(m_newHome);
     }
 
     void bundle_from_a_snapshot_updates_a_folder_elsewhere()
     {
-        QVERIFY(QDir(m_old + u"/das-setup-backup"_s).removeRecursively());
-        QVERIFY(QDir(m_old + u"/repository/logs"_s).removeRecursively());
+        QVERIFY(QDir(m_oldHome + u"/das-setup-backup"_s).removeRecursively());
+        QVERIFY(QDir(m_oldHome + u"/repository/logs"_s).removeRecursively());
         takeSnapshot(u"analyzer1"_s);
-        m_new = path(u"elsewhere/updated"_s);
+        m_newHome = path(u"elsewhere/updated"_s);
         unpackUpdatedPack();
-        node().home = m_new;
+        node().home = m_newHome;
         unzipBundle();
         VERIFY_OUTPUT("analyzer1: moves from");
-        QVERIFY(contentOf(path(u"bundle/das-setup/README.md"_s)).contains("restart --install"));
-        VERIFY_RUN(runBundle({u"install"_s, QDir::current().relativeFilePath(m_new)}), 0);
-        verifyNodeIsIn(m_new);
-        VERIFY_RUN(runBundle({u"install"_s, u"--check"_s}), 0);
-        VERIFY_RUN(runProgram(u"sh"_s, {m_new + u"/das-setup/node.sh"_s, u"undo"_s}), 0);
-        verifyNodeIsIn(m_old);
+        QVERIFY(fileContent(path(u"bundle/das-setup/README.md"_s)).contains("restart --install"));
+        VERIFY_RUN(runNodeScript({u"install"_s, QDir::current().relativeFilePath(m_newHome)}), 0);
+        verifyNodeIsIn(m_newHome);
+        VERIFY_RUN(runNodeScript({u"install"_s, u"--check"_s}), 0);
+        VERIFY_RUN(runProgram(u"sh"_s, {m_newHome + u"/das-setup/node.sh"_s, u"undo"_s}), 0);
+        verifyNodeIsIn(m_oldHome);
     }
 
     void failed_copy_leaves_the_node_in_its_folder()
     {
         unpackUpdatedPack();
-        put(m_new + kApps + u"carbonapps"_s, "in the way of a folder");
-        node().home = m_new;
+        createFile(m_newHome + kArtifactsFolder + u"carbonapps"_s, "in the way of a folder");
+        node().home = m_newHome;
         unzipBundle();
-        VERIFY_RUN(runBundle({u"install"_s}), 3);
+        VERIFY_RUN(runNodeScript({u"install"_s}), 3);
         VERIFY_OUTPUT("could not move");
-        verifyNodeIsIn(m_old);
-        QVERIFY(QFile::remove(m_new + kApps + u"carbonapps"_s));
-        VERIFY_RUN(runBundle({u"install"_s}), 0);
-        verifyNodeIsIn(m_new);
+        verifyNodeIsIn(m_oldHome);
+        QVERIFY(QFile::remove(m_newHome + kArtifactsFolder + u"carbonapps"_s));
+        VERIFY_RUN(runNodeScript({u"install"_s}), 0);
+        verifyNodeIsIn(m_newHome);
     }
 
     void forged_move_does_not_lead_to_the_folder_of_another_user()
@@ -305,15 +310,15 @@ private slots:
         if (::geteuid() != 0)
             QSKIP("only root can give a folder to another user");
         unzipBundle();
-        const QString other = node(u"indexer1"_s).home;
-        put(other + u"/repository/logs/wso2carbon.log"_s, "started");
-        put(m_old + u"/das-setup-backup/moved-to"_s, other.toUtf8() + '\n');
+        const QString otherHome = node(u"indexer1"_s).home;
+        createFile(otherHome + u"/repository/logs/wso2carbon.log"_s, "started");
+        createFile(m_oldHome + u"/das-setup-backup/moved-to"_s, otherHome.toUtf8() + '\n');
         const QStringList status{u"status"_s, u"--porcelain"_s};
-        VERIFY_RUN(runBundle(status), 0);
+        VERIFY_RUN(runNodeScript(status), 0);
         VERIFY_OUTPUT("current_home=");
         QCOMPARE(runProgram(u"chmod"_s, {u"755"_s, m_folder->path()}).exitCode, 0);
-        QCOMPARE(runProgram(u"chown"_s, {u"-R"_s, u"daemon"_s, m_old}).exitCode, 0);
-        VERIFY_RUN(runBundle(status), 0);
+        QCOMPARE(runProgram(u"chown"_s, {u"-R"_s, u"daemon"_s, m_oldHome}).exitCode, 0);
+        VERIFY_RUN(runNodeScript(status), 0);
         QVERIFY(!output().contains("current_home="));
     }
 
@@ -326,14 +331,14 @@ private slots:
     void new_node_gets_the_applications_of_its_peer()
     {
         QFETCH(const bool, usesSnapshot);
-        put(node(u"receiver2"_s).home + kApp, "orders");
-        put(node(u"receiver2"_s).home + kApps + u"webapps/own.war"_s, "large");
+        createFile(node(u"receiver2"_s).home + kCarbonAppFile, "orders");
+        createFile(node(u"receiver2"_s).home + kArtifactsFolder + u"webapps/own.war"_s, "large");
         if (usesSnapshot)
             takeSnapshot(u"receiver2"_s, {u"--with-secrets"_s});
         QVERIFY(QDir(node(u"receiver1"_s).home).removeRecursively());
         node(u"receiver1"_s).templateNodeId = u"receiver2"_s;
         VERIFY_RUN(run(u"deploy"_s), ExitDone);
-        QCOMPARE(contentOf(node(u"receiver1"_s).home + kApp), "orders");
+        QCOMPARE(fileContent(node(u"receiver1"_s).home + kCarbonAppFile), "orders");
         VERIFY_OUTPUT("webapps/own.war is not copied; copy it from receiver2");
     }
 
@@ -344,24 +349,26 @@ private slots:
     void import_reports_different_applications()
     {
         QFETCH(const bool, usesSnapshot);
-        put(node(u"receiver2"_s).home + kApp, "orders");
+        createFile(node(u"receiver2"_s).home + kCarbonAppFile, "orders");
         QStringList arguments{u"import"_s};
         for (const QString &id : {u"receiver1"_s, u"receiver2"_s}) {
-            put(node(id).home + kApps + u"eventstreams/same.json"_s, "same");
-            put(node(id).home + kApps + u"eventstreams/orders.json"_s, id.toUtf8());
-            put(node(id).home + kApps + u"eventreceivers/jms.xml"_s, "password=guessable");
+            createFile(node(id).home + kArtifactsFolder + u"eventstreams/same.json"_s, "same");
+            createFile(node(id).home + kArtifactsFolder + u"eventstreams/orders.json"_s,
+                       id.toUtf8());
+            createFile(node(id).home + kArtifactsFolder + u"eventreceivers/jms.xml"_s,
+                       "password=guessable");
             if (usesSnapshot)
                 takeSnapshot(id);
             arguments.append(node(id).snapshotOrHomePath());
         }
-        m_run = runCliCommand(arguments);
+        m_lastRun = runCliCommand(arguments);
         VERIFY_OUTPUT("receiver1 lacks applications that receiver2 has: carbonapps/my orders.car");
         VERIFY_OUTPUT("receiver2 and receiver1 have different versions of applications: "
                       "eventstreams/orders.json");
         QVERIFY(!output().contains("same.json"));
         if (usesSnapshot)
             QVERIFY(
-                contentOf(arguments.last())
+                fileContent(arguments.last())
                     .contains("application - repository/deployment/server/eventreceivers/jms.xml"));
     }
 };

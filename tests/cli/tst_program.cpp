@@ -20,13 +20,13 @@ namespace {
 
 const QString kProgram = QStringLiteral(DAS_SETUP_PROGRAM);
 
-struct Output {
+struct ProcessOutput {
     int exitCode = -1;
     QByteArray out;
     QByteArray err;
 };
 
-Output run(const QString &program, const QStringList &arguments)
+ProcessOutput run(const QString &program, const QStringList &arguments)
 {
     QProcess process;
     process.start(program, arguments);
@@ -35,8 +35,8 @@ Output run(const QString &program, const QStringList &arguments)
     return {process.exitCode(), process.readAllStandardOutput(), process.readAllStandardError()};
 }
 
-/// A plan whose MySQL server is a port where nobody listens.
-QString planOfNobodysServer(const QTemporaryDir &folder)
+/// Saves a plan whose MySQL server is a closed local port, and returns its path.
+QString savePlanWithClosedPort(const QTemporaryDir &folder)
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.connection().host = u"127.0.0.1"_s;
@@ -47,35 +47,36 @@ QString planOfNobodysServer(const QTemporaryDir &folder)
 
 } // namespace
 
-/// The built program itself, as a user runs it.
+/// Runs the built das-setup executable as a separate process, as a user does.
 class TestProgram : public QObject {
     Q_OBJECT
 
 private slots:
     void links_neither_qt_gui_nor_qt_sql()
     {
-        const Output libraries = run(u"ldd"_s, {kProgram});
+        const ProcessOutput libraries = run(u"ldd"_s, {kProgram});
         QCOMPARE(libraries.exitCode, 0);
         QVERIFY(libraries.out.contains("Qt6Core"));
-        for (const char *other : {"Qt6Gui", "Qt6Widgets", "Qt6Sql"})
-            QVERIFY2(!libraries.out.contains(other), libraries.out.constData());
+        for (const char *library : {"Qt6Gui", "Qt6Widgets", "Qt6Sql"})
+            QVERIFY2(!libraries.out.contains(library), libraries.out.constData());
     }
 
     void sql_helper_reports_a_missing_driver()
     {
         QProcess process;
         process.start(QFileInfo(kProgram).path() + u"/../libexec/das-setup/das-sql"_s, {});
-        process.write("{\"driver\": \"QNONE\"}\n"); // the end of its input would end it
+        // Keep standard input open, because the helper exits when it is closed.
+        process.write("{\"driver\": \"QNONE\"}\n");
         QVERIFY(process.waitForFinished());
         QCOMPARE(process.readAllStandardOutput(), "{\"noDriver\":true}\n");
     }
 
     void version_and_help_go_to_standard_output()
     {
-        const Output version = run(kProgram, {u"--version"_s});
+        const ProcessOutput version = run(kProgram, {u"--version"_s});
         QCOMPARE(version.exitCode, 0);
         QVERIFY(version.out.startsWith("das-setup "));
-        const Output help = run(kProgram, {u"--help"_s});
+        const ProcessOutput help = run(kProgram, {u"--help"_s});
         QCOMPARE(help.exitCode, 0);
         QVERIFY(help.out.contains("bundle"));
     }
@@ -83,10 +84,10 @@ private slots:
     void unwritable_output_exits_with_3_data()
     {
         QTest::addColumn<QStringList>("arguments");
-        for (const QByteArray call :
+        for (const QByteArray commandLine :
              {"--help", "--version", "check --help", "products", "products --check --json",
               "sample", "databases PLAN", "check PLAN --json", "diff PLAN"})
-            QTest::newRow(call.constData()) << QString::fromLatin1(call).split(u' ');
+            QTest::newRow(commandLine.constData()) << QString::fromLatin1(commandLine).split(u' ');
     }
     void unwritable_output_exits_with_3()
     {
@@ -96,9 +97,9 @@ private slots:
         arguments.replaceInStrings(u"PLAN"_s, folder.filePath(u"sample.dasplan"_s));
         std::array<int, 2> pipe{};
         QCOMPARE(::pipe2(pipe.data(), O_CLOEXEC), 0);
-        ::close(pipe[0]); // its reader went away
-        const int full = ::open("/dev/full", O_WRONLY | O_CLOEXEC);
-        for (const int output : {full, pipe[1]}) {
+        ::close(pipe[0]); // Without a reader, writing to the pipe fails.
+        const int fullDevice = ::open("/dev/full", O_WRONLY | O_CLOEXEC);
+        for (const int output : {fullDevice, pipe[1]}) {
             QProcess process;
             QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
             environment.insert(QString::fromLatin1(kDatabasePasswordVariable), u"db"_s);
@@ -107,12 +108,13 @@ private slots:
             process.setChildProcessModifier([output] { ::dup2(output, STDOUT_FILENO); });
             process.start(kProgram, arguments);
             QVERIFY(process.waitForFinished());
-            const QByteArray said = process.readAllStandardError();
+            const QByteArray errorOutput = process.readAllStandardError();
             QVERIFY2(process.exitStatus() == QProcess::NormalExit && process.exitCode() == 3,
-                     said.constData());
-            QVERIFY2(said.contains("output is incomplete") == (output == full), said.constData());
+                     errorOutput.constData());
+            QVERIFY2(errorOutput.contains("output is incomplete") == (output == fullDevice),
+                     errorOutput.constData());
         }
-        ::close(full);
+        ::close(fullDevice);
         ::close(pipe[1]);
     }
 
@@ -134,17 +136,17 @@ private slots:
     void creating_databases_needs_a_password_and_a_server()
     {
         const QTemporaryDir folder;
-        const QString plan = planOfNobodysServer(folder);
-        const Output sql = run(kProgram, {u"databases"_s, plan});
+        const QString plan = savePlanWithClosedPort(folder);
+        const ProcessOutput sql = run(kProgram, {u"databases"_s, plan});
         QCOMPARE(sql.exitCode, 0);
         QVERIFY2(sql.out.contains("CREATE DATABASE"), sql.out.constData());
-        const QStringList create{u"databases"_s, plan, u"--create"_s};
-        QCOMPARE(run(kProgram, create).exitCode, 2); // a password is missing
+        const QStringList createArguments{u"databases"_s, plan, u"--create"_s};
+        QCOMPARE(run(kProgram, createArguments).exitCode, 2); // The database password is missing.
         qputenv(kDatabasePasswordVariable, "secret");
-        const Output created = run(kProgram, create);
+        const ProcessOutput createRun = run(kProgram, createArguments);
         qunsetenv(kDatabasePasswordVariable);
-        QCOMPARE(created.exitCode, 3);
-        QVERIFY2(created.err.contains("127.0.0.1:1"), created.err.constData());
+        QCOMPARE(createRun.exitCode, 3);
+        QVERIFY2(createRun.err.contains("127.0.0.1:1"), createRun.err.constData());
     }
 };
 

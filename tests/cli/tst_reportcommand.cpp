@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-/// The page to hand over, as a browser reads it.
+/// Tests the HTML report that `das-setup report` writes for handing over a cluster.
 class TestReportCommand : public QObject {
     Q_OBJECT
 
@@ -22,8 +22,9 @@ class TestReportCommand : public QObject {
 
     QString path(const QString &name) const { return m_folder->filePath(name); }
 
-    /// All texts of the report, a line each; empty where it is not well-formed.
-    QString report() const
+    /// Creates the report and returns its texts, one per line. Returns the error output if the
+    /// command fails, and an empty string if the report is not well-formed.
+    QString createReportText() const
     {
         const test::CliRun run =
             test::runCliCommand({u"report"_s, test::samplePlanPath(m_folder->path()), u"--out"_s,
@@ -50,7 +51,7 @@ private slots:
 
     void report_describes_the_cluster()
     {
-        const QString texts = report();
+        const QString texts = createReportText();
         for (const NodePlan &node : m_plan.nodes) {
             QVERIFY2(texts.contains(u'\n' + node.id + u'\n'), qPrintable(texts));
             QVERIFY(texts.contains(u'\n' + node.ip + u'\n'));
@@ -68,7 +69,7 @@ private slots:
         m_plan.deploymentSync.url = u"http://das:svn-secret@svn.example.com/svn/das"_s;
         QVERIFY_OK(
             writeFile(test::samplePlanPath(m_folder->path()), planToJson(m_plan), kPublicFileMode));
-        const QString texts = report();
+        const QString texts = createReportText();
         QVERIFY2(texts.contains(m_plan.nodes[0].id), qPrintable(texts));
         QVERIFY(texts.contains(m_plan.nodes[1].hostName));
         QVERIFY(!texts.contains("svn-secret"_L1));
@@ -76,15 +77,16 @@ private slots:
 
     void report_lists_deployments_with_their_dates()
     {
-        QVERIFY(!report().contains("Deployments"_L1));
+        QVERIFY(!createReportText().contains("Deployments"_L1));
         const QString file = test::samplePlanPath(m_folder->path());
         QCOMPARE(test::runCliCommand({u"apply"_s, file}).exitCode, int(ExitDone));
-        const QString written = report();
-        QCOMPARE(written.count("\ndeployed\n"_L1), m_plan.nodes.size());
-        QVERIFY(written.contains(QDateTime::currentDateTimeUtc().toString(u"yyyy-MM-dd"_s)));
-        QVERIFY(!written.contains("-secret"_L1));
+        const QString reportAfterDeployment = createReportText();
+        QCOMPARE(reportAfterDeployment.count("\ndeployed\n"_L1), m_plan.nodes.size());
+        QVERIFY(reportAfterDeployment.contains(
+            QDateTime::currentDateTimeUtc().toString(u"yyyy-MM-dd"_s)));
+        QVERIFY(!reportAfterDeployment.contains("-secret"_L1));
         QCOMPARE(test::runCliCommand({u"restore"_s, m_plan.nodes[0].home}).exitCode, int(ExitDone));
-        QVERIFY(report().contains("\nrestored\n"_L1));
+        QVERIFY(createReportText().contains("\nrestored\n"_L1));
     }
 };
 

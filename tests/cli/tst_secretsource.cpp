@@ -30,8 +30,8 @@ private slots:
     void invalid_file_is_refused();
 
 private:
-    Result<Secrets> read(const QString &file, const QStringList &needed);
-    QString saved(const QByteArray &json);
+    Result<Secrets> readFromSources(const QString &file, const QStringList &requiredNames);
+    QString saveSecretsFile(const QByteArray &json);
 
     QTemporaryDir m_folder;
     std::istringstream m_in;
@@ -45,13 +45,14 @@ void TestSecretSource::init()
     qunsetenv("DAS_SETUP_SVN_PASSWORD");
 }
 
-Result<Secrets> TestSecretSource::read(const QString &file, const QStringList &needed)
+Result<Secrets> TestSecretSource::readFromSources(const QString &file,
+                                                  const QStringList &requiredNames)
 {
     const CommandContext context{{m_in, m_out, m_err, secretsFromEnvironment()}};
-    return readSecrets(file, needed, {}, context);
+    return readSecrets(file, requiredNames, {}, context);
 }
 
-QString TestSecretSource::saved(const QByteArray &json)
+QString TestSecretSource::saveSecretsFile(const QByteArray &json)
 {
     const QString path = m_folder.filePath(u"secrets.json"_s);
     if (!writeFile(path, json, kPrivateFileMode))
@@ -63,8 +64,8 @@ void TestSecretSource::file_takes_precedence_over_the_environment()
 {
     qputenv("DAS_SETUP_MYSQL_PASSWORD", "of the environment");
     const Result<Secrets> secrets =
-        read(saved(R"({"mysql.password": "of the file", "svn.password": ""})"),
-             {u"mysql.password"_s, u"svn.password"_s});
+        readFromSources(saveSecretsFile(R"({"mysql.password": "of the file", "svn.password": ""})"),
+                        {u"mysql.password"_s, u"svn.password"_s});
     QVERIFY_OK(secrets);
     QVERIFY((*secrets ==
              Secrets{{kDatabasePasswordName, u"of the file"_s}, {kSvnPasswordName, u""_s}}));
@@ -75,18 +76,18 @@ void TestSecretSource::sign_in_passwords_are_returned_only_on_request()
     CommandContext context{{m_in, m_out, m_err, {}}};
     QCOMPARE(readSshPassword({}, context).value(), QString());
     const QString file =
-        saved(R"({"mysql.password": "a", "ssh.password": "b", "admin.password": "c"})");
+        saveSecretsFile(R"({"mysql.password": "a", "ssh.password": "b", "admin.password": "c"})");
     context.arguments.insert(u"--secrets"_s, {file});
     QCOMPARE(readSshPassword({}, context).value(), u"b"_s);
-    QCOMPARE(read(file, {}).value().keys(), QStringList{kDatabasePasswordName});
-    QCOMPARE(read(file, {kAdminPasswordName}).value().value(kAdminPasswordName), u"c"_s);
+    QCOMPARE(readFromSources(file, {}).value().keys(), QStringList{kDatabasePasswordName});
+    QCOMPARE(readFromSources(file, {kAdminPasswordName}).value().value(kAdminPasswordName), u"c"_s);
 }
 
 void TestSecretSource::environment_is_used_without_a_file()
 {
     qputenv("DAS_SETUP_MYSQL_PASSWORD", "p\xc3\xa9");
     qputenv("DAS_SETUP_SVN_PASSWORD", "s");
-    const Result<Secrets> secrets = read({}, {u"mysql.password"_s, u"svn.password"_s});
+    const Result<Secrets> secrets = readFromSources({}, {u"mysql.password"_s, u"svn.password"_s});
     QVERIFY_OK(secrets);
     QVERIFY(
         (*secrets == Secrets{{kDatabasePasswordName, u"p\u00e9"_s}, {kSvnPasswordName, u"s"_s}}));
@@ -107,12 +108,12 @@ void TestSecretSource::child_processes_do_not_inherit_password_variables()
 void TestSecretSource::empty_variable_counts_as_missing()
 {
     qputenv("DAS_SETUP_MYSQL_PASSWORD", "");
-    QVERIFY_ERROR(read({}, {u"mysql.password"_s}), u"mysql.password is missing"_s);
+    QVERIFY_ERROR(readFromSources({}, {u"mysql.password"_s}), u"mysql.password is missing"_s);
 }
 
 void TestSecretSource::reading_succeeds_when_no_password_is_needed()
 {
-    const Result<Secrets> secrets = read({}, {});
+    const Result<Secrets> secrets = readFromSources({}, {});
     QVERIFY_OK(secrets);
     QVERIFY(*secrets == Secrets{});
 }
@@ -120,7 +121,8 @@ void TestSecretSource::reading_succeeds_when_no_password_is_needed()
 void TestSecretSource::error_names_the_missing_password()
 {
     const Result<Secrets> secrets =
-        read(saved(R"({"mysql.password": "s3cret"})"), {u"mysql.password"_s, u"svn.password"_s});
+        readFromSources(saveSecretsFile(R"({"mysql.password": "s3cret"})"),
+                        {u"mysql.password"_s, u"svn.password"_s});
     QVERIFY_ERROR(secrets,
                   u"svn.password is missing. Enter it when prompted, or use --secrets FILE or "
                   "DAS_SETUP_SVN_PASSWORD"_s);
@@ -128,16 +130,16 @@ void TestSecretSource::error_names_the_missing_password()
 
 void TestSecretSource::each_user_can_have_a_separate_password()
 {
-    const QString file = saved(R"({"connections.main.password": "first",
+    const QString file = saveSecretsFile(R"({"connections.main.password": "first",
         "connections.reports.password": "second", "databases.users.password": "third"})");
     const Result<Secrets> secrets =
-        read(file, {u"mysql.password"_s, u"connections.reports.password"_s});
+        readFromSources(file, {u"mysql.password"_s, u"connections.reports.password"_s});
     QVERIFY_OK(secrets);
     QCOMPARE(*secrets, (Secrets{{u"mysql.password"_s, u"first"_s},
                                 {u"connections.reports.password"_s, u"second"_s},
                                 {u"databases.users.password"_s, u"third"_s}}));
     QVERIFY_ERROR(
-        read(file, {u"mysql.password"_s, u"connections.other.password"_s}),
+        readFromSources(file, {u"mysql.password"_s, u"connections.other.password"_s}),
         u"connections.other.password is missing. Enter it when prompted, or use --secrets FILE"_s);
 }
 
@@ -153,9 +155,9 @@ void TestSecretSource::file_that_others_can_read_is_refused_data()
 void TestSecretSource::file_that_others_can_read_is_refused()
 {
     QFETCH(int, permission);
-    const QString path = saved(R"({"mysql.password": "s3cret"})");
+    const QString path = saveSecretsFile(R"({"mysql.password": "s3cret"})");
     QVERIFY(QFile::setPermissions(path, kPrivateFileMode | QFileDevice::Permissions(permission)));
-    const Result<Secrets> secrets = read(path, {});
+    const Result<Secrets> secrets = readFromSources(path, {});
     QVERIFY_ERROR(secrets, u"chmod 600"_s);
     QCOMPARE(secrets.error().file, path);
 }
@@ -179,10 +181,10 @@ void TestSecretSource::invalid_file_is_refused()
 {
     QFETCH(QByteArray, json);
     QFETCH(QString, error);
-    const Result<Secrets> secrets = read(saved(json), {});
+    const Result<Secrets> secrets = readFromSources(saveSecretsFile(json), {});
     QVERIFY_ERROR(secrets, error);
     QVERIFY(!secrets.error().text().contains("s3cret"_L1));
-    QVERIFY_ERROR(read(m_folder.filePath(u"absent"_s), {}), u"absent: cannot be read"_s);
+    QVERIFY_ERROR(readFromSources(m_folder.filePath(u"absent"_s), {}), u"absent: cannot be read"_s);
 }
 
 QTEST_GUILESS_MAIN(TestSecretSource)

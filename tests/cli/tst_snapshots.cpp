@@ -30,35 +30,36 @@ using test::runCliCommand;
 
 namespace {
 
-const QString kConf = u"/repository/conf/"_s;
+const QString kConfFolder = u"/repository/conf/"_s;
 const QString kUserStore = u"/repository/deployment/server/userstores/CORP.xml"_s;
 const QString kKeystore = u"/repository/resources/security/own.jks"_s;
 
-void put(const QString &path, const QByteArray &bytes)
+void createFile(const QString &path, const QByteArray &bytes)
 {
     QDir().mkpath(QFileInfo(path).path());
     QVERIFY_OK(writeFile(path, bytes, kPublicFileMode));
 }
 
-void append(const QString &path, const QByteArray &bytes)
+void appendToFile(const QString &path, const QByteArray &bytes)
 {
-    put(path, readFile(path).value_or(QByteArray()) + bytes);
+    createFile(path, readFile(path).value_or(QByteArray()) + bytes);
 }
 
-bool isXml(const QByteArray &part)
+bool isWellFormedXml(const QByteArray &fragment)
 {
-    return decodeDocument(DocumentKind::Xml, "<a>" + part + "</a>", {}).has_value();
+    return decodeDocument(DocumentKind::Xml, "<a>" + fragment + "</a>", {}).has_value();
 }
 
-/// Returns a datasource file with `settings` at a place where a snapshot keeps some values.
-QByteArray inDatasource(const QByteArray &settings)
+/// Returns a datasource file that contains `settings` in its configuration element, where a
+/// snapshot keeps some values unmasked.
+QByteArray wrapInDatasource(const QByteArray &settings)
 {
     return "<datasources-configuration><datasources><datasource><definition><configuration>" +
            settings +
            "</configuration></definition></datasource></datasources></datasources-configuration>";
 }
 
-CliRun shell(const QStringList &arguments, const QString &path = {})
+CliRun runShell(const QStringList &arguments, const QString &path = {})
 {
     QProcess process;
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
@@ -72,8 +73,8 @@ CliRun shell(const QStringList &arguments, const QString &path = {})
 
 } // namespace
 
-/// The seven nodes of the sample as somebody else set them up: with more than a plan knows, and
-/// without a backup of ours.
+/// Tests node snapshots on the seven sample nodes as if they had been configured by hand: they
+/// contain settings that a plan does not describe, and no backup of DAS Setup.
 class TestSnapshots : public QObject {
     Q_OBJECT
 
@@ -83,48 +84,50 @@ class TestSnapshots : public QObject {
     QString path(const QString &name) const { return m_folder->filePath(name); }
     QString home(const QString &node) const { return path(u"homes/"_s + node); }
     QString planFile() const { return path(u"found.dasplan"_s); }
-    void save() const { put(planFile(), planToJson(m_plan)); }
+    void savePlan() const { createFile(planFile(), planToJson(m_plan)); }
 
     void takeSnapshot(const QString &node, const QStringList &options = {}) const
     {
-        const CliRun run = shell(QStringList{path(u"snapshot.sh"_s)} + options << home(node));
+        const CliRun run = runShell(QStringList{path(u"snapshot.sh"_s)} + options << home(node));
         QVERIFY2(run.exitCode == 0, run.err.constData());
-        put(path(node + kSnapshotSuffix), run.out);
+        createFile(path(node + kSnapshotSuffix), run.out);
     }
 
     void setUpByHand()
     {
         m_plan = test::samplePlanWithHomes(m_folder->path());
         m_plan.spark.symbolicLink = path(u"link"_s);
-        save();
+        savePlan();
         QCOMPARE(runCliCommand({u"apply"_s, planFile()}).exitCode, int(ExitDone));
         for (const NodePlan &node : std::as_const(m_plan.nodes)) {
             QVERIFY(QDir(node.home + u"/das-setup-backup"_s).removeRecursively());
-            const QByteArray own = "Own-Secret-of-" + node.id.toUtf8();
+            const QByteArray nodeSecret = "Own-Secret-of-" + node.id.toUtf8();
             for (const QString &file :
                  {u"axis2/axis2.xml"_s, u"user-mgt.xml"_s, u"datasources/master-datasources.xml"_s})
-                append(node.home + kConf + file, "<!-- <password>" + own + "</password> -->");
-            put(node.home + kKeystore, QByteArray("key\0store", 9));
+                appendToFile(node.home + kConfFolder + file,
+                             "<!-- <password>" + nodeSecret + "</password> -->");
+            createFile(node.home + kKeystore, QByteArray("key\0store", 9));
         }
     }
 
-    void import()
+    void importSnapshots()
     {
-        QStringList call{u"import"_s, u"--out"_s, planFile()};
+        QStringList importArguments{u"import"_s, u"--out"_s, planFile()};
         for (const NodePlan &node : std::as_const(m_plan.nodes)) {
             takeSnapshot(node.id);
-            call.append(path(node.id + kSnapshotSuffix));
+            importArguments.append(path(node.id + kSnapshotSuffix));
         }
-        const CliRun run = runCliCommand(call);
+        const CliRun run = runCliCommand(importArguments);
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         m_plan = planFromJson(readFile(planFile()).value(), planFile()).value();
         m_plan.spark.symbolicLink = path(u"link"_s);
     }
 
-    /// Saves the plan, and unzips that node's bundle in a folder of its name.
-    void bundle(const QString &node) const
+    /// Saves the plan, creates the bundles, and unzips the bundle of `node` into a folder with that
+    /// name.
+    void createAndUnzipBundle(const QString &node) const
     {
-        save();
+        savePlan();
         const CliRun run = runCliCommand({u"bundle"_s, planFile(), u"--out"_s, path(u"zips"_s)});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QDir(path(node)).removeRecursively();
@@ -133,9 +136,9 @@ class TestSnapshots : public QObject {
                  0);
     }
 
-    CliRun applyBundle(const QString &node) const
+    CliRun installBundle(const QString &node) const
     {
-        return shell(
+        return runShell(
             {path(node + u"/das-setup/node.sh"_s), u"install"_s, u"--no-host-check"_s, home(node)});
     }
 
@@ -152,31 +155,35 @@ class TestSnapshots : public QObject {
         m_plan.source = path(u"pack"_s);
         QVERIFY_OK(test::StandInPack(m_plan.product).writeTo(m_plan.source));
         QVERIFY_OK(test::StandInPack(m_plan.product).writeTo(node.home));
-        put(home(peer) + kConf + u"analytics/local-shard-allocation-config.conf"_s, "0,NORMAL");
-        put(home(peer) + u"/repository/components/patches/patch0000/a.jar"_s, "backup");
-        put(home(peer) + u"/repository/components/patches/patch0042/a.jar"_s, "patched");
-        put(home(peer) + kUserStore, "<UserStoreManager/>");
-        put(home(peer) + kConf + u"hazelcast.properties"_s, "a=" + m_plan.node(peer)->ip.toUtf8());
-        put(home(peer) + kConf + u"etc/jmx.xml"_s,
-            "<HostName>" + m_plan.node(peer)->ip.toUtf8() + "</HostName>");
+        createFile(home(peer) + kConfFolder + u"analytics/local-shard-allocation-config.conf"_s,
+                   "0,NORMAL");
+        createFile(home(peer) + u"/repository/components/patches/patch0000/a.jar"_s, "backup");
+        createFile(home(peer) + u"/repository/components/patches/patch0042/a.jar"_s, "patched");
+        createFile(home(peer) + kUserStore, "<UserStoreManager/>");
+        createFile(home(peer) + kConfFolder + u"hazelcast.properties"_s,
+                   "a=" + m_plan.node(peer)->ip.toUtf8());
+        createFile(home(peer) + kConfFolder + u"etc/jmx.xml"_s,
+                   "<HostName>" + m_plan.node(peer)->ip.toUtf8() + "</HostName>");
     }
 
-    void verifyIsLike(const QString &peer) const
+    void verifyNewNodeMatches(const QString &peer) const
     {
-        const QString added = home(u"indexer3"_s);
-        for (const QString &file : {kKeystore, kUserStore, kConf + u"user-mgt.xml"_s,
+        const QString newNodeHome = home(u"indexer3"_s);
+        for (const QString &file : {kKeystore, kUserStore, kConfFolder + u"user-mgt.xml"_s,
                                     u"/repository/components/patches/patch0042/a.jar"_s})
-            QCOMPARE(readFile(added + file), readFile(home(peer) + file));
-        QCOMPARE(readFile(added + kConf + u"etc/jmx.xml"_s).value(),
+            QCOMPARE(readFile(newNodeHome + file), readFile(home(peer) + file));
+        QCOMPARE(readFile(newNodeHome + kConfFolder + u"etc/jmx.xml"_s).value(),
                  "<HostName>192.0.2.99</HostName>");
-        QCOMPARE(readFile(added + kConf + u"hazelcast.properties"_s).value(),
+        QCOMPARE(readFile(newNodeHome + kConfFolder + u"hazelcast.properties"_s).value(),
                  "a=192.0.2.99\nhazelcast.max.no.heartbeat.seconds=30\n");
-        QVERIFY(!QFile::permissions(added + kKeystore).testFlag(QFile::ReadOther));
-        const QByteArray axis2 = readFile(added + kConf + u"axis2/axis2.xml"_s).value();
-        QVERIFY(axis2.contains("\"localMemberHost\">192.0.2.99<"));
-        QVERIFY(axis2.contains("Own-Secret-of-" + peer.toUtf8()));
-        QVERIFY(!QFile::exists(added + kConf + u"analytics/local-shard-allocation-config.conf"_s));
-        QVERIFY(!QFile::exists(added + u"/repository/components/patches/patch0000"_s));
+        QVERIFY(!QFile::permissions(newNodeHome + kKeystore).testFlag(QFile::ReadOther));
+        const QByteArray axis2Path =
+            readFile(newNodeHome + kConfFolder + u"axis2/axis2.xml"_s).value();
+        QVERIFY(axis2Path.contains("\"localMemberHost\">192.0.2.99<"));
+        QVERIFY(axis2Path.contains("Own-Secret-of-" + peer.toUtf8()));
+        QVERIFY(!QFile::exists(newNodeHome + kConfFolder +
+                               u"analytics/local-shard-allocation-config.conf"_s));
+        QVERIFY(!QFile::exists(newNodeHome + u"/repository/components/patches/patch0000"_s));
     }
 
 private slots:
@@ -186,14 +193,14 @@ private slots:
         qputenv(kDatabasePasswordVariable, "Old-Secret");
         qputenv(kSvnPasswordVariable, "Svn-Secret");
         static const QByteArray script = runCliCommand({u"snapshot-script"_s}).out;
-        put(path(u"snapshot.sh"_s), script);
+        createFile(path(u"snapshot.sh"_s), script);
     }
 
     void secrets_are_removed_from_a_snapshot_and_filled_in_again_data()
     {
         QTest::addColumn<QString>("file");
         QTest::addColumn<QByteArray>("text");
-        const auto row = [](const char *file, const QByteArray &text) {
+        const auto addCase = [](const char *file, const QByteArray &text) {
             const QByteArray name = QByteArray(file).split('/').last() + ' ' + text.right(150);
             QTest::newRow(name.constData()) << QString::fromLatin1(file) << text;
         };
@@ -222,11 +229,11 @@ private slots:
               "<url>jdbc:mysql://db/a?password=Qq; 'Zz</url>",
               "<url>jdbc:mysql://(host=db,password=Qq)/a</url>",
               "<a url='b?password=Qq'/><!-- token=Zz-->"})
-            row("repository/conf/carbon.xml", text);
+            addCase("repository/conf/carbon.xml", text);
         for (const char *text : {"spark.authenticate.secret  Qq Zz",
                                  "spark.ssl.keyPassword \\\n  Qq", "a.password = Qq\\Zz\r\n",
                                  "spark.driver.extraJavaOptions -Da.keyStorePassword=Qq;Zz -Db=c"})
-            row("repository/conf/analytics/spark/spark-defaults.conf", text);
+            addCase("repository/conf/analytics/spark/spark-defaults.conf", text);
         for (const char *text :
              {"export DB_PASSWORD='Qq Zz'", ": ${DB_PASSWORD:=Qq}", "java -Da.password=Qq\\$Zz b",
               "keytool -storepass Qq -file a", "java -Da.password=\"Qq Zz\" \\\n b",
@@ -234,7 +241,7 @@ private slots:
               "A=\"-Da.keyStorePassword=\\\"Qq\\\"\"", "export A=1 DB_PASSWORD=Qq && PASS='Zz'",
               "until mysql -h db -pQq -P3306 -e 'SELECT 1'; do :; done",
               "mysql -p'Qq Zz' && mkdir -pv a", "curl -s -u a:\"Qq\" b --user c:Zz"})
-            row("bin/wso2server.sh", text);
+            addCase("bin/wso2server.sh", text);
         for (const char *text :
              {"<password>Qq</password>", "<!--<password>Qq</password>-->",
               "<passwordOld>Qq</passwordOld>", "<!-- <password_prod>Qq</password_prod> -->",
@@ -248,7 +255,7 @@ private slots:
               "<connectionProperties>user=das;password=Qq</connectionProperties>",
               "<initSQL>SET ROLE das IDENTIFIED BY Qq</initSQL>",
               "<dataSourceProps><property name=\"password\">Qq</property></dataSourceProps>"})
-            row("repository/conf/datasources/master-datasources.xml", text);
+            addCase("repository/conf/datasources/master-datasources.xml", text);
         for (const char *text :
              {"<property><name>fs.s3a.secret.key</name><value>Qq</value></property>",
               "<property><value>Qq</value><name>fs.s3a.secret.key</name></property>",
@@ -259,43 +266,43 @@ private slots:
               "<property><name>fs.azure.sas.data.das.blob.core.windows.net</"
               "name><value>sv=2019&amp;sig=Qq</value></property>",
               "<property><name>hbase.zookeeper.auth</name><value>digest:das:Qq</value></property>"})
-            row("repository/conf/datasources/analytics-datasources.xml", text);
+            addCase("repository/conf/datasources/analytics-datasources.xml", text);
         for (const char *text :
              {"<Property name=\"ConnectionPassword\">Qq</Property>",
               "<Property name=\"java.naming.security.credentials\">Qq</Property>",
               "<Property name=\"BindPW\">Qq</Property>"})
-            row("repository/conf/user-mgt.xml", text);
+            addCase("repository/conf/user-mgt.xml", text);
         for (const char *text :
              {"<parameter name=\"secretKey\">Qq</parameter>",
               "<parameter name=\"KUBERNETES_API_SERVER_TOKEN\">Qq</parameter>",
               "<parameter name=\"groupPassword\">Qq</parameter>",
               "<parameter "
               "name=\"transport.jms.ConnectionFactory\">amqp://das:Qq@client/carbon</parameter>"})
-            row("repository/conf/axis2/axis2.xml", text);
+            addCase("repository/conf/axis2/axis2.xml", text);
         for (const char *text :
              {"<SvnUrl>https://das:Qq@svn/repo</SvnUrl>",
               "<SvnUrl>https://svn/Qq3f9a1c7e5b2d8f4a6c0e/repo/Zz7hK2mPx9RtLw4NcVb8/</SvnUrl>",
               "<Pin>Qq</Pin>", "<SymmetricKey>Qq</SymmetricKey>"})
-            row("repository/conf/carbon.xml", text);
+            addCase("repository/conf/carbon.xml", text);
         for (const char *text :
              {"<Connector keyPass=\"Qq\"/>", "<Connector requiredSecret=\"Qq\"/>"})
-            row("repository/conf/tomcat/catalina-server.xml", text);
+            addCase("repository/conf/tomcat/catalina-server.xml", text);
         for (const char *text :
              {"<property key=\"mail.smtp.password\">Qq</property>",
               "<property key=\"url\">https://hooks.example.com/services/T0/B0/Qq</property>",
               "<property key=\"headers\">Authorization: Bearer Qq</property>",
               "<property key=\"headers\">X-Api-Key:Qq</property>"})
-            row("repository/conf/output-event-adapters.xml", text);
+            addCase("repository/conf/output-event-adapters.xml", text);
         for (const char *text :
              {"spark.authenticate.secret Qq", "spark.executorEnv.AWS_SECRET_ACCESS_KEY Qq",
               "spark.executor.extraJavaOptions -Ddb.pw=Qq"})
-            row("repository/conf/analytics/spark/spark-defaults.conf", text);
+            addCase("repository/conf/analytics/spark/spark-defaults.conf", text);
         for (const char *text :
              {"export MYSQL_PWD=Qq", "export DB_PW=Qq", "PW=Qq", "export PASSWORD_PROD=Qq",
               "export ENCRYPTION_KEY=Qq", "    -Dhttp.proxyPassword=Qq \\",
               "    -Dpassword.db=Qq \\", "    -Dnewrelic.config.license_key=Qq \\",
               "    -Dappdynamics.agent.accountAccessKey=Qq \\", "sshpass -p Qq scp a b:"})
-            row("bin/wso2server.sh", text);
+            addCase("bin/wso2server.sh", text);
         for (const char *text :
              {"<url>jdbc:mysql://db/das?pin=Qq&amp;useSSL=false&amp;Zz</url>",
               "<url>jdbc:mysql://db/das?password=a&amp;Qq=Zz</url>",
@@ -322,61 +329,65 @@ private slots:
               "<password old='Qq'>Zz</password>",
               "<property><value>Qq</value><!-- <name>hbase.master</name> "
               "--><name>a</name></property>"})
-            row("repository/conf/datasources/master-datasources.xml", inDatasource(text));
+            addCase("repository/conf/datasources/master-datasources.xml", wrapInDatasource(text));
         for (const char *text :
              {"Qq", "# Qq Zz", "#carbon.spark.master Qq Zz",
               "carbon.spark.master spark://a:Qq@b:7077", "a b\\\ncarbon.spark.master Qq"})
-            row("repository/conf/analytics/spark/spark-defaults.conf", text);
+            addCase("repository/conf/analytics/spark/spark-defaults.conf", text);
         for (const char *text : {"cat <<END\nQq\nEND", "OPTS=\"-Da=Qq -Xmx2g -Db=Zz\" # Qq",
                                  "$JAVACMD -Da='Qq Zz' \\\n Qq -DportOffset=1 \\\n "
                                  "org.wso2.carbon.bootstrap.Bootstrap Zz # Qq",
                                  "export COMPONENTS_REPO=/a; PIN=Qq"})
-            row("bin/wso2server.sh", text);
-        row("repository/conf/security/cipher-tool.properties", "# Qq\n#A.Password=Zz\nB=Qq");
+            addCase("bin/wso2server.sh", text);
+        addCase("repository/conf/security/cipher-tool.properties", "# Qq\n#A.Password=Zz\nB=Qq");
         for (const char *text :
              {"{\"oauth\": {\"password\": \"Qq\\\"Zz\", \"list\": [\"Qq\", {\"port\": \"Zz\"}]}}",
               "{\"host\": {\"hostname\": \"a:Qq@b\",\r\n \"port\": Zz}}", "{\"Qq Zz\": 1}",
               "{\"a\": \"Qq, Zz: 1}", "// Qq \"Zz\": \n{}"})
-            row("repository/deployment/server/jaggeryapps/portal/configs/designer.json", text);
-        row("bin/version.txt", "WSO2 Data Analytics Server v3.1.0\nQq");
-        row("repository/conf/security/cipher-text.properties",
-            "Any.Alias=[Qq]Zz]\nOther/one=Qq==\nThird [Zz]");
+            addCase("repository/deployment/server/jaggeryapps/portal/configs/designer.json", text);
+        addCase("bin/version.txt", "WSO2 Data Analytics Server v3.1.0\nQq");
+        addCase("repository/conf/security/cipher-text.properties",
+                "Any.Alias=[Qq]Zz]\nOther/one=Qq==\nThird [Zz]");
     }
     void secrets_are_removed_from_a_snapshot_and_filled_in_again()
     {
         QFETCH(QString, file);
         QFETCH(QByteArray, text);
         const QString node = home(u"receiver1"_s);
-        put(node + kConf + u"analytics/analytics-config.xml"_s, "<a/>");
-        put(node + u'/' + file, text);
+        createFile(node + kConfFolder + u"analytics/analytics-config.xml"_s, "<a/>");
+        createFile(node + u'/' + file, text);
         for (const char *awk : {"mawk", "gawk", "busybox awk"}) {
-            if (qstrcmp(awk, "gawk") == 0 && shell({u"-c"_s, u"command -v gawk"_s}).exitCode != 0)
+            if (qstrcmp(awk, "gawk") == 0 &&
+                runShell({u"-c"_s, u"command -v gawk"_s}).exitCode != 0)
                 continue;
-            put(path(u"tools/awk"_s), "#!/bin/sh\nexec " + QByteArray(awk) + " \"$@\"\n");
+            createFile(path(u"tools/awk"_s), "#!/bin/sh\nexec " + QByteArray(awk) + " \"$@\"\n");
             QFile::setPermissions(path(u"tools/awk"_s), kPublicFileMode | QFile::ExeOwner);
-            const CliRun taken = shell({path(u"snapshot.sh"_s), node}, path(u"tools"_s));
-            const QByteArray hidden =
-                readSnapshots(taken.out, {}).value().value(0).files.value(file, "Qq is missing");
-            QVERIFY2(!hidden.contains("Qq") && !hidden.contains("Zz"),
-                     (hidden + taken.err).constData());
-            QCOMPARE(hidden.count('\n'), text.count('\n'));
-            if (file.endsWith(".xml"_L1) && isXml(text))
-                QVERIFY2(isXml(hidden), hidden.constData());
-            put(path(u"hidden"_s), hidden);
+            const CliRun snapshotRun = runShell({path(u"snapshot.sh"_s), node}, path(u"tools"_s));
+            const QByteArray maskedContent = readSnapshots(snapshotRun.out, {})
+                                                 .value()
+                                                 .value(0)
+                                                 .files.value(file, "Qq is missing");
+            QVERIFY2(!maskedContent.contains("Qq") && !maskedContent.contains("Zz"),
+                     (maskedContent + snapshotRun.err).constData());
+            QCOMPARE(maskedContent.count('\n'), text.count('\n'));
+            if (file.endsWith(".xml"_L1) && isWellFormedXml(text))
+                QVERIFY2(isWellFormedXml(maskedContent), maskedContent.constData());
+            createFile(path(u"hidden"_s), maskedContent);
             for (const QString &mode : {u"fill"_s, u"again"_s}) {
-                const CliRun filled = shell(
+                const CliRun fillRun = runShell(
                     {u"-c"_s,
                      maskingVariables({}) +
                          u"home=$1 become=; . $0/owner.sh; . $0/secrets.sh; with_secrets $2 $3 $4"_s,
                      test::projectRootFolder() + u"/resources/node"_s, node, mode, file,
                      path(u"hidden"_s)},
                     path(u"tools"_s));
-                QCOMPARE(filled.out, text);
+                QCOMPARE(fillRun.out, text);
             }
         }
     }
 
-    /// The script and the program each have a list of what is secret.
+    /// The snapshot script and the program each have their own list of secrets, and the lists must
+    /// agree.
     void snapshot_script_removes_everything_the_program_treats_as_secret()
     {
         setUpByHand();
@@ -384,21 +395,21 @@ private slots:
         for (const QString &tree : test::unpackedPackNames())
             homes.append(test::unpackedPacksFolder() + u'/' + tree);
         for (const QString &folder : std::as_const(homes)) {
-            const CliRun taken = shell({path(u"snapshot.sh"_s), folder});
-            QVERIFY2(taken.exitCode == 0, taken.err.constData());
-            const Snapshot snapshot = readSnapshots(taken.out, {}).value().value(0);
+            const CliRun snapshotRun = runShell({path(u"snapshot.sh"_s), folder});
+            QVERIFY2(snapshotRun.exitCode == 0, snapshotRun.err.constData());
+            const Snapshot snapshot = readSnapshots(snapshotRun.out, {}).value().value(0);
             QCOMPARE_GT(snapshot.files.size(), 10);
-            // Secure Vault needs the files of its aliases.
+            // The snapshot must contain each file that a Secure Vault alias refers to.
             const QStringList paths = snapshot.files.keys();
             const QByteArray aliases = snapshot.files[paths.filter(u"cipher-tool"_s).value(0)];
             QCOMPARE(paths.filter(u"analytics-data-config.xml"_s).size(),
                      aliases.contains("analytics-data-config.xml"));
             for (auto [name, bytes] : snapshot.files.asKeyValueRange()) {
-                QByteArray known = bytes;
-                for (const QString &place : secretPlaceholdersIn(bytes))
-                    known.replace(place.toLatin1(), "admin");
-                known.replace("[admin]", "admin").replace("[wso2carbon]", "admin");
-                QCOMPARE(name + secretNamesIn(known).join(u' '), name);
+                QByteArray withDefaultPasswords = bytes;
+                for (const QString &placeholder : secretPlaceholdersIn(bytes))
+                    withDefaultPasswords.replace(placeholder.toLatin1(), "admin");
+                withDefaultPasswords.replace("[admin]", "admin").replace("[wso2carbon]", "admin");
+                QCOMPARE(name + secretNamesIn(withDefaultPasswords).join(u' '), name);
             }
         }
     }
@@ -406,11 +417,12 @@ private slots:
     void snapshots_import_to_the_same_plan_as_their_homes()
     {
         setUpByHand();
-        QStringList call{u"import"_s};
+        QStringList importArguments{u"import"_s};
         for (const NodePlan &node : std::as_const(m_plan.nodes))
-            call.append(node.home);
-        const ClusterPlan ofHomes = planFromJson(runCliCommand(call).out, {}).value();
-        import();
+            importArguments.append(node.home);
+        const ClusterPlan planFromHomes =
+            planFromJson(runCliCommand(importArguments).out, {}).value();
+        importSnapshots();
         qunsetenv(kDatabasePasswordVariable);
         qunsetenv(kSvnPasswordVariable);
         QVERIFY(QDir(path(u"homes"_s)).removeRecursively());
@@ -418,14 +430,14 @@ private slots:
         QVERIFY2(diff.exitCode == ExitDone, (diff.out + diff.err).constData());
         for (NodePlan &node : m_plan.nodes)
             QCOMPARE(std::exchange(node.snapshot, {}), node.id + kSnapshotSuffix);
-        QCOMPARE(planToJson(m_plan), planToJson(ofHomes));
+        QCOMPARE(planToJson(m_plan), planToJson(planFromHomes));
     }
 
     void public_name_reaches_the_portal_through_a_snapshot()
     {
-        const QString portal =
+        const QString portalConfigPath =
             u"/repository/deployment/server/jaggeryapps/portal/configs/designer.json"_s;
-        const auto designer = [](const QByteArray &host) -> QByteArray {
+        const auto designerJson = [](const QByteArray &host) -> QByteArray {
             return R"({"size": 5, "oauth": {"password": "Own-Secret"}, "host": {)" + host + "}}\n";
         };
         m_plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
@@ -433,54 +445,60 @@ private slots:
         for (NodePlan &node : m_plan.nodes) {
             node.home = home(node.id);
             QVERIFY_OK(test::StandInPack(m_plan.product).writeTo(node.home));
-            put(node.home + portal,
-                designer(R"("hostname": "localhost", "port": "", "protocol": "")"));
+            createFile(node.home + portalConfigPath,
+                       designerJson(R"("hostname": "localhost", "port": "", "protocol": "")"));
         }
-        save();
+        savePlan();
         QCOMPARE(runCliCommand({u"apply"_s, planFile()}).exitCode, int(ExitDone));
-        import();
+        importSnapshots();
         m_plan.cluster.publicName = u"das.example.com"_s;
-        bundle(u"node1"_s);
-        QVERIFY(
-            !readFile(path(u"node1/das-setup/files"_s + portal)).value().contains("Own-Secret"));
-        const CliRun run = applyBundle(u"node1"_s);
+        createAndUnzipBundle(u"node1"_s);
+        QVERIFY(!readFile(path(u"node1/das-setup/files"_s + portalConfigPath))
+                     .value()
+                     .contains("Own-Secret"));
+        const CliRun run = installBundle(u"node1"_s);
         QVERIFY2(run.exitCode == 0, (run.out + run.err).constData());
-        QCOMPARE(readFile(home(u"node1"_s) + portal).value(),
-                 designer(R"("hostname": "das.example.com", "port": "443", "protocol": "https")"));
+        QCOMPARE(
+            readFile(home(u"node1"_s) + portalConfigPath).value(),
+            designerJson(R"("hostname": "das.example.com", "port": "443", "protocol": "https")"));
     }
 
     void changed_url_keeps_its_truststore_password()
     {
         setUpByHand();
-        const QString file = home(u"indexer1"_s) + kConf + u"datasources/metrics-datasources.xml"_s;
-        const QByteArray option = "&amp;trustCertificateKeyStorePassword=Trust-Me</url>";
-        put(file, readFile(file).value().replace("</url>", option));
-        QVERIFY(!withPasswordsMasked(QString::fromUtf8(option + "\nexport DB_PASSWORD=Trust-Me"))
-                     .contains("Trust-Me"_L1));
-        import();
+        const QString file =
+            home(u"indexer1"_s) + kConfFolder + u"datasources/metrics-datasources.xml"_s;
+        const QByteArray urlParameter = "&amp;trustCertificateKeyStorePassword=Trust-Me</url>";
+        createFile(file, readFile(file).value().replace("</url>", urlParameter));
+        QVERIFY(
+            !withPasswordsMasked(QString::fromUtf8(urlParameter + "\nexport DB_PASSWORD=Trust-Me"))
+                 .contains("Trust-Me"_L1));
+        importSnapshots();
         m_plan.connection().host = u"192.0.2.77"_s;
-        bundle(u"indexer1"_s);
-        QCOMPARE(applyBundle(u"indexer1"_s).exitCode, 0);
-        const QByteArray now = readFile(file).value();
-        QVERIFY2(now.contains("//192.0.2.77:") && now.contains(option), now.constData());
+        createAndUnzipBundle(u"indexer1"_s);
+        QCOMPARE(installBundle(u"indexer1"_s).exitCode, 0);
+        const QByteArray newContent = readFile(file).value();
+        QVERIFY2(newContent.contains("//192.0.2.77:") && newContent.contains(urlParameter),
+                 newContent.constData());
     }
 
     void new_password_is_the_only_change()
     {
         setUpByHand();
-        import();
+        importSnapshots();
         const QString node = u"receiver2"_s;
         test::FolderSnapshot expected =
             test::withoutModificationTimes(test::snapshotTree(home(node)));
         for (test::TreeEntry &entry : expected)
             entry.content.replace("Old-Secret", "new &lt;&amp;");
         qputenv(kDatabasePasswordVariable, "new <&");
-        bundle(node);
+        createAndUnzipBundle(node);
         for (const test::TreeEntry &entry : test::snapshotTree(path(node)))
             QVERIFY(!entry.content.contains("Own-Secret") && !entry.content.contains("Old-Secret"));
-        QVERIFY(!QFile::exists(path(node + u"/repository"_s))); // unzip cannot ruin the home
-        const CliRun applied = applyBundle(node);
-        QVERIFY2(applied.exitCode == 0, applied.err.constData());
+        // Unzipping the bundle over the installation folder must not overwrite configuration files.
+        QVERIFY(!QFile::exists(path(node + u"/repository"_s)));
+        const CliRun installRun = installBundle(node);
+        QVERIFY2(installRun.exitCode == 0, installRun.err.constData());
         // The installation leaves a copy of node.sh, and changes nothing else.
         QVERIFY(QDir(home(node) + u"/das-setup"_s).removeRecursively());
         QCOMPARE(test::firstDifference(
@@ -491,20 +509,21 @@ private slots:
     void bundle_is_idempotent_and_a_later_bundle_keeps_its_changes()
     {
         setUpByHand();
-        import();
+        importSnapshots();
         const QString node = u"receiver2"_s;
-        const QString axis2 = home(node) + kConf + u"axis2/axis2.xml"_s;
+        const QString axis2Path = home(node) + kConfFolder + u"axis2/axis2.xml"_s;
         m_plan.cluster.domain = u"other.domain"_s;
-        bundle(node);
-        QCOMPARE(applyBundle(node).exitCode, 0);
-        QVERIFY(applyBundle(node).out.contains("is up to date"));
-        const QByteArray changed = readFile(axis2).value();
-        QVERIFY(changed.contains("other.domain") && changed.contains("Own-Secret-of-receiver2"));
+        createAndUnzipBundle(node);
+        QCOMPARE(installBundle(node).exitCode, 0);
+        QVERIFY(installBundle(node).out.contains("is up to date"));
+        const QByteArray changedContent = readFile(axis2Path).value();
+        QVERIFY(changedContent.contains("other.domain") &&
+                changedContent.contains("Own-Secret-of-receiver2"));
         takeSnapshot(node);
         qputenv(kDatabasePasswordVariable, "New-Secret");
-        bundle(node);
-        QVERIFY(applyBundle(node).out.contains("master-datasources.xml"));
-        QCOMPARE(readFile(axis2).value(), changed);
+        createAndUnzipBundle(node);
+        QVERIFY(installBundle(node).out.contains("master-datasources.xml"));
+        QCOMPARE(readFile(axis2Path).value(), changedContent);
     }
 
     void file_changed_since_the_snapshot_is_refused_data()
@@ -517,24 +536,24 @@ private slots:
     {
         setUpByHand();
         QFETCH(QString, file);
-        import();
+        importSnapshots();
         const QString node = u"receiver2"_s;
         qputenv(kDatabasePasswordVariable, "New-Secret");
-        bundle(node);
-        append(home(node) + kConf + file, "<!-- since -->");
-        const test::FolderSnapshot before = test::snapshotTree(home(node));
-        const CliRun refused = applyBundle(node);
-        QCOMPARE(refused.exitCode, 2);
-        QVERIFY2(refused.err.contains(file.toUtf8() + " has changed since"),
-                 refused.err.constData());
-        QCOMPARE(test::firstDifference(test::snapshotTree(home(node)), before), u""_s);
+        createAndUnzipBundle(node);
+        appendToFile(home(node) + kConfFolder + file, "<!-- since -->");
+        const test::FolderSnapshot snapshotBefore = test::snapshotTree(home(node));
+        const CliRun refusedRun = installBundle(node);
+        QCOMPARE(refusedRun.exitCode, 2);
+        QVERIFY2(refusedRun.err.contains(file.toUtf8() + " has changed since"),
+                 refusedRun.err.constData());
+        QCOMPARE(test::firstDifference(test::snapshotTree(home(node)), snapshotBefore), u""_s);
     }
 
     void snapshot_contains_the_certificate_but_not_the_private_key()
     {
         setUpByHand();
-        const QString store = u"repository/resources/security/wso2carbon.jks"_s;
-        const QString file = home(u"indexer1"_s) + u'/' + store;
+        const QString keystorePath = u"repository/resources/security/wso2carbon.jks"_s;
+        const QString file = home(u"indexer1"_s) + u'/' + keystorePath;
         for (const QString &alias : {u"other"_s, u"wso2carbon"_s})
             QCOMPARE(QProcess::execute(u"keytool"_s,
                                        QProcess::splitCommand(
@@ -544,27 +563,27 @@ private slots:
                                                alias, file))),
                      0);
         takeSnapshot(u"indexer1"_s);
-        const QByteArray sent =
-            openSnapshot(path(u"indexer1"_s + kSnapshotSuffix)).value().files.value(store);
-        const QByteArray whole = readFile(file).value();
-        QVERIFY(serverCertificate(sent, u"wso2carbon"_s).has_value());
-        QVERIFY(serverCertificate(sent, u"wso2carbon"_s) ==
-                serverCertificate(whole, u"wso2carbon"_s));
-        const QByteArray protectedKey =
-            QByteArray::fromHex("2b060104012a02110101"); // the OID before each
-        QCOMPARE(whole.count(protectedKey), 2);
-        QCOMPARE(sent.count(protectedKey), 0);
+        const QByteArray keystoreInSnapshot =
+            openSnapshot(path(u"indexer1"_s + kSnapshotSuffix)).value().files.value(keystorePath);
+        const QByteArray originalContent = readFile(file).value();
+        QVERIFY(serverCertificate(keystoreInSnapshot, u"wso2carbon"_s).has_value());
+        QVERIFY(serverCertificate(keystoreInSnapshot, u"wso2carbon"_s) ==
+                serverCertificate(originalContent, u"wso2carbon"_s));
+        // This OID precedes each protected private key in a JKS file.
+        const QByteArray protectedKeyOid = QByteArray::fromHex("2b060104012a02110101");
+        QCOMPARE(originalContent.count(protectedKeyOid), 2);
+        QCOMPARE(keystoreInSnapshot.count(protectedKeyOid), 0);
     }
 
     void damaged_snapshot_is_reported()
     {
         setUpByHand();
-        import();
+        importSnapshots();
         const QString file = path(u"receiver1"_s + kSnapshotSuffix);
-        const QByteArray whole = readFile(file).value();
-        for (const QByteArray &damaged :
-             {whole.first(whole.size() / 2), QByteArray(whole).replace("\n", "\r\n")}) {
-            put(file, damaged);
+        const QByteArray originalContent = readFile(file).value();
+        for (const QByteArray &damaged : {originalContent.first(originalContent.size() / 2),
+                                          QByteArray(originalContent).replace("\n", "\r\n")}) {
+            createFile(file, damaged);
             const CliRun run = runCliCommand({u"diff"_s, planFile()});
             QCOMPARE(run.exitCode, int(ExitFailure));
             QVERIFY2(run.err.contains("receiver1.snapshot: the snapshot is incomplete"),
@@ -575,11 +594,13 @@ private slots:
     void secure_vault_refuses_a_snapshot_without_passwords()
     {
         setUpByHand();
-        const QString users = home(u"receiver1"_s) + kConf + u"user-mgt.xml"_s;
-        put(users, readFile(users).value().replace(">admin</Password>", ">Own-Secret</Password>"));
-        import();
+        const QString userConfigFile = home(u"receiver1"_s) + kConfFolder + u"user-mgt.xml"_s;
+        createFile(userConfigFile, readFile(userConfigFile)
+                                       .value()
+                                       .replace(">admin</Password>", ">Own-Secret</Password>"));
+        importSnapshots();
         m_plan.cluster.secureVault = true;
-        save();
+        savePlan();
         const CliRun run = runCliCommand({u"bundle"_s, planFile(), u"--out"_s, path(u"zips"_s)});
         QVERIFY2(run.err.contains("needs passwords that its snapshot lacks"), run.err.constData());
         QVERIFY(!QFile::exists(path(u"zips"_s)));
@@ -589,13 +610,13 @@ private slots:
     {
         setUpByHand();
         m_plan.cluster.secureVault = true;
-        save();
+        savePlan();
         QCOMPARE(runCliCommand({u"apply"_s, planFile()}).exitCode, int(ExitDone));
-        // As ciphertool.sh leaves them.
-        const QString encrypt =
+        // Replace the passwords with cipher text, as ciphertool.sh does.
+        const QString encryptCommand =
             uR"(sed -i 's/=\[.*/=Zm9v/' $0/*/repository/conf/security/cipher-text.*)"_s;
-        QCOMPARE(shell({u"-c"_s, encrypt, path(u"homes"_s)}).exitCode, 0);
-        import();
+        QCOMPARE(runShell({u"-c"_s, encryptCommand, path(u"homes"_s)}).exitCode, 0);
+        importSnapshots();
         QVERIFY(m_plan.cluster.secureVault);
         qunsetenv(kDatabasePasswordVariable);
         qunsetenv(kSvnPasswordVariable);
@@ -606,18 +627,18 @@ private slots:
     void new_node_copies_its_peer_from_a_snapshot_with_secrets()
     {
         setUpByHand();
-        import();
+        importSnapshots();
         addNodeLike(u"indexer1"_s);
-        save();
+        savePlan();
         QCOMPARE(runCliCommand({u"diff"_s, planFile()}).exitCode, int(ExitIssuesFound));
-        const CliRun refused =
+        const CliRun refusedRun =
             runCliCommand({u"bundle"_s, planFile(), u"--out"_s, path(u"zips"_s)});
-        QVERIFY2(refused.err.contains("--with-secrets"), refused.err.constData());
+        QVERIFY2(refusedRun.err.contains("--with-secrets"), refusedRun.err.constData());
         takeSnapshot(u"indexer1"_s, {u"--with-secrets"_s});
-        bundle(u"indexer3"_s);
-        const CliRun applied = applyBundle(u"indexer3"_s);
-        QVERIFY2(applied.exitCode == 0, applied.err.constData());
-        verifyIsLike(u"indexer1"_s);
+        createAndUnzipBundle(u"indexer3"_s);
+        const CliRun installRun = installBundle(u"indexer3"_s);
+        QVERIFY2(installRun.exitCode == 0, installRun.err.constData());
+        verifyNewNodeMatches(u"indexer1"_s);
     }
 
     void new_node_copies_its_peer_from_the_home_of_the_peer()
@@ -626,10 +647,10 @@ private slots:
         addNodeLike(u"indexer1"_s);
         for (const QString &domain : {u"first.domain"_s, u"second.domain"_s}) {
             m_plan.cluster.domain = domain;
-            save();
+            savePlan();
             const CliRun run = runCliCommand({u"apply"_s, planFile()});
             QVERIFY2(run.exitCode == ExitDone, run.err.constData());
-            verifyIsLike(u"indexer1"_s);
+            verifyNewNodeMatches(u"indexer1"_s);
         }
     }
 
@@ -637,11 +658,11 @@ private slots:
     {
         setUpByHand();
         addNodeLike(u"indexer1"_s);
-        const QString file = home(u"indexer1"_s) + kConf + u"carbon.xml"_s;
-        put(file, readFile(file).value().replace(
-                      "<Ports>", "<Security><KeyStore><Location>${carbon.home}/ssl/own.jks</"
-                                 "Location></KeyStore></Security><Ports>"));
-        save();
+        const QString file = home(u"indexer1"_s) + kConfFolder + u"carbon.xml"_s;
+        createFile(file, readFile(file).value().replace(
+                             "<Ports>", "<Security><KeyStore><Location>${carbon.home}/ssl/own.jks</"
+                                        "Location></KeyStore></Security><Ports>"));
+        savePlan();
         const CliRun run = runCliCommand({u"apply"_s, planFile()});
         QCOMPARE((run.out + run.err).count("is not copied; copy it from indexer1"), 1);
     }
@@ -649,74 +670,79 @@ private slots:
     void peer_snapshot_adds_no_extra_files_and_also_works_for_the_peer()
     {
         setUpByHand();
-        import();
+        importSnapshots();
         addNodeLike(u"indexer1"_s);
         takeSnapshot(u"indexer1"_s, {u"--with-secrets"_s});
         const QString file = path(u"indexer1"_s + kSnapshotSuffix);
-        put(file, readFile(file).value().chopped(4) + "file 1 .profile\n:\nend\n");
-        bundle(u"indexer3"_s);
+        createFile(file, readFile(file).value().chopped(4) + "file 1 .profile\n:\nend\n");
+        createAndUnzipBundle(u"indexer3"_s);
         QVERIFY(!QFile::exists(path(u"indexer3/.profile"_s)));
-        bundle(u"indexer1"_s);
-        QCOMPARE(applyBundle(u"indexer1"_s).exitCode, 0);
+        createAndUnzipBundle(u"indexer1"_s);
+        QCOMPARE(installBundle(u"indexer1"_s).exitCode, 0);
     }
 
     void bundle_from_the_pack_never_loses_the_kept_membership_scheme()
     {
         setUpByHand();
-        const QString axis2 = kConf + u"axis2/axis2.xml"_s;
+        const QString axis2Path = kConfFolder + u"axis2/axis2.xml"_s;
         for (const NodePlan &node : std::as_const(m_plan.nodes))
-            put(node.home + axis2, readFile(node.home + axis2).value().replace(">wka<", ">aws<"));
+            createFile(node.home + axis2Path,
+                       readFile(node.home + axis2Path).value().replace(">wka<", ">aws<"));
         m_plan.cluster.membership = Membership::KeepExisting;
         m_plan.source = path(u"pack"_s);
         QVERIFY_OK(test::StandInPack(m_plan.product).writeTo(m_plan.source));
-        bundle(u"indexer1"_s);
-        QVERIFY(readFile(path(u"indexer1"_s) + axis2).value().contains(">aws<"));
+        createAndUnzipBundle(u"indexer1"_s);
+        QVERIFY(readFile(path(u"indexer1"_s) + axis2Path).value().contains(">aws<"));
         QVERIFY(QDir(home(u"indexer1"_s)).removeRecursively());
         QVERIFY(runCliCommand({u"diff"_s, planFile()}).err.contains("pack.membership"));
-        // A pack in which something else was changed has no scheme either.
-        const QString carbon = m_plan.source + kConf + u"carbon.xml"_s;
-        put(carbon, readFile(carbon).value().replace("<Offset>0", "<Offset>1"));
-        const CliRun lost = runCliCommand({u"bundle"_s, planFile(), u"--out"_s, path(u"zips"_s)});
-        QVERIFY2(lost.exitCode != ExitDone && lost.err.contains("would not join"),
-                 lost.err.constData());
+        // A pack with an unrelated edit does not supply the membership scheme either.
+        const QString carbonXmlPath = m_plan.source + kConfFolder + u"carbon.xml"_s;
+        createFile(carbonXmlPath,
+                   readFile(carbonXmlPath).value().replace("<Offset>0", "<Offset>1"));
+        const CliRun failedRun =
+            runCliCommand({u"bundle"_s, planFile(), u"--out"_s, path(u"zips"_s)});
+        QVERIFY2(failedRun.exitCode != ExitDone && failedRun.err.contains("would not join"),
+                 failedRun.err.constData());
     }
 
     void new_password_reaches_a_node_that_matches_the_source()
     {
         setUpByHand();
-        const QString file = kConf + u"datasources/master-datasources.xml"_s;
+        const QString file = kConfFolder + u"datasources/master-datasources.xml"_s;
         const QString node = u"receiver2"_s;
         m_plan.source = home(u"receiver1"_s);
         qputenv(kDatabasePasswordVariable, "New-Secret");
-        bundle(node);
-        QVERIFY(
-            applyBundle(node).err.contains("master-datasources.xml is neither")); // its own comment
+        createAndUnzipBundle(node);
+        // The installation is refused, because this node's file has a different comment than the
+        // source.
+        QVERIFY(installBundle(node).err.contains("master-datasources.xml is neither"));
         for (const QString &name :
              {u"axis2/axis2.xml"_s, u"user-mgt.xml"_s, u"datasources/master-datasources.xml"_s}) {
-            for (const QString &path : {m_plan.source + kConf + name, home(node) + kConf + name}) {
+            for (const QString &path :
+                 {m_plan.source + kConfFolder + name, home(node) + kConfFolder + name}) {
                 const QByteArray bytes = readFile(path).value();
-                put(path, bytes.first(bytes.lastIndexOf("<!-- <password>Own")));
+                createFile(path, bytes.first(bytes.lastIndexOf("<!-- <password>Own")));
             }
         }
         const QByteArray expected =
             readFile(home(node) + file).value().replace("Old-Secret", "New-Secret");
-        bundle(node);
-        const CliRun run = applyBundle(node);
+        createAndUnzipBundle(node);
+        const CliRun run = installBundle(node);
         QVERIFY2(run.exitCode == 0, run.err.constData());
         QCOMPARE(readFile(home(node) + file).value(), expected);
         qputenv(kDatabasePasswordVariable, "Newer-Secret");
-        bundle(node);
-        QCOMPARE(applyBundle(node).exitCode, 0);
-        put(home(node) + file, QByteArray(expected).replace("New-Secret", "By-Hand"));
-        QCOMPARE(applyBundle(node).exitCode, 2);
+        createAndUnzipBundle(node);
+        QCOMPARE(installBundle(node).exitCode, 0);
+        createFile(home(node) + file, QByteArray(expected).replace("New-Secret", "By-Hand"));
+        QCOMPARE(installBundle(node).exitCode, 2);
     }
 
     void local_deployment_leaves_no_difference()
     {
         setUpByHand();
-        import();
+        importSnapshots();
         m_plan.cluster.domain = u"other.domain"_s;
-        save();
+        savePlan();
         QCOMPARE(runCliCommand({u"apply"_s, planFile()}).exitCode, int(ExitDone));
         const CliRun diff = runCliCommand({u"diff"_s, planFile()});
         QVERIFY2(diff.exitCode == ExitDone, (diff.out + diff.err).constData());
@@ -736,17 +762,17 @@ private slots:
         if (::geteuid() != 0)
             QSKIP("only root has such files");
         setUpByHand();
-        const QString file = kConf + u"datasources/master-datasources.xml"_s;
+        const QString file = kConfFolder + u"datasources/master-datasources.xml"_s;
         const QStringList nodes{u"receiver1"_s, u"receiver2"_s};
-        const QFile::Permissions hardened = kPrivateFileMode | QFile::ReadGroup | others;
+        const QFile::Permissions hardenedPermissions = kPrivateFileMode | QFile::ReadGroup | others;
         for (const QString &node : nodes) {
             QCOMPARE(::chown(qPrintable(home(node) + file), owner, 65534), 0);
-            QVERIFY(QFile::setPermissions(home(node) + file, hardened));
+            QVERIFY(QFile::setPermissions(home(node) + file, hardenedPermissions));
         }
-        import();
+        importSnapshots();
         qputenv(kDatabasePasswordVariable, "New-Secret");
-        bundle(nodes[0]);
-        QCOMPARE(applyBundle(nodes[0]).exitCode, 0);
+        createAndUnzipBundle(nodes[0]);
+        QCOMPARE(installBundle(nodes[0]).exitCode, 0);
         QCOMPARE(runCliCommand({u"apply"_s, planFile(), u"--node"_s, nodes[1]}).exitCode,
                  int(ExitDone));
         for (const QString &node : nodes) {
@@ -759,24 +785,25 @@ private slots:
     void existing_passwords_are_kept_when_none_is_supplied()
     {
         setUpByHand();
-        import();
+        importSnapshots();
         qunsetenv(kDatabasePasswordVariable);
         qunsetenv(kSvnPasswordVariable);
         m_plan.cluster.domain = u"other.domain"_s;
-        bundle(u"receiver1"_s);
-        QVERIFY(!QFile::exists(path(u"receiver1/das-setup/files"_s) + kConf + u"datasources"_s));
-        const QStringList apply{u"apply"_s, planFile(), u"--node"_s};
-        const CliRun run = runCliCommand(apply + QStringList{u"receiver2"_s});
+        createAndUnzipBundle(u"receiver1"_s);
+        QVERIFY(
+            !QFile::exists(path(u"receiver1/das-setup/files"_s) + kConfFolder + u"datasources"_s));
+        const QStringList applyArguments{u"apply"_s, planFile(), u"--node"_s};
+        const CliRun run = runCliCommand(applyArguments + QStringList{u"receiver2"_s});
         QVERIFY2(run.out.contains("axis2.xml") && !run.out.contains("datasources"),
                  (run.out + run.err).constData());
-        // Another account does not have the old one.
+        // The existing password is not reused for a different user.
         m_plan.deploymentSync.user = u"other"_s;
-        save();
-        QVERIFY(runCliCommand(apply + QStringList{u"indexer1"_s})
+        savePlan();
+        QVERIFY(runCliCommand(applyArguments + QStringList{u"indexer1"_s})
                     .err.contains("svn.password is missing"));
         m_plan.connection().user = u"other"_s;
-        save();
-        QVERIFY(runCliCommand(apply + QStringList{u"indexer1"_s})
+        savePlan();
+        QVERIFY(runCliCommand(applyArguments + QStringList{u"indexer1"_s})
                     .err.contains("mysql.password is missing"));
     }
 
@@ -797,10 +824,10 @@ private slots:
     void harmless_url_is_kept()
     {
         QFETCH(QByteArray, url);
-        const QString file = kConf + u"datasources/master-datasources.xml"_s;
-        const QByteArray text = inDatasource("<url>" + url + "</url>");
-        put(home(u"a"_s) + kConf + u"analytics/analytics-config.xml"_s, "<a/>");
-        put(home(u"a"_s) + file, text);
+        const QString file = kConfFolder + u"datasources/master-datasources.xml"_s;
+        const QByteArray text = wrapInDatasource("<url>" + url + "</url>");
+        createFile(home(u"a"_s) + kConfFolder + u"analytics/analytics-config.xml"_s, "<a/>");
+        createFile(home(u"a"_s) + file, text);
         takeSnapshot(u"a"_s);
         QCOMPARE(openSnapshot(path(u"a"_s + kSnapshotSuffix)).value().files.value(file.mid(1)),
                  text);
@@ -809,19 +836,20 @@ private slots:
     void placeholder_is_not_filled_in_at_a_second_place()
     {
         setUpByHand();
-        import();
+        importSnapshots();
         const QString file = u"repository/conf/datasources/master-datasources.xml"_s;
         const QByteArray masked =
             openSnapshot(path(u"indexer1"_s + kSnapshotSuffix)).value().files.value(file);
-        put(path(u"edited"_s), masked + secretPlaceholdersIn(masked).values().first().toLatin1());
-        const CliRun filled = shell(
+        createFile(path(u"edited"_s),
+                   masked + secretPlaceholdersIn(masked).values().first().toLatin1());
+        const CliRun fillRun = runShell(
             {u"-c"_s,
              maskingVariables({}) +
                  u"home=$1 become=; . $0/owner.sh; . $0/secrets.sh; with_secrets fill $2 $3"_s,
              test::projectRootFolder() + u"/resources/node"_s, home(u"indexer1"_s), file,
              path(u"edited"_s)});
-        QCOMPARE(filled.exitCode, 1);
-        QCOMPARE(filled.out + filled.err, QByteArray());
+        QCOMPARE(fillRun.exitCode, 1);
+        QCOMPARE(fillRun.out + fillRun.err, QByteArray());
     }
 
     void digests_show_whether_a_password_changes_data()
@@ -837,10 +865,10 @@ private slots:
         qputenv(kDatabasePasswordVariable, password.toUtf8());
         setUpByHand();
         m_plan.cluster.secureVault = usesVault;
-        save();
+        savePlan();
         QCOMPARE(runCliCommand({u"apply"_s, planFile()}).exitCode, int(ExitDone));
-        put(path(u"snapshot.sh"_s),
-            "digest_salt=Pepper\n" + readFile(path(u"snapshot.sh"_s)).value());
+        createFile(path(u"snapshot.sh"_s),
+                   "digest_salt=Pepper\n" + readFile(path(u"snapshot.sh"_s)).value());
         const NodePlan &node = m_plan.nodes.first();
         takeSnapshot(node.id);
         const Snapshot snapshot = openSnapshot(path(node.id + kSnapshotSuffix)).value();
@@ -863,9 +891,9 @@ private slots:
     void local_folder_with_the_path_of_a_remote_node_is_refused()
     {
         setUpByHand();
-        import();
+        importSnapshots();
         const QString file = path(u"receiver1"_s + kSnapshotSuffix);
-        put(file, readFile(file).value().replace("\nhost ", "\nhost other-"));
+        createFile(file, readFile(file).value().replace("\nhost ", "\nhost other-"));
         const CliRun run = runCliCommand({u"apply"_s, planFile()});
         QVERIFY2(run.err.contains("receiver1 is on another host"), run.err.constData());
     }
@@ -875,7 +903,7 @@ private slots:
         if (::geteuid() != 0)
             QSKIP("only root can become another user");
         QVERIFY_OK(test::StandInPack(u"wso2das-3.1.0"_s).writeTo(home(u"closed"_s)));
-        const CliRun run = shell(
+        const CliRun run = runShell(
             {u"-c"_s,
              u"chmod -R a+rX $0 && chmod 700 $1/repository/conf/axis2 && setpriv --reuid=65534 sh "
              "$0/snapshot.sh $1"_s,
@@ -899,10 +927,11 @@ private slots:
     void scripts_pass_shellcheck()
     {
         setUpByHand();
-        import();
-        bundle(u"receiver1"_s);
-        const CliRun run = shell({u"-c"_s, u"shellcheck \"$@\""_s, u"-"_s, path(u"snapshot.sh"_s),
-                                  path(u"receiver1/das-setup/node.sh"_s)});
+        importSnapshots();
+        createAndUnzipBundle(u"receiver1"_s);
+        const CliRun run =
+            runShell({u"-c"_s, u"shellcheck \"$@\""_s, u"-"_s, path(u"snapshot.sh"_s),
+                      path(u"receiver1/das-setup/node.sh"_s)});
         QVERIFY2(run.exitCode == 0, (run.out + run.err).constData());
     }
 };

@@ -21,7 +21,7 @@ namespace das {
 
 namespace {
 
-/// Stands in for a server: it has the command line of one, and listens on a free port.
+/// Simulates a server: the process has a server's command line, and listens on a free port.
 const QString kServerScript = u"import socket, sys\n"
                               "listener = socket.create_server(('127.0.0.1', 0))\n"
                               "print(listener.getsockname()[1], flush=True)\n"
@@ -43,11 +43,11 @@ class TestStatusCommand : public QObject {
     ClusterPlan m_plan;
     int m_port = 0;
 
-    QString inHome(const QString &path) const { return m_plan.nodes[0].home + u'/' + path; }
-    QString logFile() const { return inHome(u"repository/logs/wso2carbon.log"_s); }
+    QString pathInHome(const QString &path) const { return m_plan.nodes[0].home + u'/' + path; }
+    QString logFile() const { return pathInHome(u"repository/logs/wso2carbon.log"_s); }
     QString planFile() const { return m_folder->filePath(u"cluster.dasplan"_s); }
 
-    static void append(const QString &path, const QByteArray &bytes)
+    static void appendToFile(const QString &path, const QByteArray &bytes)
     {
         QVERIFY(QDir().mkpath(QFileInfo(path).path()));
         QFile file(path);
@@ -68,7 +68,7 @@ class TestStatusCommand : public QObject {
         return monitor.state().nodes[0].log.value();
     }
 
-    static QStringList errorsOf(const QJsonValue &node)
+    static QStringList errorRuleIds(const QJsonValue &node)
     {
         QStringList rules;
         for (const QJsonValue issue : node[u"issues"_s].toArray()) {
@@ -94,19 +94,19 @@ private slots:
         node.ip = u"127.0.0.1"_s;
         node.roles = Role::Dashboard;
         node.home = m_folder->filePath(u"it's home"_s);
-        append(planFile(), planToJson(m_plan));
-        append(inHome(u"bin/version.txt"_s), "WSO2 Data Analytics Server v3.1.0\n");
+        appendToFile(planFile(), planToJson(m_plan));
+        appendToFile(pathInHome(u"bin/version.txt"_s), "WSO2 Data Analytics Server v3.1.0\n");
         m_server = std::make_unique<QProcess>();
         m_server->start(u"python3"_s, {u"-c"_s, kServerScript, u"-Dcarbon.home="_s + node.home});
         while (!m_server->canReadLine())
             QVERIFY(m_server->waitForReadyRead(-1));
         m_port = m_server->readLine().trimmed().toInt();
-        append(inHome(u"wso2carbon.pid"_s), QByteArray::number(m_server->processId()));
+        appendToFile(pathInHome(u"wso2carbon.pid"_s), QByteArray::number(m_server->processId()));
         test::LogCluster cluster(m_plan);
         cluster.start(node.id);
         cluster.add(node.id, u"INFO"_s, u"a.HttpsTransportListener"_s,
                     u"HTTPS port       : %1"_s.arg(m_port));
-        append(logFile(), cluster.log(node.id));
+        appendToFile(logFile(), cluster.log(node.id));
     }
 
     void cleanup()
@@ -129,7 +129,7 @@ private slots:
         QCOMPARE(run.exitCode, int(ExitIssuesFound));
         const QJsonValue node = QJsonDocument::fromJson(run.out).array().at(0);
         QCOMPARE(node[u"state"_s].toString(), u"stopped"_s);
-        QCOMPARE(errorsOf(node), QStringList{u"start.stopped"_s});
+        QCOMPARE(errorRuleIds(node), QStringList{u"start.stopped"_s});
         QVERIFY(QDateTime::fromString(node[u"observedAt"_s].toString(), Qt::ISODate).isValid());
         QCOMPARE(test::runCliCommand({u"verify"_s, planFile()}).exitCode, int(ExitIssuesFound));
     }
@@ -143,7 +143,7 @@ private slots:
         QVERIFY2(run.exitCode == ExitDone && run.out.startsWith("unknown      "),
                  run.out.constData());
         QVERIFY2(run.out.contains("the log ends at 2016-09-21 11:00:"), run.out.constData());
-        append(logFile(), errorLine(u"Communications link failure"_s));
+        appendToFile(logFile(), errorLine(u"Communications link failure"_s));
         QCOMPARE(test::runCliCommand(arguments).exitCode, int(ExitIssuesFound));
     }
 
@@ -183,11 +183,12 @@ private slots:
 
     void certificate_is_that_of_the_key_which_carbon_xml_names()
     {
-        append(inHome(u"repository/conf/carbon.xml"_s),
-               "<Server><!-- <KeyStore><Location>old.jks</Location></KeyStore> --><Security>\n"
-               "<KeyStore>\n<Location>${carbon.home}/own key.jks</Location>\n"
-               "<KeyAlias> wso2carbon </KeyAlias></KeyStore></Security></Server>");
-        const QString file = inHome(u"own key.jks"_s);
+        appendToFile(
+            pathInHome(u"repository/conf/carbon.xml"_s),
+            "<Server><!-- <KeyStore><Location>old.jks</Location></KeyStore> --><Security>\n"
+            "<KeyStore>\n<Location>${carbon.home}/own key.jks</Location>\n"
+            "<KeyAlias> wso2carbon </KeyAlias></KeyStore></Security></Server>");
+        const QString file = pathInHome(u"own key.jks"_s);
         for (const QString &alias : {u"other"_s, u"wso2carbon"_s})
             QCOMPARE(
                 QProcess::execute(
@@ -209,15 +210,16 @@ private slots:
     void only_executors_that_have_ended_are_counted()
     {
         QCOMPARE(QProcess::execute(u"touch"_s,
-                                   {u"-d"_s, u"1 minute ago"_s, inHome(u"wso2carbon.pid"_s)}),
+                                   {u"-d"_s, u"1 minute ago"_s, pathInHome(u"wso2carbon.pid"_s)}),
                  0);
         for (const char *folder : {"app-20160920-0000/0", "app-20160921-0000/0",
                                    "app-20160921-0000/1", "app-20160921-0000/2"})
-            append(inHome(u"work/%1/stderr"_s.arg(QLatin1StringView(folder))),
-                   "Caused by: java.io.IOException: Keystore was tampered with, or password was "
-                   "incorrect\n");
+            appendToFile(
+                pathInHome(u"work/%1/stderr"_s.arg(QLatin1StringView(folder))),
+                "Caused by: java.io.IOException: Keystore was tampered with, or password was "
+                "incorrect\n");
         QProcess executor;
-        executor.setWorkingDirectory(inHome(u"work/app-20160921-0000/2"_s));
+        executor.setWorkingDirectory(pathInHome(u"work/app-20160921-0000/2"_s));
         executor.start(u"sh"_s, {u"-c"_s, u"read line"_s, u"CoarseGrainedExecutorBackend"_s});
         QVERIFY(executor.waitForStarted());
         const ClusterDiagnosis diagnosis = createMonitor()->refresh();
@@ -240,9 +242,9 @@ private slots:
         QVERIFY(log.seek(0) && log.write(content.replace("Carbon started", "Carbon xxxxxxx")) > 0);
         log.close();
         const QByteArray line = errorLine(u"odd"_s);
-        append(logFile(), line + line.first(20));
+        appendToFile(logFile(), line + line.first(20));
         QCOMPARE(refreshedLog(*monitor).unknownErrors.value(0).count, 1);
-        append(logFile(), line.sliced(20));
+        appendToFile(logFile(), line.sliced(20));
         const LogFacts facts = refreshedLog(*monitor);
         QVERIFY(facts.started.isKnown());
         QCOMPARE(facts.unknownErrors.size(), 1);
@@ -254,9 +256,9 @@ private slots:
     {
         const auto monitor = createMonitor();
         monitor->refresh();
-        append(logFile(), errorLine(u"odd"_s));
+        appendToFile(logFile(), errorLine(u"odd"_s));
         QVERIFY(QFile::rename(logFile(), logFile() + u".2016-09-21"_s));
-        append(logFile(), errorLine(u"odd"_s));
+        appendToFile(logFile(), errorLine(u"odd"_s));
         for (const LogFacts &facts :
              {refreshedLog(*monitor), refreshedLog(*monitor), refreshedLog(*createMonitor())}) {
             QVERIFY(facts.started.isKnown());
@@ -269,7 +271,7 @@ private slots:
     {
         const auto monitor = createMonitor();
         monitor->refresh();
-        append(logFile(), errorLine(u"odd"_s));
+        appendToFile(logFile(), errorLine(u"odd"_s));
         QVERIFY(QFile::rename(logFile(), logFile() + u".2016-09-21"_s));
         for (const LogFacts &facts :
              {refreshedLog(*monitor), refreshedLog(*monitor), refreshedLog(*createMonitor())}) {
@@ -283,7 +285,7 @@ private slots:
         const auto monitor = createMonitor();
         monitor->refresh();
         QVERIFY(QFile::resize(logFile(), 0));
-        append(logFile(), errorLine(u"odd"_s));
+        appendToFile(logFile(), errorLine(u"odd"_s));
         const LogFacts facts = refreshedLog(*monitor);
         QVERIFY(!facts.run.isKnown());
         QCOMPARE(facts.unknownErrors.size(), 1);
@@ -296,10 +298,11 @@ private slots:
         const QByteArray noise = test::logLine(u"2016-09-21 11:30:00,000"_s, u"INFO"_s,
                                                u"a.DataBridge"_s, u"user admin connected"_s)
                                      .repeated(50'000);
-        append(logFile(), noise +
-                              test::logLine(u"2016-09-21 11:40:00,000"_s, u"INFO"_s,
-                                            u"a.HAManager"_s, u"Became CEP HA Active Member"_s) +
-                              noise + errorLine(u"odd"_s));
+        appendToFile(logFile(),
+                     noise +
+                         test::logLine(u"2016-09-21 11:40:00,000"_s, u"INFO"_s, u"a.HAManager"_s,
+                                       u"Became CEP HA Active Member"_s) +
+                         noise + errorLine(u"odd"_s));
         const qint64 lineCount = expected.last.place.line + 100'002;
         for (const LogFacts &facts : {refreshedLog(*monitor), refreshedLog(*createMonitor())}) {
             QCOMPARE(facts.haRole.place.line, lineCount - 50'001);
@@ -311,13 +314,14 @@ private slots:
         }
     }
 
-    void lasting_error_is_found_in_the_older_part_of_a_large_log()
+    void persistent_error_is_found_in_the_older_part_of_a_large_log()
     {
         const QByteArray noise =
             test::logLine(u"2016-09-21 12:30:00,000"_s, u"INFO"_s, u"a.B"_s, QString(1000, u'x'));
-        append(logFile(), errorLine(u"Error in executing task"_s) +
-                              "java.lang.IllegalStateException: SparkContext has been shutdown\n" +
-                              noise.repeated(5000));
+        appendToFile(logFile(),
+                     errorLine(u"Error in executing task"_s) +
+                         "java.lang.IllegalStateException: SparkContext has been shutdown\n" +
+                         noise.repeated(5000));
         QVERIFY(createMonitor()->refresh().nodes[0].hasIssue("spark.stopped"_L1));
     }
 

@@ -22,21 +22,24 @@ using test::runCliCommand;
 
 namespace {
 
-/// Clears the screen, sets the window's title, goes back in the line, turns the direction.
-const QString kTricks = u"x\x1b[2J\x1b]0;t\a\r\u009b31m\u202e\u2028y"_s;
+/// Control sequences that clear the screen, set the window title, return to the start of the line
+/// and reverse the text direction.
+const QString kControlSequences = u"x\x1b[2J\x1b]0;t\a\r\u009b31m\u202e\u2028y"_s;
 
-/// Nothing that a terminal would obey, and the line breaks are the program's own.
-bool isPlain(const QByteArray &output)
+/// Returns true if `output` contains no control or bidirectional characters, except line breaks and
+/// tabs.
+bool hasNoControlCharacters(const QByteArray &output)
 {
     QString text = QString::fromUtf8(output);
-    text.replace(u"\r\n"_s, u"\n"_s); // diffs keep the line ends of their files
+    text.replace(u"\r\n"_s, u"\n"_s); // Diffs keep the line endings of their files.
     return std::ranges::none_of(
         text, [](QChar c) { return isControlOrBidiCharacter(c) && c != u'\n' && c != u'\t'; });
 }
 
 } // namespace
 
-/// Values of plans, file names and lines of files end up on terminals.
+/// Verifies that plan values, file names and file contents cannot send control sequences to the
+/// terminal.
 class TestTerminalOutput : public QObject {
     Q_OBJECT
 
@@ -64,33 +67,36 @@ private slots:
         QTest::newRow("diff --json") << QStringList{u"diff"_s, u"PLAN"_s, u"--json"_s};
         QTest::newRow("databases") << QStringList{u"databases"_s, u"PLAN"_s};
         QTest::newRow("apply") << QStringList{u"apply"_s, u"PLAN"_s};
-        QTest::newRow("no such node") << QStringList{u"diff"_s, u"PLAN"_s, u"--node"_s, kTricks};
-        QTest::newRow("no such option") << QStringList{u"check"_s, u"PLAN"_s, u"--"_s + kTricks};
-        QTest::newRow("no such file") << QStringList{u"check"_s, kTricks};
-        QTest::newRow("verify") << QStringList{u"verify"_s, u"PLAN"_s, u"--logs"_s, kTricks};
+        QTest::newRow("no such node")
+            << QStringList{u"diff"_s, u"PLAN"_s, u"--node"_s, kControlSequences};
+        QTest::newRow("no such option")
+            << QStringList{u"check"_s, u"PLAN"_s, u"--"_s + kControlSequences};
+        QTest::newRow("no such file") << QStringList{u"check"_s, kControlSequences};
+        QTest::newRow("verify") << QStringList{u"verify"_s, u"PLAN"_s, u"--logs"_s,
+                                               kControlSequences};
     }
     void plan_values_cannot_inject_control_sequences()
     {
         QFETCH(QStringList, arguments);
-        m_plan.connection().user = kTricks;
-        m_plan.databases.users.name = kTricks;
-        m_plan.connection().driverClass = kTricks;
-        m_plan.hosts.append({kTricks, kTricks});
-        m_plan.cluster.domain = kTricks;
-        arguments.replaceInStrings(u"PLAN"_s, savedPlan());
+        m_plan.connection().user = kControlSequences;
+        m_plan.databases.users.name = kControlSequences;
+        m_plan.connection().driverClass = kControlSequences;
+        m_plan.hosts.append({kControlSequences, kControlSequences});
+        m_plan.cluster.domain = kControlSequences;
+        arguments.replaceInStrings(u"PLAN"_s, savePlan());
         const CliRun run = runCliCommand(arguments);
         QVERIFY(!(run.out + run.err).isEmpty());
-        QVERIFY2(isPlain(run.out), run.out.constData());
-        QVERIFY2(isPlain(run.err), run.err.constData());
+        QVERIFY2(hasNoControlCharacters(run.out), run.out.constData());
+        QVERIFY2(hasNoControlCharacters(run.err), run.err.constData());
     }
 
     void json_contains_the_exact_value()
     {
-        m_plan.hosts.append({u"h"_s, kTricks});
-        const CliRun run = runCliCommand({u"check"_s, savedPlan(), u"--json"_s});
+        m_plan.hosts.append({u"h"_s, kControlSequences});
+        const CliRun run = runCliCommand({u"check"_s, savePlan(), u"--json"_s});
         const QJsonArray issues = QJsonDocument::fromJson(run.out).array();
         QVERIFY(std::ranges::any_of(issues, [](const QJsonValue &issue) {
-            return issue[u"message"_s].toString().contains(kTricks);
+            return issue[u"message"_s].toString().contains(kControlSequences);
         }));
     }
 
@@ -100,15 +106,15 @@ private slots:
         const QString launcher = node.home + u"/bin/wso2server.sh"_s;
         const Result<QByteArray> bytes = readFile(launcher);
         QVERIFY_OK(bytes);
-        // Each line, so that those around a change have it too.
-        QByteArray tricked = *bytes;
-        tricked.replace("\n", " # " + kTricks.toUtf8() + '\n');
-        tricked.replace(" \\ # " + kTricks.toUtf8(), " \\");
-        QVERIFY_OK(writeFile(launcher, "#!/bin/sh\n" + tricked, kPublicFileMode));
-        const CliRun run = runCliCommand({u"diff"_s, savedPlan(), u"--node"_s, node.id});
+        // Add the sequences to every line, so that the context lines of the diff contain them too.
+        QByteArray hostileContent = *bytes;
+        hostileContent.replace("\n", " # " + kControlSequences.toUtf8() + '\n');
+        hostileContent.replace(" \\ # " + kControlSequences.toUtf8(), " \\");
+        QVERIFY_OK(writeFile(launcher, "#!/bin/sh\n" + hostileContent, kPublicFileMode));
+        const CliRun run = runCliCommand({u"diff"_s, savePlan(), u"--node"_s, node.id});
         QVERIFY2(run.out.contains("wso2server.sh"), run.err.constData());
-        QVERIFY2(isPlain(run.out), run.out.constData());
-        QVERIFY2(isPlain(run.err), run.err.constData());
+        QVERIFY2(hasNoControlCharacters(run.out), run.out.constData());
+        QVERIFY2(hasNoControlCharacters(run.err), run.err.constData());
     }
 
     void log_lines_cannot_inject_control_sequences()
@@ -116,40 +122,41 @@ private slots:
         const NodePlan node = m_plan.nodes.first();
         const QString log = m_folder->filePath(u"a.log"_s);
         const QByteArray event = "TID: [-1] [] [2016-01-01 00:00:00,000] ERROR {a.B} - " +
-                                 kTricks.toUtf8() + " {a.B}\n" + kTricks.toUtf8() + '\n';
+                                 kControlSequences.toUtf8() + " {a.B}\n" +
+                                 kControlSequences.toUtf8() + '\n';
         QVERIFY_OK(writeFile(log, event.repeated(3), kPublicFileMode));
-        for (const QString &asJson : {u"--json"_s, QString()}) {
-            QStringList arguments{u"verify"_s, savedPlan(), u"--logs"_s, node.id + u'=' + log};
-            if (!asJson.isEmpty())
-                arguments.append(asJson);
+        for (const QString &formatOption : {u"--json"_s, QString()}) {
+            QStringList arguments{u"verify"_s, savePlan(), u"--logs"_s, node.id + u'=' + log};
+            if (!formatOption.isEmpty())
+                arguments.append(formatOption);
             const CliRun run = runCliCommand(arguments);
             QVERIFY((run.out + run.err).contains("log.errors"));
-            QVERIFY2(isPlain(run.out), run.out.constData());
-            QVERIFY2(isPlain(run.err), run.err.constData());
+            QVERIFY2(hasNoControlCharacters(run.out), run.out.constData());
+            QVERIFY2(hasNoControlCharacters(run.err), run.err.constData());
         }
     }
 
     void import_prints_exact_values_without_control_sequences()
     {
-        const CliRun applied = runCliCommand({u"apply"_s, savedPlan()});
-        QVERIFY2(applied.exitCode == ExitDone, applied.err.constData());
+        const CliRun applyRun = runCliCommand({u"apply"_s, savePlan()});
+        QVERIFY2(applyRun.exitCode == ExitDone, applyRun.err.constData());
         const QString axis2 = m_plan.nodes.first().home + u"/repository/conf/axis2/axis2.xml"_s;
         const Result<QByteArray> bytes = readFile(axis2);
         QVERIFY_OK(bytes);
-        QByteArray tricked = *bytes;
-        tricked.replace(m_plan.cluster.domain.toUtf8(), u"a\u009b\u202eb"_s.toUtf8());
-        QVERIFY(tricked != *bytes);
-        QVERIFY_OK(writeFile(axis2, tricked, kPublicFileMode));
+        QByteArray hostileContent = *bytes;
+        hostileContent.replace(m_plan.cluster.domain.toUtf8(), u"a\u009b\u202eb"_s.toUtf8());
+        QVERIFY(hostileContent != *bytes);
+        QVERIFY_OK(writeFile(axis2, hostileContent, kPublicFileMode));
         const CliRun run = runCliCommand({u"import"_s, m_plan.nodes.first().home});
-        QVERIFY2(isPlain(run.out), run.out.constData());
-        QVERIFY2(isPlain(run.err), run.err.constData());
+        QVERIFY2(hasNoControlCharacters(run.out), run.out.constData());
+        QVERIFY2(hasNoControlCharacters(run.err), run.err.constData());
         const Result<ClusterPlan> plan = planFromJson(run.out, u"out"_s);
         QVERIFY_OK(plan);
         QCOMPARE(plan->cluster.domain, u"a\u009b\u202eb"_s);
     }
 
 private:
-    QString savedPlan() const
+    QString savePlan() const
     {
         const QString file = test::samplePlanPath(m_folder->path());
         if (!writeFile(file, planToJson(m_plan), kPublicFileMode))

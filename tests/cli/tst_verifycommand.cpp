@@ -42,7 +42,7 @@ private slots:
     void healthy_cluster_prints_one_line_per_node()
     {
         writeLogs();
-        const CliRun run = verify();
+        const CliRun run = runVerify();
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QCOMPARE(run.out.count('\n'), 7);
         QVERIFY2(run.out.startsWith("ok  receiver1  6 of 6 others  started in 42 s, coordinator"),
@@ -54,13 +54,13 @@ private slots:
     {
         m_cluster->kill(u"dashboard"_s);
         writeLogs();
-        const CliRun run = verify();
+        const CliRun run = runVerify();
         QCOMPARE(run.exitCode, int(ExitIssuesFound));
         QCOMPARE(run.out.count('\n'), 7);
         QVERIFY2(run.out.contains("ok  receiver1  5 of 6 others, not seen: dashboard  "),
                  run.out.constData());
         QVERIFY2(run.err.contains("error  member.down  dashboard  " +
-                                  logOf(u"receiver1"_s).toUtf8() + ":"),
+                                  logPath(u"receiver1"_s).toUtf8() + ":"),
                  run.err.constData());
     }
 
@@ -70,7 +70,7 @@ private slots:
             m_cluster->add(u"indexer1"_s, u"ERROR"_s, u"a.B"_s,
                            u"Error in activating analytics data service: null"_s);
         writeLogs();
-        const CliRun run = verify();
+        const CliRun run = runVerify();
         QCOMPARE(run.exitCode, int(ExitIssuesFound));
         QVERIFY2(run.err.startsWith("error  store.datasource  indexer1  "), run.err.constData());
         QVERIFY2(run.err.contains("(3 time"), run.err.constData());
@@ -80,7 +80,7 @@ private slots:
     {
         m_cluster->add(u"indexer1"_s, u"ERROR"_s, u"a.B"_s, u"unheard of"_s);
         writeLogs();
-        const CliRun run = verify();
+        const CliRun run = runVerify();
         QCOMPARE(run.exitCode, int(ExitDone));
         QVERIFY2(run.err.startsWith("warning  log.errors  indexer1  "), run.err.constData());
     }
@@ -89,18 +89,18 @@ private slots:
     {
         m_cluster->kill(u"dashboard"_s);
         writeLogs();
-        const CliRun run = verify({u"--json"_s});
+        const CliRun run = runVerify({u"--json"_s});
         QCOMPARE(run.exitCode, int(ExitIssuesFound));
         QCOMPARE(run.err, QByteArray());
         const QJsonArray nodes = QJsonDocument::fromJson(run.out).array();
         QCOMPARE(nodes.size(), 7);
-        const QJsonObject first = nodes.at(0).toObject();
-        QCOMPARE(first[u"node"_s].toString(), u"receiver1"_s);
-        QCOMPARE(first[u"members"_s].toArray().size(), 5);
-        QCOMPARE(first[u"missing"_s].toArray(), QJsonArray{u"dashboard"_s});
+        const QJsonObject firstNode = nodes.at(0).toObject();
+        QCOMPARE(firstNode[u"node"_s].toString(), u"receiver1"_s);
+        QCOMPARE(firstNode[u"members"_s].toArray().size(), 5);
+        QCOMPARE(firstNode[u"missing"_s].toArray(), QJsonArray{u"dashboard"_s});
         const QJsonObject error = nodes.last()[u"errors"_s].toArray().at(0).toObject();
         QCOMPARE(error[u"id"_s].toString(), u"member.down"_s);
-        QCOMPARE(error[u"file"_s].toString(), logOf(u"receiver1"_s));
+        QCOMPARE(error[u"file"_s].toString(), logPath(u"receiver1"_s));
         QVERIFY(error[u"line"_s].toInt() > 0);
         QVERIFY(!error[u"message"_s].toString().isEmpty());
         QVERIFY(!error[u"fix"_s].toString().isEmpty());
@@ -109,8 +109,8 @@ private slots:
     void node_without_a_log_exits_with_1()
     {
         writeLogs();
-        QVERIFY(QFile::remove(logOf(u"dashboard"_s)));
-        const CliRun run = verify();
+        QVERIFY(QFile::remove(logPath(u"dashboard"_s)));
+        const CliRun run = runVerify();
         QCOMPARE(run.exitCode, int(ExitIssuesFound));
         QVERIFY2(run.out.contains("failed  dashboard  6 of 6 others"), run.out.constData());
         QVERIFY2(run.err.contains("log.missing  dashboard"), run.err.constData());
@@ -118,7 +118,7 @@ private slots:
 
     void no_log_at_all_exits_with_3()
     {
-        const CliRun run = verify();
+        const CliRun run = runVerify();
         QCOMPARE(run.exitCode, int(ExitFailure));
         QCOMPARE(run.err.count("log.missing"), 7);
     }
@@ -126,9 +126,9 @@ private slots:
     void unreadable_log_exits_with_3()
     {
         writeLogs();
-        QVERIFY(QFile::remove(logOf(u"dashboard"_s)));
-        QVERIFY(QDir().mkpath(logOf(u"dashboard"_s)));
-        const CliRun run = verify();
+        QVERIFY(QFile::remove(logPath(u"dashboard"_s)));
+        QVERIFY(QDir().mkpath(logPath(u"dashboard"_s)));
+        const CliRun run = runVerify();
         QCOMPARE(run.exitCode, int(ExitFailure));
         QVERIFY(run.out.contains("ok  receiver1  "));
     }
@@ -136,28 +136,31 @@ private slots:
     void logs_option_overrides_the_logs_in_the_homes()
     {
         writeLogs();
-        const QString moved = m_folder->filePath(u"a=b.log"_s);
-        QVERIFY(QFile::rename(logOf(u"dashboard"_s), moved));
-        const QString other = m_folder->filePath(u"indexer.log"_s);
-        QVERIFY(QFile::copy(logOf(u"indexer1"_s), other));
-        write(logOf(u"indexer1"_s), "not this one\n");
-        const CliRun both = verify({u"--logs"_s, u"dashboard="_s + moved, u"indexer1="_s + other});
-        QVERIFY2(both.exitCode == ExitDone, both.err.constData());
-        const CliRun repeated = runCliCommand({u"verify"_s, u"--logs"_s, u"dashboard="_s + moved,
-                                               u"--logs"_s, u"indexer1="_s + other, planFile()});
-        QVERIFY2(repeated.exitCode == ExitDone, repeated.err.constData());
+        const QString dashboardLog = m_folder->filePath(u"a=b.log"_s);
+        QVERIFY(QFile::rename(logPath(u"dashboard"_s), dashboardLog));
+        const QString indexerLog = m_folder->filePath(u"indexer.log"_s);
+        QVERIFY(QFile::copy(logPath(u"indexer1"_s), indexerLog));
+        createFile(logPath(u"indexer1"_s), "not this one\n");
+        const CliRun singleOptionRun =
+            runVerify({u"--logs"_s, u"dashboard="_s + dashboardLog, u"indexer1="_s + indexerLog});
+        QVERIFY2(singleOptionRun.exitCode == ExitDone, singleOptionRun.err.constData());
+        const CliRun repeatedOptionRun =
+            runCliCommand({u"verify"_s, u"--logs"_s, u"dashboard="_s + dashboardLog, u"--logs"_s,
+                           u"indexer1="_s + indexerLog, planFile()});
+        QVERIFY2(repeatedOptionRun.exitCode == ExitDone, repeatedOptionRun.err.constData());
     }
 
     void files_of_one_node_are_read_in_the_order_given()
     {
         const QByteArray log = m_cluster->log(u"receiver1"_s);
-        const qsizetype half = log.indexOf('\n', log.size() / 2) + 1;
+        const qsizetype splitPosition = log.indexOf('\n', log.size() / 2) + 1;
         writeLogs();
-        const QString first = m_folder->filePath(u"first"_s);
-        const QString second = m_folder->filePath(u"second"_s);
-        write(first, log.first(half));
-        write(second, log.sliced(half));
-        const CliRun run = verify({u"--logs"_s, u"receiver1="_s + first, u"receiver1="_s + second});
+        const QString firstHalfFile = m_folder->filePath(u"first"_s);
+        const QString secondHalfFile = m_folder->filePath(u"second"_s);
+        createFile(firstHalfFile, log.first(splitPosition));
+        createFile(secondHalfFile, log.sliced(splitPosition));
+        const CliRun run = runVerify(
+            {u"--logs"_s, u"receiver1="_s + firstHalfFile, u"receiver1="_s + secondHalfFile});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
     }
 
@@ -165,10 +168,10 @@ private slots:
     {
         writeLogs();
         const QByteArray log = m_cluster->log(u"receiver1"_s);
-        const qsizetype half = log.indexOf('\n', log.size() / 2) + 1;
-        write(logOf(u"receiver1"_s) + u".2016-09-20"_s, log.first(half));
-        write(logOf(u"receiver1"_s), log.sliced(half));
-        const CliRun run = verify();
+        const qsizetype splitPosition = log.indexOf('\n', log.size() / 2) + 1;
+        createFile(logPath(u"receiver1"_s) + u".2016-09-20"_s, log.first(splitPosition));
+        createFile(logPath(u"receiver1"_s), log.sliced(splitPosition));
+        const CliRun run = runVerify();
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
     }
 
@@ -179,17 +182,18 @@ private slots:
         m_cluster->startAll();
         for (NodePlan &node : m_plan.nodes) {
             node.home = m_folder->filePath(u"homes/"_s + node.id);
-            write(node.home + u"/repository/logs/wso2carbon.log"_s, "of the integrator\n");
-            write(node.home + u"/wso2/analytics/repository/logs/wso2carbon.log"_s,
-                  m_cluster->log(node.id));
+            createFile(node.home + u"/repository/logs/wso2carbon.log"_s, "of the integrator\n");
+            createFile(node.home + u"/wso2/analytics/repository/logs/wso2carbon.log"_s,
+                       m_cluster->log(node.id));
         }
         savePlan();
-        const CliRun run = verify();
+        const CliRun run = runVerify();
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QCOMPARE(run.out.count("  1 of 1 others  "), 2);
     }
 
-    /// Lines that people asked about, after a start that went well.
+    /// Each log file contains errors that users have reported. The test appends them to the log of
+    /// a successful start.
     void errors_reported_by_users_are_recognised_data()
     {
         QTest::addColumn<QByteArray>("lines");
@@ -204,28 +208,30 @@ private slots:
     {
         QFETCH(const QByteArray, lines);
         writeLogs();
-        write(logOf(u"analyzer2"_s), m_cluster->log(u"analyzer2"_s) + lines);
-        const CliRun run = verify();
+        createFile(logPath(u"analyzer2"_s), m_cluster->log(u"analyzer2"_s) + lines);
+        const CliRun run = runVerify();
         QCOMPARE(run.exitCode, int(ExitIssuesFound));
         QVERIFY2(run.err.count('\n') == 1, run.err.constData());
         QVERIFY2(run.err.contains("error  "_ba + QTest::currentDataTag() + "  "),
                  run.err.constData());
     }
 
-    /// What `docker logs` prints: no tenant, and the class once.
+    /// The console log, which `docker logs` prints, has no tenant prefix and names the class only
+    /// once.
     void console_log_is_accepted()
     {
-        static const QRegularExpression file(u"^TID: \\[.*?\\] \\[\\] (.*) \\{[\\w.]+\\}$"_s,
-                                             QRegularExpression::MultilineOption);
+        static const QRegularExpression fileLinePattern(
+            u"^TID: \\[.*?\\] \\[\\] (.*) \\{[\\w.]+\\}$"_s, QRegularExpression::MultilineOption);
         for (const NodePlan &node : m_plan.nodes)
-            write(logOf(node.id),
-                  QString::fromUtf8(m_cluster->log(node.id)).replace(file, u"\\1"_s).toUtf8());
-        const CliRun run = verify();
+            createFile(logPath(node.id), QString::fromUtf8(m_cluster->log(node.id))
+                                             .replace(fileLinePattern, u"\\1"_s)
+                                             .toUtf8());
+        const CliRun run = runVerify();
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QCOMPARE(run.out.count("  6 of 6 others  "), 7);
     }
 
-    /// Logs of real members of Hazelcast; the roles of their nodes were started at once.
+    /// These logs come from real Hazelcast members that were started at the same time.
     void nodes_that_started_together_are_one_cluster()
     {
         const QString folder = test::testSourcesFolder() + u"/data/logs/started-together"_s;
@@ -234,7 +240,7 @@ private slots:
         QStringList logs{u"--logs"_s};
         for (const NodePlan &node : m_plan.nodes)
             logs.append(u"%1=%2/%1.log"_s.arg(node.id, folder));
-        QCOMPARE(verify(logs).out.count("  6 of 6 others  "), 7);
+        QCOMPARE(runVerify(logs).out.count("  6 of 6 others  "), 7);
     }
 
     void usage_error_exits_with_2_data()
@@ -255,7 +261,7 @@ private slots:
         QFETCH(const QStringList, more);
         QFETCH(const QByteArray, message);
         writeLogs();
-        const CliRun run = verify(more);
+        const CliRun run = runVerify(more);
         QCOMPARE(run.exitCode, int(ExitUsage));
         QCOMPARE(run.out, QByteArray());
         QVERIFY2(run.err.contains(message), run.err.constData());
@@ -264,7 +270,7 @@ private slots:
     void missing_log_file_exits_with_3()
     {
         writeLogs();
-        const CliRun run = verify({u"--logs"_s, u"receiver1=/nonexistent/x.log"_s});
+        const CliRun run = runVerify({u"--logs"_s, u"receiver1=/nonexistent/x.log"_s});
         QCOMPARE(run.exitCode, int(ExitFailure));
         QVERIFY(run.err.contains("/nonexistent/x.log"));
     }
@@ -273,14 +279,14 @@ private slots:
     {
         m_plan.nodes.clear();
         savePlan();
-        QCOMPARE(verify().exitCode, int(ExitUsage));
+        QCOMPARE(runVerify().exitCode, int(ExitUsage));
     }
 
     void log_text_cannot_break_an_output_line()
     {
         m_cluster->add(u"indexer1"_s, u"ERROR"_s, u"a.B"_s, u"a\r\u001b[31m\u0085b"_s);
         writeLogs();
-        const CliRun run = verify();
+        const CliRun run = runVerify();
         QCOMPARE(run.err.count('\n'), 1);
         QVERIFY(!run.err.contains('\r') && !run.err.contains('\x1b'));
     }
@@ -288,9 +294,9 @@ private slots:
 private:
     QString planFile() const { return m_folder->filePath(u"cluster.dasplan"_s); }
 
-    void savePlan() const { write(planFile(), planToJson(m_plan)); }
+    void savePlan() const { createFile(planFile(), planToJson(m_plan)); }
 
-    QString logOf(const QString &node) const
+    QString logPath(const QString &node) const
     {
         return m_folder->filePath(u"homes/%1/repository/logs/wso2carbon.log"_s.arg(node));
     }
@@ -298,18 +304,18 @@ private:
     void writeLogs() const
     {
         for (const NodePlan &node : m_plan.nodes)
-            write(logOf(node.id), m_cluster->log(node.id));
+            createFile(logPath(node.id), m_cluster->log(node.id));
     }
 
-    static void write(const QString &path, const QByteArray &bytes)
+    static void createFile(const QString &path, const QByteArray &bytes)
     {
         QVERIFY(QDir().mkpath(QFileInfo(path).path()));
         QVERIFY_OK(writeFile(path, bytes, kPublicFileMode));
     }
 
-    CliRun verify(const QStringList &more = {}) const
+    CliRun runVerify(const QStringList &extraArguments = {}) const
     {
-        return runCliCommand(QStringList{u"verify"_s, planFile()} + more);
+        return runCliCommand(QStringList{u"verify"_s, planFile()} + extraArguments);
     }
 
     std::unique_ptr<QTemporaryDir> m_folder;
