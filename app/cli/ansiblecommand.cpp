@@ -12,8 +12,8 @@ void runAnsible(CommandContext &context)
     std::optional<ClusterWork> work = loadValidPlan(context);
     if (!work)
         return;
-    if (const Result<> fits = checkRollout(work->plan); !fits)
-        return context.reportError(ExitUsage, fits.error());
+    if (const Result<> deployable = checkRollout(work->plan); !deployable)
+        return context.reportError(ExitUsage, deployable.error());
     const std::optional<PackSurveys> packs =
         inspectNodeSources(startsOfBundles(*work), *work, context);
     if (!packs || !fetchMissingJars(*work, context))

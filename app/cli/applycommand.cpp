@@ -13,12 +13,13 @@ namespace das {
 
 namespace {
 
-/// The nodes to write: the one that --node names, or all; each has a home.
-Result<QList<NodePlan>> chosenNodes(const ClusterWork &work, const QString &only)
+/// Returns the node `selectedNodeId`, or all nodes if that ID is empty. Fails if no node matches,
+/// or if a node has no installation folder.
+Result<QList<NodePlan>> nodesToDeploy(const ClusterWork &work, const QString &selectedNodeId)
 {
     QList<NodePlan> nodes;
     for (const NodePlan &node : work.plan.nodes) {
-        if (!only.isEmpty() && node.id != only)
+        if (!selectedNodeId.isEmpty() && node.id != selectedNodeId)
             continue;
         if (node.folderOnThisComputer().isEmpty())
             return fail(Text::tr("the installation folder of %1 is missing; add its \"home\" to "
@@ -28,29 +29,32 @@ Result<QList<NodePlan>> chosenNodes(const ClusterWork &work, const QString &only
         nodes.append(node);
     }
     if (nodes.isEmpty())
-        return fail(only.isEmpty() ? Text::tr("the plan has no nodes")
-                                   : Text::tr("node \"%1\" is not in the plan").arg(only),
+        return fail(selectedNodeId.isEmpty()
+                        ? Text::tr("the plan has no nodes")
+                        : Text::tr("node \"%1\" is not in the plan").arg(selectedNodeId),
                     work.planFile);
     return nodes;
 }
 
-/// Returns the folder from which each of `nodes` starts, or the product pack if that is unpacked.
-QList<NodeStart> localSourcesOf(const QList<NodePlan> &nodes, const ClusterWork &work)
+/// Returns the source of each of `nodes`: its installation folder, or the product pack if that must
+/// be unpacked first.
+QList<NodeStart> localNodeSources(const QList<NodePlan> &nodes, const ClusterWork &work)
 {
     QList<NodeStart> sources = startsAsTheyAre(work);
     sources.removeIf([&nodes](const NodeStart &source) {
         return std::ranges::find(nodes, source.node.id, &NodePlan::id) == nodes.end();
     });
     for (auto &[node, path] : sources) {
-        const bool isUnpacked = node.snapshot.isEmpty() && QFileInfo(work.source).isFile() &&
-                                isMissingOrEmpty(node.folderOnThisComputer());
-        path = isUnpacked ? work.source : node.folderOnThisComputer();
+        const bool needsUnpacking = node.snapshot.isEmpty() && QFileInfo(work.source).isFile() &&
+                                    isMissingOrEmpty(node.folderOnThisComputer());
+        path = needsUnpacking ? work.source : node.folderOnThisComputer();
     }
     return sources;
 }
 
-/// What an earlier run left half done would be taken for the stock files.
-bool recover(const QList<NodeStart> &sources, CommandContext &context)
+/// Restores the installation folders in which an earlier deployment was interrupted, so that its
+/// half-written changes are not mistaken for original files. Returns false on failure.
+bool recoverInterruptedFolders(const QList<NodeStart> &sources, CommandContext &context)
 {
     QStringList homes;
     for (const NodeStart &source : sources)
@@ -65,7 +69,7 @@ bool recover(const QList<NodeStart> &sources, CommandContext &context)
     return true;
 }
 
-LocalFolder localFolderOf(const NodeStart &source, const NodeChanges &changes,
+LocalFolder toLocalFolder(const NodeStart &source, const NodeChanges &changes,
                           const ClusterWork &work)
 {
     const std::optional<FolderMove> move = localMoveOf(source, work.plan);
@@ -75,30 +79,32 @@ LocalFolder localFolderOf(const NodeStart &source, const NodeChanges &changes,
             move ? move->from : QString()};
 }
 
-/// What the homes become.
-Result<QList<LocalFolder>> changesOf(const QList<NodeStart> &starts, const ClusterWork &work,
-                                     const CommandContext &context)
+/// Computes the planned changes to each installation folder, and prints the notes about them.
+Result<QList<LocalFolder>> computeFolderChanges(const QList<NodeStart> &sources,
+                                                const ClusterWork &work,
+                                                const CommandContext &context)
 {
     QList<LocalFolder> homes;
     const auto newTask = [&]() -> NodeTask {
         return [&](int index, const NodeChanges &node,
                    const CancelCheck & /*isCancelled*/) -> Result<JobEnd> {
             return [&homes, &context, notes = node.notes,
-                    home = localFolderOf(starts[index], node, work)] {
+                    home = toLocalFolder(sources[index], node, work)] {
                 for (const QString &note : notes)
                     context.printMessage(home.changes.nodeId + u": "_s + note);
                 homes.append(home);
             };
         };
     };
-    return forEachNode(work, starts, newTask).map([&homes] { return homes; });
+    return forEachNode(work, sources, newTask).map([&homes] { return homes; });
 }
 
-/// Whether to go on although servers run in some of the homes.
-bool isConfirmed(const PackSurveys &packs, bool isYesGiven, CommandContext &context)
+/// Returns true if no server runs in the installation folders, or if the user agrees to deploy
+/// anyway.
+bool confirmRunningServers(const PackSurveys &packs, bool hasYesOption, CommandContext &context)
 {
     const bool isRunning = std::ranges::any_of(packs.homes, &PackSurvey::isRunning);
-    if (!isRunning || isYesGiven || context.askYesNo(Text::tr("Deploy anyway?")))
+    if (!isRunning || hasYesOption || context.askYesNo(Text::tr("Deploy anyway?")))
         return true;
     context.reportError(ExitUsage,
                         {Text::tr("nothing was changed; stop the server, or use --yes")});
@@ -109,8 +115,8 @@ void printLocalResult(const QList<LocalFolder> &folders, const LocalResult &resu
                       const CommandContext &context)
 {
     bool hasChanged = !result.homes.isEmpty();
-    for (const auto &[changes, isUnpacked, previousHome] : folders) {
-        if (isUnpacked)
+    for (const auto &[changes, needsUnpacking, previousHome] : folders) {
+        if (needsUnpacking)
             context.printMessage(Text::tr("%1: the product pack was unpacked in %2")
                                      .arg(changes.nodeId, changes.home));
         if (!previousHome.isEmpty())
@@ -135,27 +141,28 @@ void runApply(CommandContext &context)
     std::optional<ClusterWork> work = loadValidPlan(context);
     if (!work)
         return;
-    const Result<QList<NodePlan>> nodes = chosenNodes(*work, context.text(u"--node"_s));
+    const Result<QList<NodePlan>> nodes = nodesToDeploy(*work, context.text(u"--node"_s));
     if (!nodes)
         return context.reportError(ExitUsage, nodes.error());
-    const QList<NodeStart> starts = localSourcesOf(*nodes, *work);
-    if (!loadPlanSecrets(*work, haveOwnPasswords(starts, *work->profile), context))
+    const QList<NodeStart> sources = localNodeSources(*nodes, *work);
+    if (!loadPlanSecrets(*work, haveOwnPasswords(sources, *work->profile), context))
         return;
-    if (!recover(starts, context))
+    if (!recoverInterruptedFolders(sources, context))
         return;
-    std::optional<PackSurveys> packs = inspectNodeSources(starts, *work, context);
+    std::optional<PackSurveys> packs = inspectNodeSources(sources, *work, context);
     if (!packs)
         return;
-    const Result<QList<LocalFolder>> homes = changesOf(starts, *work, context);
+    const Result<QList<LocalFolder>> homes = computeFolderChanges(sources, *work, context);
     if (!homes)
         return context.reportError(ExitFailure, homes.error());
     for (const LocalFolder &home : *homes) {
         if (home.changes.files.isEmpty())
-            packs->homes.remove(home.changes.home); // nothing is written there
-        packs->homes.remove(home.previousHome);     // deployLocally() refuses if its server runs.
+            // Nothing is written to this folder, so a running server does not matter.
+            packs->homes.remove(home.changes.home);
+        packs->homes.remove(home.previousHome); // deployLocally() refuses if its server runs.
     }
     printPackWarnings(*work, *packs, context);
-    if (!isConfirmed(*packs, context.hasFlag(u"--yes"_s), context))
+    if (!confirmRunningServers(*packs, context.hasFlag(u"--yes"_s), context))
         return;
     const Result<LocalResult> result = deployLocally(*work, *homes);
     if (!result)

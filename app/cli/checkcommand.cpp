@@ -9,7 +9,8 @@ namespace das {
 
 namespace {
 
-/// The issue is only a warning, because a plan may be checked on a computer that lacks the pack.
+/// Returns the issue for a missing product pack. It is only a warning, because a plan may be
+/// checked on a computer that does not have the pack.
 Issue missingPackIssue(const QString &path)
 {
     return {u"source.missing"_s,

@@ -21,48 +21,49 @@ namespace {
 
 constexpr int kStateColumnWidth = 12;
 
-/// Returns true for a node that the plan does not have, and that this run leaves alone.
-bool isLeftAlone(const NodeProgress &node)
+/// Returns true for a node that is not in the plan and that this deployment does not change.
+bool isUntouchedFormerNode(const NodeProgress &node)
 {
     return node.step == DeploymentStep::Waiting && node.group == 0 && !node.plannedAction.isEmpty();
 }
 
 /// Returns the untranslated word with which the node's line begins, such as "joined".
-QString stateWordOf(const NodeProgress &node)
+QString progressKeyword(const NodeProgress &node)
 {
     static const QStringList words{u"waiting"_s, u"reached"_s, u"configured"_s, u"starting"_s,
                                    u"started"_s, u"joined"_s,  u"restored"_s,   u"removed"_s};
     if (node.hasFailed)
         return u"failed"_s;
-    return isLeftAlone(node) ? u"skipped"_s : words[qsizetype(node.step)];
+    return isUntouchedFormerNode(node) ? u"skipped"_s : words[qsizetype(node.step)];
 }
 
-QString progressLineOf(const NodeProgress &node)
+QString formatProgressLine(const NodeProgress &node)
 {
-    QString line = stateWordOf(node).leftJustified(kStateColumnWidth) + node.node;
-    const bool showsPlan =
+    QString line = progressKeyword(node).leftJustified(kStateColumnWidth) + node.node;
+    const bool showsPlannedAction =
         node.message.isEmpty() && (node.step <= DeploymentStep::Reached || node.group == 0);
-    if (const QString &text = showsPlan ? node.plannedAction : node.message; !text.isEmpty())
+    if (const QString &text = showsPlannedAction ? node.plannedAction : node.message;
+        !text.isEmpty())
         line += u"  "_s + text;
     return node.remedy.isEmpty() ? line : line + u". "_s + node.remedy;
 }
 
-/// Prints the lines that have changed since the last report.
+/// Returns a progress callback that prints a node's line whenever it changes.
 std::function<void(const QList<NodeProgress> &)> progressPrinter(const CommandContext &context)
 {
-    return
-        [&context, printed = QHash<QString, QString>()](const QList<NodeProgress> &nodes) mutable {
-            for (const NodeProgress &node : nodes) {
-                const QString line = progressLineOf(node);
-                const bool hasNews = node.step != DeploymentStep::Waiting && !node.hasFailed;
-                if (hasNews && std::exchange(printed[node.node], line) != line)
-                    context.printMessage(line);
-            }
-        };
+    return [&context,
+            lastLineByNode = QHash<QString, QString>()](const QList<NodeProgress> &nodes) mutable {
+        for (const NodeProgress &node : nodes) {
+            const QString line = formatProgressLine(node);
+            const bool hasProgress = node.step != DeploymentStep::Waiting && !node.hasFailed;
+            if (hasProgress && std::exchange(lastLineByNode[node.node], line) != line)
+                context.printMessage(line);
+        }
+    };
 }
 
-std::function<StopRequest()> stopRequestOf(const Interruption &interruption,
-                                           const CommandContext &context)
+std::function<StopRequest()> createStopRequestCallback(const Interruption &interruption,
+                                                       const CommandContext &context)
 {
     return [&interruption, &context, isAnnounced = std::make_shared<std::atomic_bool>()] {
         if (!interruption.isStopRequested())
@@ -100,7 +101,8 @@ bool confirmClosingEventPorts(DeploymentKind kind, const CommandContext &context
     return false;
 }
 
-/// A move follows from what is found on the hosts, so a user at a terminal can still decline it.
+/// Asks a user at a terminal to confirm that nodes move to new installation folders. The question
+/// is needed because moves are detected on the hosts. Returns false if the user declines.
 bool confirmMoves(const DeploymentReview &review, CommandContext &context)
 {
     if (review.movingNodes.isEmpty() || context.hasFlag(u"--yes"_s) || !context.isAtTerminal() ||
@@ -120,7 +122,7 @@ bool confirmChanges(const DeploymentReview &review, DeploymentKind kind, Command
         return true;
     for (const NodeProgress &node : review.nodes) {
         if (node.step == DeploymentStep::Waiting && !node.plannedAction.isEmpty())
-            context.printMessage(progressLineOf(node));
+            context.printMessage(formatProgressLine(node));
     }
     if (context.askYesNo(
             isUndo ? Text::tr("Restore the files as they were before the last deployment? Servers "
@@ -140,7 +142,7 @@ void printDiagnosis(const ClusterDiagnosis &diagnosis, const ClusterWork &work,
     context.print({});
     for (const NodeDiagnosis &node : diagnosis.nodes) {
         for (const QString &line :
-             node.issues.isEmpty() ? QStringList() : statusLinesOf(node, diagnosis.nodes.size()))
+             node.issues.isEmpty() ? QStringList() : formatNodeStatus(node, diagnosis.nodes.size()))
             context.print(line);
     }
     context.print(diagnosis.summary());
@@ -153,12 +155,13 @@ void printDiagnosis(const ClusterDiagnosis &diagnosis, const ClusterWork &work,
 
 void printResult(const DeploymentResult &result, const ClusterWork &work, CommandContext &context)
 {
-    if (context.exitCode != ExitDone) // A question was declined, and the reason is printed.
+    // The user declined a question, and the reason is already printed.
+    if (context.exitCode != ExitDone)
         return;
     if (!result.warning.isEmpty())
         context.printMessage(result.warning);
     for (const NodeProgress &node : result.nodes) {
-        context.print(progressLineOf(node));
+        context.print(formatProgressLine(node));
         for (const QString &line : context.hasFlag(u"--check"_s) ? node.details : QStringList())
             context.print(QString(kStateColumnWidth, u' ') + line);
     }
@@ -205,7 +208,7 @@ void runDeployment(DeploymentKind kind, CommandContext &context)
          .settingsFile = context.text(u"--settings"_s),
          .prepareDatabases = context.hasFlag(u"--no-databases"_s) ? DatabasePreparation()
                                                                   : databasePreparationStep(*work),
-         .signIn = signInQuestionsOf(context),
+         .signIn = terminalSignInQuestions(context),
          .confirmTakeOver = [&](const QString &holder) { return confirmTakeOver(holder, context); },
          .confirmClosingEventPorts = [&] { return confirmClosingEventPorts(kind, context); },
          .confirmChanges =
@@ -213,19 +216,21 @@ void runDeployment(DeploymentKind kind, CommandContext &context)
                  return confirmMoves(review, context) && confirmChanges(review, kind, context);
              },
          .reportProgress = progressPrinter(context),
-         .stopRequest = stopRequestOf(interruption, context)});
+         .stopRequest = createStopRequestCallback(interruption, context)});
     if (!result)
         return context.reportError(result.error());
     printResult(*result, *work, context);
 }
 
-/// Reports the first of `options` that was given, because it does not apply with `other`.
-bool rejectOptions(const QStringList &options, const QString &other, CommandContext &context)
+/// Reports a usage error and returns true if one of `options` was given, because they cannot be
+/// combined with `conflictingOption`.
+bool rejectOptions(const QStringList &options, const QString &conflictingOption,
+                   CommandContext &context)
 {
     for (const QString &option : options) {
         if (!context.text(option).isEmpty()) {
-            context.reportError(ExitUsage,
-                                {Text::tr("%1 cannot be used with %2").arg(option, other)});
+            context.reportError(
+                ExitUsage, {Text::tr("%1 cannot be used with %2").arg(option, conflictingOption)});
             return true;
         }
     }

@@ -83,15 +83,16 @@ void printDiffResult(const ClusterPlan &plan, qsizetype changedFileCount,
                      const CommandContext &context)
 {
     context.printMessage(Text::tr("files to change: %1").arg(changedFileCount));
-    const bool areFoldersHere = std::ranges::all_of(plan.nodes, [](const NodePlan &node) {
+    const bool areFoldersLocal = std::ranges::all_of(plan.nodes, [](const NodePlan &node) {
         return QFileInfo(node.folderOnThisComputer()).isDir();
     });
     if (changedFileCount > 0)
-        context.printNextCommand(areFoldersHere ? u"deploy --local"_s : u"deploy"_s,
+        context.printNextCommand(areFoldersLocal ? u"deploy --local"_s : u"deploy"_s,
                                  context.planFile());
 }
 
-/// A move is a difference, even if no file changes.
+/// Prints the nodes that move to another folder. A move counts as a difference, even if no file
+/// changes.
 void printMoves(const ChangeReview &review, CommandContext &context)
 {
     for (qsizetype i = 0; i < review.sources().size(); ++i) {
@@ -114,13 +115,13 @@ void runDiff(CommandContext &context)
     }
     if (context.hasFlag(u"--sides"_s))
         return printDeployedDiffs(selectedNodes(*work, selectedNodeId), context);
-    const auto reviewOfSelection = [&] {
+    const auto createReview = [&] {
         ChangeReview selection(*work);
         if (!selectedNodeId.isEmpty())
             selection.selectNode(selectedNodeId);
         return selection;
     };
-    const QList<NodeStart> nodeSources = reviewOfSelection().sources();
+    const QList<NodeStart> nodeSources = createReview().sources();
     const std::optional<PackSurveys> packs = inspectNodeSources(nodeSources, *work, context);
     if (!packs)
         return;
@@ -150,7 +151,7 @@ void runDiff(CommandContext &context)
             return [&printDiffs, node, diffs] { printDiffs(node, diffs); };
         };
     };
-    const ChangeReview review = reviewOfSelection();
+    const ChangeReview review = createReview();
     if (const Result<> diffResult = review.run(createDiffTask); !diffResult)
         return context.reportError(diffResult.error());
     printMoves(review, context);

@@ -40,7 +40,8 @@ Result<> enterKeystoreInPlan(const QString &planFile, const QString &keystore)
         });
 }
 
-/// Fails if the key pair cannot be provided whatever its password is.
+/// Checks the requirements for creating or renewing the key pair that do not depend on its
+/// password.
 Result<> checkKeysRequirements(const ClusterWork &work, CertificateRenewal renewal)
 {
     const QString &keystore = work.plan.security.keystore;
@@ -61,7 +62,8 @@ Result<QString> keystorePassword(ClusterPlan plan, const CommandContext &context
     const QStringList name{kKeystorePasswordName};
     const QStringList required = hasKeystoreFile(plan) ? name : QStringList();
     if (required.isEmpty())
-        plan.security.keystore = kNewKeystore; // A password that was saved for it is then found.
+        // With this placeholder, a password saved for the new keystore is found.
+        plan.security.keystore = kNewKeystore;
     return readSecrets(context.text(u"--secrets"_s), required, plan, context, name)
         .and_then([&context](const Secrets &secrets) -> Result<QString> {
             if (secrets.contains(kKeystorePasswordName))
@@ -70,8 +72,8 @@ Result<QString> keystorePassword(ClusterPlan plan, const CommandContext &context
         });
 }
 
-void printWhatWasDone(const ClusterPlan &planBefore, const KeyPair &pair,
-                      CertificateRenewal renewal, const CommandContext &context)
+void printKeystoreOutcome(const ClusterPlan &planBefore, const KeyPair &pair,
+                          CertificateRenewal renewal, const CommandContext &context)
 {
     if (!hasKeystoreFile(planBefore))
         context.printMessage(Text::tr("Created a key pair, and entered its keystore in the plan. "
@@ -143,7 +145,7 @@ void runKeys(CommandContext &context)
             return context.reportError(ExitFailure, entered.error());
         }
     }
-    printWhatWasDone(work->plan, *pair, renewal, context);
+    printKeystoreOutcome(work->plan, *pair, renewal, context);
     if (renewal == CertificateRenewal::Renew)
         printRenewalResult(previous, *pair, context);
     printKeyPair(work->plan, *pair, context);

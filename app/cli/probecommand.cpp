@@ -115,19 +115,20 @@ QString formatPassedChecks(const QList<ProbeReport> &passed)
 void printServiceReports(const QList<ProbeReport> &reports, const CommandContext &context)
 {
     QList<ProbeReport> passed;
-    QList<ProbeReport> others;
+    QList<ProbeReport> unpassedReports;
     for (const ProbeReport &report : reports) {
         if (report.status == ProbeStatus::Passed)
             passed.append(report);
-        else if (report.status == ProbeStatus::Skipped && !others.isEmpty() &&
-                 others.last().target == report.target && others.last().summary == report.summary)
-            others.last().title += u", "_s + report.title;
+        else if (report.status == ProbeStatus::Skipped && !unpassedReports.isEmpty() &&
+                 unpassedReports.last().target == report.target &&
+                 unpassedReports.last().summary == report.summary)
+            unpassedReports.last().title += u", "_s + report.title;
         else
-            others.append(report);
+            unpassedReports.append(report);
     }
     if (!passed.isEmpty())
         context.print(formatPassedChecks(passed));
-    for (const ProbeReport &report : std::as_const(others))
+    for (const ProbeReport &report : std::as_const(unpassedReports))
         context.print(formatProbeReport(report));
 }
 
@@ -139,10 +140,10 @@ void printProbeReports(const QList<ProbeReport> &reports, CommandContext &contex
         return context.printJsonItems();
     }
     for (const QString &service : probeNames()) {
-        QList<ProbeReport> ofService = reports;
-        ofService.removeIf(
+        QList<ProbeReport> serviceReports = reports;
+        serviceReports.removeIf(
             [&service](const ProbeReport &report) { return report.probe != service; });
-        printServiceReports(ofService, context);
+        printServiceReports(serviceReports, context);
     }
     const auto count = [&reports](ProbeStatus status) {
         return QString::number(std::ranges::count(reports, status, &ProbeReport::status));

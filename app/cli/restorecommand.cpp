@@ -12,7 +12,7 @@ namespace das {
 
 namespace {
 
-QString stateName(BackupState state)
+QString backupStateName(BackupState state)
 {
     switch (state) {
     case BackupState::Interrupted:
@@ -25,33 +25,33 @@ QString stateName(BackupState state)
     return u"restored"_s;
 }
 
-QJsonObject objectOf(const BackupSet &set)
+QJsonObject backupToJson(const BackupSet &backup)
 {
     QJsonArray files;
-    for (const SavedFile &file : set.files)
+    for (const SavedFile &file : backup.files)
         files.append(file.path);
-    return {{u"home"_s, set.home},
-            {u"backup"_s, set.folder()},
-            {u"state"_s, stateName(set.state)},
+    return {{u"home"_s, backup.home},
+            {u"backup"_s, backup.folder()},
+            {u"state"_s, backupStateName(backup.state)},
             {u"files"_s, files}};
 }
 
-void listSets(const QStringList &homes, CommandContext &context)
+void printBackupList(const QStringList &homes, CommandContext &context)
 {
     for (const QString &home : homes) {
-        const Result<QList<BackupSet>> sets = listBackups(home);
-        if (!sets)
-            return context.reportError(ExitFailure, sets.error());
-        for (const BackupSet &set : *sets)
-            context.printListItem(Text::tr("%1  %2  %n files", nullptr, int(set.files.size()))
-                                      .arg(stateName(set.state), set.folder()),
-                                  objectOf(set));
+        const Result<QList<BackupSet>> backups = listBackups(home);
+        if (!backups)
+            return context.reportError(ExitFailure, backups.error());
+        for (const BackupSet &backup : *backups)
+            context.printListItem(Text::tr("%1  %2  %n files", nullptr, int(backup.files.size()))
+                                      .arg(backupStateName(backup.state), backup.folder()),
+                                  backupToJson(backup));
     }
     context.printJsonItems();
 }
 
-/// What restoring would do to each file that was edited, as a diff.
-void refuse(const QList<EditedFile> &edited, CommandContext &context)
+/// Refuses to restore edited files, and prints a diff of what restoring each of them would change.
+void refuseEditedFiles(const QList<EditedFile> &edited, CommandContext &context)
 {
     for (const EditedFile &file : edited) {
         const FileChange change{
@@ -66,7 +66,7 @@ void refuse(const QList<EditedFile> &edited, CommandContext &context)
                                   "backup of the edited ones")});
 }
 
-void removeRestored(const QStringList &homes, CommandContext &context)
+void runRemoveRestored(const QStringList &homes, CommandContext &context)
 {
     const Result<QStringList> removed = removeRestoredBackups(homes);
     if (!removed)
@@ -85,16 +85,16 @@ void runRestore(CommandContext &context)
                 {Text::tr("is not a folder; choose the installation folder of a node"), home});
     }
     if (context.hasFlag(u"--list"_s))
-        return listSets(homes, context);
+        return printBackupList(homes, context);
     if (context.hasFlag(u"--remove-restored"_s))
-        return removeRestored(homes, context);
+        return runRemoveRestored(homes, context);
     const Result<RestoreOutcome> outcome =
         undoLocally(homes, context.hasFlag(u"--force"_s) ? EditedFilePolicy::Replace
                                                          : EditedFilePolicy::Refuse);
     if (!outcome)
         return context.reportError(ExitFailure, outcome.error());
     if (!outcome->edited.isEmpty())
-        return refuse(outcome->edited, context);
+        return refuseEditedFiles(outcome->edited, context);
     for (const RestoredHome &home : outcome->homes) {
         for (const QString &path : home.files)
             context.print(home.home + u'/' + path);

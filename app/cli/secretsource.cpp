@@ -48,9 +48,9 @@ private:
     bool m_isStdinTerminal = false;
 };
 
-/// Returns whether the password `name` is read only by the commands that name it. Such a password
-/// is never prompted for while it is optional.
-bool isReadOnRequest(const QString &name)
+/// Returns whether the password `name` is read only by commands that request it explicitly. Such a
+/// password is never prompted for while it is optional.
+bool isLoadedOnlyOnRequest(const QString &name)
 {
     return name == kSshPasswordName || name == kAdminPasswordName || name == kKeystorePasswordName;
 }
@@ -110,7 +110,7 @@ namespace {
 /// an Oracle schema, because a schema usually shares the password of its database connection.
 bool shouldPromptFor(const QString &name, const ClusterPlan &plan)
 {
-    if (isReadOnRequest(name))
+    if (isLoadedOnlyOnRequest(name))
         return false;
     return std::ranges::none_of(sharedDatabases(), [&](const SharedDatabase &sharedDatabase) {
         return databasePasswordName(sharedDatabase.key) == name &&
@@ -136,7 +136,7 @@ Result<Secrets> readStoredSecrets(const QString &secretsFile, const QStringList 
     if (!secrets)
         return secrets;
     secrets->removeIf([&names](Secrets::iterator secret) {
-        return isReadOnRequest(secret.key()) && !names.contains(secret.key());
+        return isLoadedOnlyOnRequest(secret.key()) && !names.contains(secret.key());
     });
     const QString databasePasswordAlias = u"connections.%1.password"_s.arg(plan.connection().name);
     if (secrets->contains(databasePasswordAlias) && !secrets->contains(kDatabasePasswordName))

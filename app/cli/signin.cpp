@@ -49,7 +49,7 @@ Result<SshAccess> sshAccessOf(const ClusterPlan &plan, const CommandContext &con
     });
 }
 
-SignInQuestions signInQuestionsOf(const CommandContext &context)
+SignInQuestions terminalSignInQuestions(const CommandContext &context)
 {
     const auto trustHostKeys = [&context](const QList<HostKey> &keys) {
         for (const auto &[host, fingerprint] : keys)

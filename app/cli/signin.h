@@ -17,6 +17,6 @@ QList<CommandOption> signInOptions();
 Result<SshAccess> sshAccessOf(const ClusterPlan &plan, const CommandContext &context);
 
 /// Returns the questions for the terminal. They refer to `context`, which must outlive them.
-SignInQuestions signInQuestionsOf(const CommandContext &context);
+SignInQuestions terminalSignInQuestions(const CommandContext &context);
 
 } // namespace das

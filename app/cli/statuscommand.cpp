@@ -24,14 +24,16 @@ using FilesByNode = QHash<QString, QStringList>;
 constexpr std::chrono::seconds kWatchInterval{2};
 constexpr unsigned long kInterruptionPollMilliseconds = 100;
 
-/// Returns the files that --logs names, each after the rotated files in its folder.
-Result<FilesByNode> givenLogs(const QStringList &values, const ClusterWork &work)
+/// Returns the log files that --logs names, by node. Each file is preceded by its rotated files.
+/// Fails if a value is not of the form NODE=FILE with a node of the plan.
+Result<FilesByNode> parseLogsOption(const QStringList &values, const ClusterWork &work)
 {
-    FilesByNode given;
+    FilesByNode logFiles;
     for (const QString &value : values) {
-        const auto node = std::ranges::find_if(work.plan.nodes, [&value](const NodePlan &any) {
-            return value.startsWith(any.id + u'=');
-        });
+        const auto node =
+            std::ranges::find_if(work.plan.nodes, [&value](const NodePlan &candidate) {
+                return value.startsWith(candidate.id + u'=');
+            });
         if (node == work.plan.nodes.end())
             return fail(
                 Text::tr("--logs: \"%1\" is not valid; use NODE=FILE with a node of the plan")
@@ -42,10 +44,10 @@ Result<FilesByNode> givenLogs(const QStringList &values, const ClusterWork &work
             return fail(Text::tr("--logs: the file is missing in \"%1\"").arg(value),
                         work.planFile);
         const QStringList files = logFilesOf(file);
-        given[node->id] += files.isEmpty() ? QStringList{file} : files;
-        given[node->id].removeDuplicates();
+        logFiles[node->id] += files.isEmpty() ? QStringList{file} : files;
+        logFiles[node->id].removeDuplicates();
     }
-    return given;
+    return logFiles;
 }
 
 /// Diagnoses the cluster from log files alone. A file that cannot be read sets ExitFailure.
@@ -70,8 +72,9 @@ std::optional<ClusterWork> loadPlanWithNodes(CommandContext &context)
     return std::nullopt;
 }
 
-/// Fails if the secrets file or the file of --settings cannot be used.
-Result<MonitorOptions> monitorOptionsOf(const ClusterPlan &plan, const CommandContext &context)
+/// Returns the options for monitoring the cluster. Fails if the secrets file or the file of
+/// --settings cannot be used.
+Result<MonitorOptions> readMonitorOptions(const ClusterPlan &plan, const CommandContext &context)
 {
     const QString file = context.text(u"--settings"_s);
     const Result<SshAccess> access =
@@ -82,14 +85,14 @@ Result<MonitorOptions> monitorOptionsOf(const ClusterPlan &plan, const CommandCo
     if (!access || !settings)
         return tl::unexpected(access ? settings.error() : access.error());
     settings->areOnThisComputer = areNodesOnThisComputer(plan, *access);
-    return MonitorOptions{*access, *settings, signInQuestionsOf(context)};
+    return MonitorOptions{*access, *settings, terminalSignInQuestions(context)};
 }
 
-QStringList statusTextOf(const ClusterDiagnosis &diagnosis)
+QStringList formatClusterStatus(const ClusterDiagnosis &diagnosis)
 {
     QStringList lines;
     for (const NodeDiagnosis &node : diagnosis.nodes)
-        lines += statusLinesOf(node, diagnosis.nodes.size());
+        lines += formatNodeStatus(node, diagnosis.nodes.size());
     return lines << diagnosis.summary();
 }
 
@@ -97,35 +100,35 @@ void printStatus(const ClusterDiagnosis &diagnosis, CommandContext &context)
 {
     context.jsonItems = {};
     for (const NodeDiagnosis &node : diagnosis.nodes)
-        context.jsonItems.append(statusObjectOf(node));
+        context.jsonItems.append(nodeStatusToJson(node));
     context.printJsonItems();
-    for (const QString &line : context.wantsJson() ? QStringList() : statusTextOf(diagnosis))
+    for (const QString &line : context.wantsJson() ? QStringList() : formatClusterStatus(diagnosis))
         context.print(line);
 }
 
-/// Refreshes until the user interrupts it. It prints JSON for every refresh, and text when it has
-/// changed. Returns the last complete diagnosis.
+/// Refreshes the status until the user interrupts the command, and returns the last complete
+/// diagnosis. JSON is printed for every refresh, and text only when it has changed.
 ClusterDiagnosis watchCluster(ClusterMonitor &monitor, const Interruption &interruption,
                               CommandContext &context)
 {
-    ClusterDiagnosis shown;
+    ClusterDiagnosis lastDiagnosis;
     while (true) {
         const ClusterDiagnosis diagnosis = monitor.refresh();
         if (interruption.isStopRequested())
-            return shown;
+            return lastDiagnosis;
         if (context.wantsJson()) {
             printStatus(diagnosis, context);
-        } else if (statusTextOf(diagnosis) != statusTextOf(shown)) {
+        } else if (formatClusterStatus(diagnosis) != formatClusterStatus(lastDiagnosis)) {
             context.print(u"--- "_s +
                           QDateTime::currentDateTime().toString(u"yyyy-MM-dd HH:mm:ss"_s));
             printStatus(diagnosis, context);
         }
-        shown = diagnosis;
+        lastDiagnosis = diagnosis;
         if (!context.streams.out.flush()) // The reader of a pipe has ended.
-            return shown;
+            return lastDiagnosis;
         for (const QDeadlineTimer pause(kWatchInterval); !pause.hasExpired();) {
             if (interruption.isStopRequested())
-                return shown;
+                return lastDiagnosis;
             QThread::msleep(kInterruptionPollMilliseconds);
         }
     }
@@ -133,7 +136,7 @@ ClusterDiagnosis watchCluster(ClusterMonitor &monitor, const Interruption &inter
 
 void reportCopiedLogs(const ClusterWork &work, CommandContext &context)
 {
-    const Result<FilesByNode> files = givenLogs(context.optionValues(u"--logs"_s), work);
+    const Result<FilesByNode> files = parseLogsOption(context.optionValues(u"--logs"_s), work);
     if (!files)
         return context.reportError(ExitUsage, files.error());
     const ClusterDiagnosis diagnosis = diagnoseLogFiles(work, *files, context);
@@ -155,7 +158,7 @@ void printStatusWithEvent(const ClusterDiagnosis &diagnosis, ClusterMonitor &mon
     if (!result)
         return context.reportError(ExitUsage, result.error());
     for (const NodeDiagnosis &node : diagnosis.nodes) {
-        QJsonObject object = statusObjectOf(node);
+        QJsonObject object = nodeStatusToJson(node);
         object.insert(u"event"_s, eventHopsToJson(*result, node.node));
         context.jsonItems.append(object);
     }
@@ -176,19 +179,19 @@ void runStatus(CommandContext &context)
         return;
     if (!context.optionValues(u"--logs"_s).isEmpty())
         return reportCopiedLogs(*work, context);
-    Result<MonitorOptions> options = monitorOptionsOf(work->plan, context);
+    Result<MonitorOptions> options = readMonitorOptions(work->plan, context);
     if (!options)
         return context.reportError(ExitUsage, options.error());
     const Interruption interruption;
     options->isCancelled = [&interruption] { return interruption.isStopRequested(); };
     ClusterMonitor monitor(*work, *options);
-    const bool watches = context.hasFlag(u"--watch"_s);
+    const bool isWatching = context.hasFlag(u"--watch"_s);
     const ClusterDiagnosis diagnosis =
-        watches ? watchCluster(monitor, interruption, context) : monitor.refresh();
+        isWatching ? watchCluster(monitor, interruption, context) : monitor.refresh();
     const bool sendsEvent = context.hasFlag(u"--event"_s);
     if (!diagnosis.isWorking() || (sendsEvent && interruption.isStopRequested()))
         context.exitCode = ExitIssuesFound;
-    if (watches || interruption.isStopRequested())
+    if (isWatching || interruption.isStopRequested())
         return;
     if (sendsEvent)
         printStatusWithEvent(diagnosis, monitor, options->isCancelled, context);
@@ -196,8 +199,9 @@ void runStatus(CommandContext &context)
         printStatus(diagnosis, context);
 }
 
-/// Returns true if `verify` asks the nodes. Otherwise it reads log files, as version 1.0 did.
-bool canAskNodes(const ClusterWork &work, const MonitorOptions &options)
+/// Returns true if `verify` can inspect the nodes. Otherwise it reads log files, as version 1.0
+/// did.
+bool canInspectNodes(const ClusterWork &work, const MonitorOptions &options)
 {
     if (!options.settings.areOnThisComputer)
         return options.access != SshAccess();
@@ -210,7 +214,7 @@ bool canAskNodes(const ClusterWork &work, const MonitorOptions &options)
 FilesByNode withLogsOnThisComputer(FilesByNode files, const ClusterWork &work)
 {
     for (const NodePlan &node : work.plan.nodes) {
-        const QStringList logs = logFilesOf(homeLogOf(*work.profile, node));
+        const QStringList logs = logFilesOf(localLogPath(*work.profile, node));
         if (!files.contains(node.id) && !logs.isEmpty())
             files.insert(node.id, logs);
     }
@@ -222,23 +226,24 @@ void runVerify(CommandContext &context)
     const std::optional<ClusterWork> work = loadPlanWithNodes(context);
     if (!work)
         return;
-    const Result<FilesByNode> given = givenLogs(context.optionValues(u"--logs"_s), *work);
-    const Result<MonitorOptions> options = monitorOptionsOf(work->plan, context);
-    if (!given || !options)
-        return context.reportError(ExitUsage, given ? options.error() : given.error());
+    const Result<FilesByNode> logFiles = parseLogsOption(context.optionValues(u"--logs"_s), *work);
+    const Result<MonitorOptions> options = readMonitorOptions(work->plan, context);
+    if (!logFiles || !options)
+        return context.reportError(ExitUsage, logFiles ? options.error() : logFiles.error());
     ClusterDiagnosis diagnosis;
-    if (given->isEmpty() && canAskNodes(*work, *options)) {
+    if (logFiles->isEmpty() && canInspectNodes(*work, *options)) {
         diagnosis = ClusterMonitor(*work, *options).refresh();
     } else {
-        const FilesByNode files = withLogsOnThisComputer(*given, *work);
+        const FilesByNode files = withLogsOnThisComputer(*logFiles, *work);
         diagnosis = diagnoseLogFiles(*work, files, context);
         if (files.isEmpty())
             context.exitCode = ExitFailure;
     }
     for (const NodeDiagnosis &node : std::as_const(diagnosis.nodes)) {
-        context.printListItem(verifyLineOf(node, diagnosis), verifyObjectOf(node, diagnosis));
+        context.printListItem(formatVerifyLine(node, diagnosis),
+                              verifyResultToJson(node, diagnosis));
         for (const Issue &issue : context.wantsJson() ? QList<Issue>() : node.issues)
-            context.printMessage(verifyLineOf(issue, node.node));
+            context.printMessage(formatVerifyLine(issue, node.node));
     }
     context.printJsonItems();
     if (context.exitCode == ExitDone && std::ranges::any_of(diagnosis.nodes, failsVerification))

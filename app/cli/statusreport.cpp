@@ -9,13 +9,14 @@ namespace {
 
 constexpr int kStatusColumnWidth = 13;
 
-QString fullMessageOf(const Issue &issue)
+QString messageWithDetail(const Issue &issue)
 {
     return issue.detail.isEmpty() ? issue.message : u"%1: %2"_s.arg(issue.message, issue.detail);
 }
 
-/// Returns the details of a node, and the time of its log if the node was not asked.
-QStringList datedDetailsOf(const NodeDiagnosis &node)
+/// Returns the details of a node. If only its log was read, the time at which the log ends is
+/// added.
+QStringList detailsWithLogTime(const NodeDiagnosis &node)
 {
     QStringList details = node.details;
     if (node.state == ServerState::Unknown && node.observedAt.isValid() &&
@@ -25,7 +26,7 @@ QStringList datedDetailsOf(const NodeDiagnosis &node)
     return details;
 }
 
-QStringList missingNodesOf(const NodeDiagnosis &node, const ClusterDiagnosis &cluster)
+QStringList missingPeers(const NodeDiagnosis &node, const ClusterDiagnosis &cluster)
 {
     QStringList missing;
     for (const NodeDiagnosis &other : cluster.nodes) {
@@ -37,7 +38,7 @@ QStringList missingNodesOf(const NodeDiagnosis &node, const ClusterDiagnosis &cl
 
 QJsonObject withLogLocation(QJsonObject object, const Issue &issue)
 {
-    object.insert(u"message"_s, fullMessageOf(issue));
+    object.insert(u"message"_s, messageWithDetail(issue));
     object.insert(u"file"_s, issue.place.file);
     object.insert(u"line"_s, issue.place.line);
     object.insert(u"count"_s, issue.count);
@@ -45,7 +46,7 @@ QJsonObject withLogLocation(QJsonObject object, const Issue &issue)
 }
 
 /// Returns the indented lines that describe `issue`: its message, its evidence and its remedy.
-QStringList issueLinesOf(const Issue &issue)
+QStringList formatIssueLines(const Issue &issue)
 {
     const QString indent(kStatusColumnWidth, u' ');
     QString summary =
@@ -64,9 +65,9 @@ QStringList issueLinesOf(const Issue &issue)
 
 } // namespace
 
-QStringList statusLinesOf(const NodeDiagnosis &node, qsizetype nodeCount)
+QStringList formatNodeStatus(const NodeDiagnosis &node, qsizetype nodeCount)
 {
-    QStringList details = datedDetailsOf(node);
+    QStringList details = detailsWithLogTime(node);
     if (!node.members.isEmpty())
         details.prepend(
             Text::tr("sees %1 of %2 peers").arg(node.members.size()).arg(nodeCount - 1));
@@ -75,11 +76,11 @@ QStringList statusLinesOf(const NodeDiagnosis &node, qsizetype nodeCount)
         line += u"  "_s + details.join(u", "_s);
     QStringList lines{line};
     for (const Issue &issue : node.issues)
-        lines += issueLinesOf(issue);
+        lines += formatIssueLines(issue);
     return lines;
 }
 
-QJsonObject statusObjectOf(const NodeDiagnosis &node)
+QJsonObject nodeStatusToJson(const NodeDiagnosis &node)
 {
     QJsonArray issues;
     for (const Issue &issue : node.issues)
@@ -99,30 +100,31 @@ bool failsVerification(const NodeDiagnosis &node)
            node.hasIssue("start.unfinished"_L1);
 }
 
-QString verifyLineOf(const NodeDiagnosis &node, const ClusterDiagnosis &cluster)
+QString formatVerifyLine(const NodeDiagnosis &node, const ClusterDiagnosis &cluster)
 {
     QString result = node.hasIssue("log.cut"_L1) ? u"unknown"_s : u"ok"_s;
     if (failsVerification(node))
         result = u"failed"_s;
     QString peers =
         Text::tr("%1 of %2 others").arg(node.members.size()).arg(cluster.nodes.size() - 1);
-    if (const QStringList missing = missingNodesOf(node, cluster); !missing.isEmpty())
+    if (const QStringList missing = missingPeers(node, cluster); !missing.isEmpty())
         peers += Text::tr(", not seen: %1").arg(missing.join(u", "_s));
-    return u"%1  %2  %3  %4"_s.arg(result, node.node, peers, datedDetailsOf(node).join(u", "_s));
+    return u"%1  %2  %3  %4"_s.arg(result, node.node, peers,
+                                   detailsWithLogTime(node).join(u", "_s));
 }
 
-QString verifyLineOf(const Issue &issue, const QString &node)
+QString formatVerifyLine(const Issue &issue, const QString &node)
 {
     QString line = u"%1  %2  %3  "_s.arg(severityName(issue.severity), issue.id, node);
     if (issue.place.line > 0)
         line += issue.place.text() + u"  "_s;
-    line += fullMessageOf(issue) + u". "_s + issue.fix.label;
+    line += messageWithDetail(issue) + u". "_s + issue.fix.label;
     if (issue.count > 1)
         line += Text::tr(" (%n times)", nullptr, issue.count);
     return line;
 }
 
-QJsonObject verifyObjectOf(const NodeDiagnosis &node, const ClusterDiagnosis &cluster)
+QJsonObject verifyResultToJson(const NodeDiagnosis &node, const ClusterDiagnosis &cluster)
 {
     QJsonArray errors;
     QJsonArray warnings;
@@ -134,9 +136,9 @@ QJsonObject verifyObjectOf(const NodeDiagnosis &node, const ClusterDiagnosis &cl
             .append(withLogLocation(object, issue));
     }
     return {{u"node"_s, node.node},
-            {u"state"_s, datedDetailsOf(node).join(u", "_s)},
+            {u"state"_s, detailsWithLogTime(node).join(u", "_s)},
             {u"members"_s, QJsonArray::fromStringList(node.members)},
-            {u"missing"_s, QJsonArray::fromStringList(missingNodesOf(node, cluster))},
+            {u"missing"_s, QJsonArray::fromStringList(missingPeers(node, cluster))},
             {u"errors"_s, errors},
             {u"warnings"_s, warnings}};
 }

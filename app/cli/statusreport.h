@@ -10,18 +10,18 @@
 namespace das {
 
 /// Returns the lines of `das-setup status` for one node: its state, and then its issues.
-QStringList statusLinesOf(const NodeDiagnosis &node, qsizetype nodeCount);
-/// Returns the object of `das-setup status --json`.
-QJsonObject statusObjectOf(const NodeDiagnosis &node);
+QStringList formatNodeStatus(const NodeDiagnosis &node, qsizetype nodeCount);
+/// Returns the JSON object for one node in the output of `das-setup status --json`.
+QJsonObject nodeStatusToJson(const NodeDiagnosis &node);
 
 /// Returns true if `verify` fails for the node. Unlike `status`, it requires a log and a finished
 /// start from each node, and accepts a node that was not asked.
 bool failsVerification(const NodeDiagnosis &node);
 /// Returns the line of `das-setup verify`, such as "ok  receiver1  6 of 6 others  started in 40 s".
-QString verifyLineOf(const NodeDiagnosis &node, const ClusterDiagnosis &cluster);
+QString formatVerifyLine(const NodeDiagnosis &node, const ClusterDiagnosis &cluster);
 /// Returns the line of `das-setup verify` for one issue of `node`.
-QString verifyLineOf(const Issue &issue, const QString &node);
-/// Returns the object of `das-setup verify --json`.
-QJsonObject verifyObjectOf(const NodeDiagnosis &node, const ClusterDiagnosis &cluster);
+QString formatVerifyLine(const Issue &issue, const QString &node);
+/// Returns the JSON object for one node in the output of `das-setup verify --json`.
+QJsonObject verifyResultToJson(const NodeDiagnosis &node, const ClusterDiagnosis &cluster);
 
 } // namespace das
