@@ -47,16 +47,17 @@ private:
     BidiIsolation m_argumentIsolation;
 };
 
-/// Returns a locale of the same language that writes the digits 0 to 9. Addresses, ports and the
-/// counts in translated texts have these digits, and one page must not mix two kinds.
+/// Returns a locale of the same language that uses the digits 0 to 9. Addresses, ports and counts
+/// are always shown with these digits, and a page must not mix two numeral systems.
 QLocale withWesternDigits(const QLocale &locale)
 {
     if (locale.zeroDigit() == u'0')
         return locale;
-    const QList<QLocale> others =
+    const QList<QLocale> sameLanguageLocales =
         QLocale::matchingLocales(locale.language(), locale.script(), QLocale::AnyTerritory);
-    const auto found = std::ranges::find(others, QStringLiteral("0"), &QLocale::zeroDigit);
-    return found == others.end() ? locale : *found;
+    const auto westernDigitLocale =
+        std::ranges::find(sameLanguageLocales, QStringLiteral("0"), &QLocale::zeroDigit);
+    return westernDigitLocale == sameLanguageLocales.end() ? locale : *westernDigitLocale;
 }
 
 /// Removes the installed translator named `name`, and installs `translator` in its place if it has

@@ -143,7 +143,7 @@ tl::unexpected<Error> systemCallError(const QString &messagePrefix, const QStrin
     return fail(messagePrefix + u": "_s + QString::fromLocal8Bit(std::strerror(error)), path);
 }
 
-Result<std::optional<struct stat>> statusOf(const QString &path)
+Result<std::optional<struct stat>> readFileStatus(const QString &path)
 {
     struct stat status {};
     if (::lstat(nativePath(path).c_str(), &status) == 0)
@@ -153,20 +153,20 @@ Result<std::optional<struct stat>> statusOf(const QString &path)
     return systemCallError(readErrorPrefix(), path, errno);
 }
 
-QString findLinkToOutside(const QString &root, const QString &path)
+QString findSymlinkLeavingFolder(const QString &root, const QString &path)
 {
-    QString prefix = QFileInfo(root).canonicalFilePath();
-    if (!prefix.endsWith(u'/'))
-        prefix += u'/';
-    QString current = root;
+    QString rootPrefix = QFileInfo(root).canonicalFilePath();
+    if (!rootPrefix.endsWith(u'/'))
+        rootPrefix += u'/';
+    QString currentPath = root;
     for (const QString &name : path.split(u'/')) {
-        current += u'/' + name;
-        const QFileInfo info(current);
+        currentPath += u'/' + name;
+        const QFileInfo info(currentPath);
         if (!info.isSymLink())
             continue;
         const QString target = info.canonicalFilePath() + u'/';
-        if (!info.exists() || !target.startsWith(prefix))
-            return current;
+        if (!info.exists() || !target.startsWith(rootPrefix))
+            return currentPath;
     }
     return {};
 }
@@ -212,12 +212,13 @@ Result<> createFileWithOwnerOf(const QString &referencePath, int mode, const QSt
     return createFileWithMetadata(source, status, mode_t(mode), newFilePath, bytes, false);
 }
 
-Result<> makeFolders(const QString &folder, const QString &root, int mode)
+Result<> createFoldersWithOwner(const QString &folder, const QString &root, int mode)
 {
     if (folder == root || QFileInfo(folder).isDir())
         return {};
     const QString parent = QFileInfo(folder).path();
-    if (const Result<> createParentResult = makeFolders(parent, root, mode); !createParentResult)
+    if (const Result<> createParentResult = createFoldersWithOwner(parent, root, mode);
+        !createParentResult)
         return createParentResult;
     struct stat rootStatus {};
     if (::stat(nativePath(root).c_str(), &rootStatus) != 0)

@@ -22,11 +22,11 @@ namespace das {
 tl::unexpected<Error> systemCallError(const QString &messagePrefix, const QString &path, int error);
 
 /// Returns the result of lstat(), or std::nullopt if the file does not exist.
-Result<std::optional<struct stat>> statusOf(const QString &path);
+Result<std::optional<struct stat>> readFileStatus(const QString &path);
 
 /// Returns the first symbolic link in the relative `path` that leads out of the folder `root` or to
 /// nothing. The result starts with `root`, and is empty if there is no such link.
-QString findLinkToOutside(const QString &root, const QString &path);
+QString findSymlinkLeavingFolder(const QString &root, const QString &path);
 
 /// Returns `path` with all symbolic links resolved. The path does not have to exist, but a
 /// dangling link is an error.
@@ -46,7 +46,7 @@ inline constexpr int kPrivateFolderMode = 0700;
 
 /// Creates `folder` and its missing parents inside the existing folder `root`, like `mkdir -p`.
 /// The new folders get the same owner as the folder `root`.
-Result<> makeFolders(const QString &folder, const QString &root, int mode);
+Result<> createFoldersWithOwner(const QString &folder, const QString &root, int mode);
 
 /// Renames `from` and atomically replaces `to` if it exists.
 Result<> renameFile(const QString &from, const QString &to);
