@@ -14,15 +14,16 @@ qsizetype editDistance(const QString &from, const QString &to)
 {
     QList<qsizetype> row(to.size() + 1);
     std::iota(row.begin(), row.end(), 0);
-    QList<qsizetype> previous;
+    QList<qsizetype> previousRow;
     for (qsizetype i = 1; i <= from.size(); ++i) {
-        const QList<qsizetype> beforePrevious = std::exchange(previous, row);
+        const QList<qsizetype> rowBeforePrevious = std::exchange(previousRow, row);
         row[0] = i;
         for (qsizetype j = 1; j <= to.size(); ++j) {
-            const qsizetype replacement = from[i - 1] == to[j - 1] ? 0 : 1;
-            row[j] = std::min({previous[j] + 1, row[j - 1] + 1, previous[j - 1] + replacement});
+            const qsizetype replacementCost = from[i - 1] == to[j - 1] ? 0 : 1;
+            row[j] = std::min(
+                {previousRow[j] + 1, row[j - 1] + 1, previousRow[j - 1] + replacementCost});
             if (i > 1 && j > 1 && from[i - 1] == to[j - 2] && from[i - 2] == to[j - 1])
-                row[j] = std::min(row[j], beforePrevious[j - 2] + 1);
+                row[j] = std::min(row[j], rowBeforePrevious[j - 2] + 1);
         }
     }
     return row.last();
@@ -34,21 +35,23 @@ QString closestWord(const QString &word, const QStringList &candidates)
 {
     constexpr qsizetype kMaxWordLength = 40;
     constexpr qsizetype kMinPrefixLength = 3;
-    const QString typed = word.toLower();
-    QString closest;
+    const QString typedWord = word.toLower();
+    QString closestCandidate;
     qsizetype closestDistance = kMaxWordLength;
-    for (const QString &candidate : typed.size() > kMaxWordLength ? QStringList() : candidates) {
-        const QString known = candidate.toLower();
-        const qsizetype distance = editDistance(typed, known);
-        const qsizetype shorterLength = std::min(typed.size(), known.size());
-        const bool isPrefix = shorterLength >= kMinPrefixLength &&
-                              (typed.startsWith(known) || known.startsWith(typed));
+    for (const QString &candidate :
+         typedWord.size() > kMaxWordLength ? QStringList() : candidates) {
+        const QString candidateWord = candidate.toLower();
+        const qsizetype distance = editDistance(typedWord, candidateWord);
+        const qsizetype shorterLength = std::min(typedWord.size(), candidateWord.size());
+        const bool isPrefix =
+            shorterLength >= kMinPrefixLength &&
+            (typedWord.startsWith(candidateWord) || candidateWord.startsWith(typedWord));
         if ((isPrefix || distance <= shorterLength / 3) && distance < closestDistance) {
-            closest = candidate;
+            closestCandidate = candidate;
             closestDistance = distance;
         }
     }
-    return closest;
+    return closestCandidate;
 }
 
 } // namespace das

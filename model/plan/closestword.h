@@ -4,9 +4,9 @@
 
 namespace das {
 
-/// Returns the candidate that the user has probably meant by the mistyped `word`, or an empty
-/// string if none is similar. A candidate is similar if it differs in about one of three letters,
-/// or if one word begins with the other. Case is ignored.
+/// Returns the candidate that the user probably meant by the mistyped `word`, or an empty string if
+/// none is similar. A candidate is similar if at most a third of the letters differ, or if one word
+/// begins with the other. Case is ignored.
 QString closestWord(const QString &word, const QStringList &candidates);
 
 } // namespace das

@@ -14,15 +14,15 @@ const QList<Role> &allRoles()
 
 QString roleName(Role role)
 {
-    const auto *row = std::ranges::find(kRoleKeywords, role, &Keyword<Role>::value);
-    return row == kRoleKeywords.end() ? QString() : QString(row->word);
+    const auto *keywordEntry = std::ranges::find(kRoleKeywords, role, &Keyword<Role>::value);
+    return keywordEntry == kRoleKeywords.end() ? QString() : QString(keywordEntry->word);
 }
 
 std::optional<Role> roleNamed(QStringView name)
 {
-    const auto *row = std::ranges::find_if(
+    const auto *keywordEntry = std::ranges::find_if(
         kRoleKeywords, [name](const auto &entry) { return entry.word == name; });
-    return row == kRoleKeywords.end() ? std::nullopt : std::optional(row->value);
+    return keywordEntry == kRoleKeywords.end() ? std::nullopt : std::optional(keywordEntry->value);
 }
 
 QList<Role> rolesAsList(Roles roles)
@@ -42,15 +42,17 @@ QStringList roleNames(Roles roles)
 
 QString patternName(Pattern pattern)
 {
-    const auto *row = std::ranges::find(kPatternKeywords, pattern, &Keyword<Pattern>::value);
-    return row == kPatternKeywords.end() ? QString() : QString(row->word);
+    const auto *keywordEntry =
+        std::ranges::find(kPatternKeywords, pattern, &Keyword<Pattern>::value);
+    return keywordEntry == kPatternKeywords.end() ? QString() : QString(keywordEntry->word);
 }
 
 std::optional<Pattern> patternNamed(QStringView name)
 {
-    const auto *row = std::ranges::find_if(
+    const auto *keywordEntry = std::ranges::find_if(
         kPatternKeywords, [name](const auto &entry) { return entry.word == name; });
-    return row == kPatternKeywords.end() ? std::nullopt : std::optional(row->value);
+    return keywordEntry == kPatternKeywords.end() ? std::nullopt
+                                                  : std::optional(keywordEntry->value);
 }
 
 QList<NodePlan> ClusterPlan::nodesWith(Role role) const

@@ -222,8 +222,8 @@ struct ClusterSettings {
     /// The host name of a load balancer through which dashboard users reach the cluster, such as
     /// "das.example.com". Empty if there is no load balancer.
     QString publicName;
-    /// The time after which the cluster members give up on a member that no longer responds. With
-    /// 0, the time that the installation folders contain stays unchanged.
+    /// The time in seconds after which the cluster removes a member that no longer responds. With
+    /// 0, a deployment does not change this timeout.
     int failoverSeconds = 0;
     QJsonObject unknownKeys;
 
@@ -255,8 +255,8 @@ struct SecurityPlan {
     /// The path of the keystore with the cluster's key pair. It may be relative to the plan file.
     /// If it is empty, each node keeps the keystore that it has.
     QString keystore;
-    /// True if the administrator's password must be given as the secret kAdminPasswordName, so that
-    /// no new node is left with the product's default password.
+    /// True if the user must supply a password for the product's administrator (the secret
+    /// kAdminPasswordName), so that no new node keeps the default password.
     bool ownAdminPassword = false;
     QJsonObject unknownKeys;
 

@@ -56,9 +56,9 @@ struct PlanWithAllConnections {
 /// Returns the database name in `url`, or `fallback` if the URL has no recognizable name.
 QString databaseNameInUrl(const QString &url, const QString &fallback)
 {
-    const std::optional<DatabaseUrl> parts = readJdbcUrl(url);
-    const QString name =
-        parts ? parts->database : readUrlTemplate(url).value_or(UrlTemplate()).database;
+    const std::optional<DatabaseUrl> urlComponents = readJdbcUrl(url);
+    const QString name = urlComponents ? urlComponents->database
+                                       : readUrlTemplate(url).value_or(UrlTemplate()).database;
     return name.isEmpty() ? fallback : name;
 }
 
@@ -131,15 +131,15 @@ QStringList urlsOnConnection(const ClusterPlan &plan, const DatabaseConnection &
     return urls;
 }
 
-/// Returns the scheme of an unknown driver, such as "jdbc:db2", if all URLs of the connection need
-/// one.
+/// Returns a JDBC URL scheme such as "jdbc:db2" if all URLs of the connection need a driver that
+/// DAS Setup does not know. Otherwise returns an empty string.
 QString unknownDriverScheme(const ClusterPlan &plan, const DatabaseConnection &connection)
 {
     const QStringList urls = urlsOnConnection(plan, connection);
-    const bool areAllUnknown = std::ranges::all_of(urls, [](const QString &url) {
+    const bool areAllDriversUnknown = std::ranges::all_of(urls, [](const QString &url) {
         return url.startsWith("jdbc:"_L1) && databaseTypeOfUrl(url) == nullptr;
     });
-    return areAllUnknown ? urls.value(0).section(u':', 0, 1) : QString();
+    return areAllDriversUnknown ? urls.value(0).section(u':', 0, 1) : QString();
 }
 
 } // namespace
@@ -160,8 +160,8 @@ QList<DatabaseServer> databaseServers(const ClusterPlan &plan, const Secrets &se
     QList<DatabaseServer> servers;
     for (qsizetype i = 0; i < withAllConnections.connections.size(); ++i) {
         DatabaseConnection connection = withAllConnections.connections.at(i);
-        if (const std::optional<DatabaseUrl> parts = readJdbcUrl(connection.url))
-            connection.urlOptions = parts->options;
+        if (const std::optional<DatabaseUrl> urlComponents = readJdbcUrl(connection.url))
+            connection.urlOptions = urlComponents->options;
         if (i < plan.connections.size() && !plan.connections[i].url.isEmpty())
             connection.type = plan.connections[i].type;
         servers.append({planReducedToConnection(withAllConnections, connection), secrets});
@@ -179,7 +179,8 @@ QString unsupportedJdbcScheme(const ClusterPlan &plan, const DatabaseConnection 
     const QString scheme = unknownDriverScheme(plan, connection);
     if (scheme.isEmpty())
         return {};
-    // Another driver for a supported server names that server, as in jdbc:jtds:sqlserver.
+    // The URL of a third-party driver may name a supported server, as in jdbc:jtds:sqlserver. That
+    // server counts as supported.
     const QString prefix = urlsOnConnection(plan, connection).first().section(u'/', 0, 0);
     const bool isForPlannedServer = prefix.contains(connection.type->name) ||
                                     (isMySql(*connection.type) && prefix.contains("mariadb"_L1));
@@ -212,17 +213,17 @@ QString driverTitle(const ClusterPlan &plan, const DatabaseConnection &connectio
 
 QList<DatabaseConnection> connectionsWithoutDriver(const ClusterPlan &plan)
 {
-    QList<const DatabaseType *> seenTypes{nullptr};
+    QList<const DatabaseType *> typesToSkip{nullptr};
     for (const DatabaseConnection &connection : plan.connections) {
         if (!connection.driverJar.isEmpty())
-            seenTypes.append(driverTypeOf(plan, connection));
+            typesToSkip.append(driverTypeOf(plan, connection));
     }
     QList<DatabaseConnection> connections;
     for (DatabaseConnection connection : plan.connections) {
         const DatabaseType *type = driverTypeOf(plan, connection);
-        if (seenTypes.contains(type))
+        if (typesToSkip.contains(type))
             continue;
-        seenTypes.append(type);
+        typesToSkip.append(type);
         connection.type = type;
         connections.append(connection);
     }

@@ -19,8 +19,9 @@ QString formatHostList(const DatabaseConnection &connection)
     return hosts.join(u',');
 }
 
-/// Stores the URL parameters in `parts`. The user is stored separately, and passwords are dropped.
-void parseUrlParameters(const QString &options, QChar separator, DatabaseUrl &parts)
+/// Stores the URL parameters in `urlComponents`. The user is stored separately, and passwords are
+/// dropped.
+void parseUrlParameters(const QString &options, QChar separator, DatabaseUrl &urlComponents)
 {
     static const QRegularExpression userParameterPattern(u"(?i)\\A\\s*user(?:name)?\\s*=(.*)\\z"_s);
     static const QRegularExpression password(u"(?i)\\A\\s*password\\s*="_s);
@@ -28,13 +29,13 @@ void parseUrlParameters(const QString &options, QChar separator, DatabaseUrl &pa
     for (const QString &option : options.split(separator, Qt::SkipEmptyParts)) {
         if (const QRegularExpressionMatch match = userParameterPattern.match(option);
             match.hasMatch())
-            parts.user = QUrl::fromPercentEncoding(match.captured(1).trimmed().toUtf8());
+            urlComponents.user = QUrl::fromPercentEncoding(match.captured(1).trimmed().toUtf8());
         else if (isPasswordOption(option))
-            parts.urlContainedPassword |= password.match(option).hasMatch();
+            urlComponents.urlContainedPassword |= password.match(option).hasMatch();
         else
             nonCredentialParameters.append(option);
     }
-    parts.options = nonCredentialParameters.join(separator);
+    urlComponents.options = nonCredentialParameters.join(separator);
 }
 
 /// Extracts the hosts from a JDBC URL of any form as a comma-separated list of
@@ -44,16 +45,16 @@ QString commaSeparatedUrlHosts(const QString &url)
     static const QRegularExpression address(
         uR"((?i)\(\s*host\s*=\s*([^)\s]+)\s*\)\s*\(\s*port\s*=\s*([0-9]+))"_s);
     static const QRegularExpression urlAuthorityPattern(uR"(//(?:[^/@]*@)?([^/?;\\()@]+))"_s);
-    const std::optional<DatabaseUrl> parts = readJdbcUrl(url);
-    if (!parts) {
+    const std::optional<DatabaseUrl> urlComponents = readJdbcUrl(url);
+    if (!urlComponents) {
         QStringList hosts;
         for (const QRegularExpressionMatch &match : address.globalMatch(url))
             hosts.append(match.captured(1) + u':' + match.captured(2));
         return hosts.isEmpty() ? urlAuthorityPattern.match(url).captured(1) : hosts.join(u',');
     }
-    QStringList hosts = parts->host.split(u',');
+    QStringList hosts = urlComponents->host.split(u',');
     for (QString &host : hosts)
-        host += host.contains(u':') ? QString() : u':' + parts->port;
+        host += host.contains(u':') ? QString() : u':' + urlComponents->port;
     return hosts.join(u',');
 }
 
@@ -74,41 +75,42 @@ std::optional<DatabaseUrl> readStandardUrl(const QString &url)
     static const QRegularExpression hostPattern(
         uR"(\A(?:\[([0-9A-Fa-f:.]+)\]|([^:\[\]]+))(?::([0-9]+))?\z)"_s);
     const QRegularExpressionMatch match = urlPattern.match(url);
-    DatabaseUrl parts;
-    parts.type = databaseTypeOfUrl(url);
+    DatabaseUrl urlComponents;
+    urlComponents.type = databaseTypeOfUrl(url);
     // Reject load-balancing and replication URLs, such as jdbc:mysql:loadbalance://.
-    if (!match.hasMatch() || !url.startsWith(parts.type->scheme + u"//"_s))
+    if (!match.hasMatch() || !url.startsWith(urlComponents.type->scheme + u"//"_s))
         return std::nullopt;
     QStringList hosts;
     for (const QString &text : match.captured(1).split(u',')) {
         const QRegularExpressionMatch host = hostPattern.match(text);
         if (!host.hasMatch())
             return std::nullopt;
-        const QString port =
-            host.captured(3).isEmpty() ? QString::number(parts.type->port) : host.captured(3);
+        const QString port = host.captured(3).isEmpty() ? QString::number(urlComponents.type->port)
+                                                        : host.captured(3);
         if (hosts.isEmpty())
-            parts.port = port;
+            urlComponents.port = port;
         hosts.append(host.captured(1) + host.captured(2) +
-                     (port == parts.port ? QString() : u':' + port));
+                     (port == urlComponents.port ? QString() : u':' + port));
     }
-    parts.host = hosts.join(u',');
-    parts.database = match.captured(2);
-    parseUrlParameters(match.captured(3), u'&', parts);
-    return parts;
+    urlComponents.host = hosts.join(u',');
+    urlComponents.database = match.captured(2);
+    parseUrlParameters(match.captured(3), u'&', urlComponents);
+    return urlComponents;
 }
 
 std::optional<DatabaseUrl> readPostgreSqlUrl(const QString &url)
 {
     static const QRegularExpression schema(u"(?:\\A|&)currentSchema=(\\w+)(?=&|\\z)"_s);
-    std::optional<DatabaseUrl> parts = readStandardUrl(url);
-    if (const QRegularExpressionMatch match = schema.match(parts ? parts->options : QString());
+    std::optional<DatabaseUrl> urlComponents = readStandardUrl(url);
+    if (const QRegularExpressionMatch match =
+            schema.match(urlComponents ? urlComponents->options : QString());
         match.hasMatch()) {
-        parts->schema = match.captured(1);
-        parts->options.remove(match.capturedStart(), match.capturedLength());
-        if (parts->options.startsWith(u'&'))
-            parts->options.remove(0, 1);
+        urlComponents->schema = match.captured(1);
+        urlComponents->options.remove(match.capturedStart(), match.capturedLength());
+        if (urlComponents->options.startsWith(u'&'))
+            urlComponents->options.remove(0, 1);
     }
-    return parts;
+    return urlComponents;
 }
 
 std::optional<DatabaseUrl> readOracleUrl(const QString &url)
@@ -118,12 +120,12 @@ std::optional<DatabaseUrl> readOracleUrl(const QString &url)
     const QRegularExpressionMatch match = urlPattern.match(url);
     if (!match.hasMatch())
         return std::nullopt;
-    DatabaseUrl parts;
-    parts.type = databaseTypeOfUrl(url);
-    parts.host = match.captured(1);
-    parts.port = match.captured(2);
-    (match.captured(3) == u"/"_s ? parts.service : parts.sid) = match.captured(4);
-    return parts;
+    DatabaseUrl urlComponents;
+    urlComponents.type = databaseTypeOfUrl(url);
+    urlComponents.host = match.captured(1);
+    urlComponents.port = match.captured(2);
+    (match.captured(3) == u"/"_s ? urlComponents.service : urlComponents.sid) = match.captured(4);
+    return urlComponents;
 }
 
 // The SQL Server driver ignores the case of parameter names, and accepts both "database" and
@@ -140,23 +142,23 @@ std::optional<DatabaseUrl> readSqlServerUrl(const QString &url)
     QStringList options = match.captured(4).split(u';', Qt::SkipEmptyParts);
     if (!match.hasMatch() || options.indexOf(serverParameterPattern) >= 0)
         return std::nullopt;
-    DatabaseUrl parts;
-    parts.type = databaseTypeOfUrl(url);
-    parts.host = match.captured(1);
-    parts.port = match.captured(3);
-    if (parts.port.isEmpty()) { // The driver ignores the instance if the URL has a port.
-        parts.port = QString::number(parts.type->port);
-        parts.instance = match.captured(2);
+    DatabaseUrl urlComponents;
+    urlComponents.type = databaseTypeOfUrl(url);
+    urlComponents.host = match.captured(1);
+    urlComponents.port = match.captured(3);
+    if (urlComponents.port.isEmpty()) { // The driver ignores the instance if the URL has a port.
+        urlComponents.port = QString::number(urlComponents.type->port);
+        urlComponents.instance = match.captured(2);
     }
     for (const QString &option : std::as_const(options)) {
         if (const QRegularExpressionMatch name = databaseParameterPattern.match(option);
             name.hasMatch())
-            parts.database = name.captured(1).trimmed();
+            urlComponents.database = name.captured(1).trimmed();
     }
     options.removeIf(
         [](const QString &option) { return databaseParameterPattern.match(option).hasMatch(); });
-    parseUrlParameters(options.join(u';'), u';', parts);
-    return parts.database.isEmpty() ? std::nullopt : std::optional(parts);
+    parseUrlParameters(options.join(u';'), u';', urlComponents);
+    return urlComponents.database.isEmpty() ? std::nullopt : std::optional(urlComponents);
 }
 
 QString buildOracleUrl(const DatabaseConnection &connection, const QString & /*user*/)
@@ -198,10 +200,10 @@ DatabaseConnection connectionForUrl(const QString &url, const DatabaseConnection
     const QList<DatabaseHost> hosts = hostsOf(server);
     server.host = hosts.size() == 1 ? hosts.first().name : effectiveHost(server);
     server.port = hosts.first().port;
-    const DatabaseUrl parts = readJdbcUrl(url).value_or(DatabaseUrl());
-    server.service = parts.service;
-    server.sid = parts.sid;
-    server.instance = parts.instance;
+    const DatabaseUrl urlComponents = readJdbcUrl(url).value_or(DatabaseUrl());
+    server.service = urlComponents.service;
+    server.sid = urlComponents.sid;
+    server.instance = urlComponents.instance;
     return server;
 }
 
@@ -238,10 +240,10 @@ bool isSameUrl(const QString &url, const QString &other)
 
 QString effectiveUser(const QString &url, const QString &user)
 {
-    const std::optional<DatabaseUrl> parts = readJdbcUrl(url);
-    const bool usesUserFromUrl =
-        parts && !parts->user.isEmpty() && (user.isEmpty() || parts->type->prefersUserInUrl);
-    return usesUserFromUrl ? parts->user : user;
+    const std::optional<DatabaseUrl> urlComponents = readJdbcUrl(url);
+    const bool usesUserFromUrl = urlComponents && !urlComponents->user.isEmpty() &&
+                                 (user.isEmpty() || urlComponents->type->prefersUserInUrl);
+    return usesUserFromUrl ? urlComponents->user : user;
 }
 
 QString driverClassOf(const DatabaseConnection &connection, const QString &url)
@@ -292,8 +294,9 @@ QString withKeystorePasswords(QString url, const QString &previousUrl)
     static const QRegularExpression parameterPattern(
         u"(?<=[?&;])[^?&;=]*(store|ssl|key)password=[^&;]*"_s,
         QRegularExpression::CaseInsensitiveOption);
-    const std::optional<DatabaseUrl> parts = readJdbcUrl(url);
-    if (!parts || parts->options.isEmpty() || parts->type != databaseTypeOfUrl(previousUrl))
+    const std::optional<DatabaseUrl> urlComponents = readJdbcUrl(url);
+    if (!urlComponents || urlComponents->options.isEmpty() ||
+        urlComponents->type != databaseTypeOfUrl(previousUrl))
         return url;
     for (const QRegularExpressionMatch &match : parameterPattern.globalMatch(previousUrl))
         url += (url.contains(u'?') ? u'&' : u';') + match.captured();

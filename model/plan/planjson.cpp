@@ -98,11 +98,11 @@ public:
     void readSetting(const Setting &setting, void *section, KeyPresence presence)
     {
         const SettingAccessor &accessor = setting.accessor;
-        const QVariant found =
+        const QVariant jsonValue =
             value(setting.key, accessor.read(section),
                   accessor.allowedValues ? accessor.allowedValues() : QStringList(), presence);
-        if (found.isValid())
-            accessor.write(section, found);
+        if (jsonValue.isValid())
+            accessor.write(section, jsonValue);
     }
     void visitSettings(auto &section)
     {
@@ -178,8 +178,8 @@ public:
         }
     }
 
-    /// Returns the members of the JSON object that have not been read. If one of them looks like
-    /// the required key that is missing, the recorded error then names that member.
+    /// Returns the members of the JSON object that have not been read. If one of them looks like a
+    /// misspelling of a missing required key, the recorded error is replaced by a suggestion.
     QJsonObject unknownKeys()
     {
         QJsonObject unreadMembers;
@@ -275,7 +275,7 @@ private:
     const JsonNode *m_object;
     int m_line;
     QSet<QString> m_recognizedKeys;
-    QString m_missingKey; ///< The key whose absence is the recorded error, if any.
+    QString m_missingKey; ///< The missing required key that caused the recorded error, if any.
 };
 
 /// Recursively checks the keys of a JSON tree, and records an error for a duplicate key or a key
@@ -307,8 +307,8 @@ int readFormatVersion(ObjectReader &root, const JsonNode &tree)
 {
     root.value("format"_L1, QString(), {u"das-setup-plan"_s});
     constexpr int kCurrentFormatVersion = 2;
-    const QVariant found = root.value("version"_L1, kCurrentFormatVersion);
-    const int version = found.isValid() ? found.toInt() : kCurrentFormatVersion;
+    const QVariant jsonValue = root.value("version"_L1, kCurrentFormatVersion);
+    const int version = jsonValue.isValid() ? jsonValue.toInt() : kCurrentFormatVersion;
     if (version < 1 || version > kCurrentFormatVersion)
         root.recordKeyError(u"version"_s, tree.member(u"version")->value,
                             Text::tr("%1 is not supported; this program supports versions up to %2")

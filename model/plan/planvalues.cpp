@@ -95,9 +95,9 @@ QList<PlanValue> allPlanValues(const ClusterPlan &plan)
 
 std::optional<PlanValue> valueAt(const ClusterPlan &plan, const QString &planKey)
 {
-    const QList<PlanValue> found =
+    const QList<PlanValue> matchingValue =
         planKey.isEmpty() ? QList<PlanValue>() : collectMatchingPlanValues(plan, planKey);
-    return found.isEmpty() ? std::nullopt : std::optional(found.last());
+    return matchingValue.isEmpty() ? std::nullopt : std::optional(matchingValue.last());
 }
 
 void setValueAt(ClusterPlan &plan, const QString &planKey, const QVariant &value)
@@ -113,11 +113,11 @@ const Setting *settingForPlanKey(const QString &planKey)
     ClusterPlan plan;
     plan.nodes.append(NodePlan());
     const QString key = planKey.section(u'/', -1);
-    const std::optional<PlanValue> found =
+    const std::optional<PlanValue> matchingValue =
         valueAt(plan, planKey.startsWith("nodes/"_L1)         ? u"nodes/0/"_s + key
                       : planKey.startsWith("connections/"_L1) ? u"connections/*/"_s + key
                                                               : planKey);
-    return found ? found->setting : nullptr;
+    return matchingValue ? matchingValue->setting : nullptr;
 }
 
 QString valueToText(const QVariant &value)

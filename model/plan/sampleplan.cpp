@@ -74,16 +74,16 @@ bool isDasProduct(const QString &productId)
 /// the naming in WSO2's guide.
 NodePlan withExampleSettings(NodePlan node, const QString &productId)
 {
-    const QString prefix = shortProductName(productId);
+    const QString productPrefix = shortProductName(productId);
     // Use the default port offset of the product pack (facts: ports, port offset).
     node.portOffset = isDasProduct(productId) ? 0 : 1;
     node.hostName = node.id + u".example.com"_s;
     node.managementHostName = u"mgt."_s + node.hostName;
-    node.database = prefix + node.id;
+    node.database = productPrefix + node.id;
     // Give all analyzers the same installation path, because Spark expects the same path on every
     // node. WSO2's guide uses a different path for each (facts: spark, different folders).
-    const QString parent = node.roles.testFlag(Role::Analyzer) ? prefix : node.id;
-    node.home = u"/home/"_s + parent + u'/' + productId;
+    const QString parentFolderName = node.roles.testFlag(Role::Analyzer) ? productPrefix : node.id;
+    node.home = u"/home/"_s + parentFolderName + u'/' + productId;
     return node;
 }
 
@@ -94,10 +94,10 @@ void addExampleDatabases(ClusterPlan &plan)
     connection.host = u"192.0.2.53"_s;
     connection.user = u"root"_s;
     changeDatabaseType(connection, defaultDatabaseType());
-    for (const SharedDatabase &shared : sharedDatabases()) {
-        if (shared.isNeededBy(plan))
-            plan.databases.*
-                shared.member = {.connection = connection.name, .name = shared.defaultDatabaseName};
+    for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
+        if (sharedDatabase.isNeededBy(plan))
+            plan.databases.*sharedDatabase.member = {.connection = connection.name,
+                                                     .name = sharedDatabase.defaultDatabaseName};
     }
     plan.databases.local.connection = connection.name;
 }

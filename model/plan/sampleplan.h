@@ -4,7 +4,8 @@
 
 namespace das {
 
-/// The failover time of new plans (facts: clustering, heartbeat).
+/// The default time in seconds after which a new plan's cluster removes an unresponsive member
+/// (facts: clustering, heartbeat).
 inline constexpr int kRecommendedFailoverSeconds = 30;
 
 /// Returns a complete plan with the given deployment pattern and product. The fully distributed

@@ -9,8 +9,8 @@ namespace das {
 inline constexpr QLatin1StringView kDatabasePasswordName{"mysql.password"};
 /// The name of the Subversion password in the secrets file and in error messages.
 inline constexpr QLatin1StringView kSvnPasswordName{"svn.password"};
-/// The name of the SSH user's password in the secrets file. It is only used to sign in to the
-/// hosts, so it must never be among the passwords from which configuration files are created.
+/// The name of the SSH user's password in the secrets file. This password is only for signing in to
+/// the hosts, and must never be passed to the code that generates configuration files.
 inline constexpr QLatin1StringView kSshPasswordName{"ssh.password"};
 /// The name of the password of the product's administrator in the secrets file.
 inline constexpr QLatin1StringView kAdminPasswordName{"admin.password"};
@@ -37,7 +37,8 @@ constexpr const char *kKeystorePasswordVariable = "DAS_SETUP_KEYSTORE_PASSWORD";
 /// none.
 const char *passwordVariable(const QString &name);
 
-/// Reads the passwords from the environment variables above. Ignores empty variables.
+/// Reads passwords from environment variables such as DAS_SETUP_MYSQL_PASSWORD. Ignores empty
+/// variables.
 Secrets secretsFromEnvironment();
 
 /// Removes the password variables from the environment, so that child processes cannot read them.

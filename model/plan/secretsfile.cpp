@@ -97,12 +97,12 @@ Result<> saveSecretBeside(const QString &planFile, const QString &name, const QS
     if (!QFileInfo(planFile).isFile())
         return fail(Text::tr("is not a regular file, so %1 cannot be saved beside it").arg(name),
                     planFile);
-    return readSecretsBeside(planFile).and_then([&](const Secrets &saved) {
-        QJsonObject object;
-        for (const auto &[savedName, savedPassword] : saved.asKeyValueRange())
-            object.insert(savedName, savedPassword);
-        object.insert(name, password);
-        return writeFile(secretsFileBeside(planFile), QJsonDocument(object).toJson(),
+    return readSecretsBeside(planFile).and_then([&](const Secrets &savedSecrets) {
+        QJsonObject secretsObject;
+        for (const auto &[savedName, savedPassword] : savedSecrets.asKeyValueRange())
+            secretsObject.insert(savedName, savedPassword);
+        secretsObject.insert(name, password);
+        return writeFile(secretsFileBeside(planFile), QJsonDocument(secretsObject).toJson(),
                          kPrivateFileMode);
     });
 }

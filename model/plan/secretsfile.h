@@ -18,20 +18,20 @@ Result<Secrets> readSecretsFile(const QString &path);
 /// and meets the password rule of every product (facts: registry, administrator).
 QString generatePassword();
 
-/// Returns the names of the passwords of `plan` that belong to the cluster itself, so that DAS
-/// Setup can generate them: those of the administrator and of the keystore, if the plan sets them.
+/// Returns the names of the passwords that DAS Setup can generate for `plan`: the administrator's
+/// password and the keystore password, if the plan needs them.
 QStringList generatedPasswordNames(const ClusterPlan &plan);
 
 /// Returns the path of the secrets file that belongs to a plan file: "orders.secrets.json" for
 /// "orders.dasplan", in the same folder.
 QString secretsFileBeside(const QString &planFile);
 
-/// Returns the passwords in secretsFileBeside(), or none if `planFile` is empty or that file does
-/// not exist. Fails as readSecretsFile() does.
+/// Returns the passwords in the secrets file next to `planFile`. The result is empty if `planFile`
+/// is empty or there is no such file. Fails as readSecretsFile() does.
 Result<Secrets> readSecretsBeside(const QString &planFile);
 
-/// Atomically adds or replaces a password in secretsFileBeside(), which gets the mode 0600. Fails,
-/// and changes nothing, if the file cannot be read or written.
+/// Atomically adds or replaces a password in the secrets file next to `planFile`, and gives that
+/// file the mode 0600. Fails without changing anything if the file cannot be read or written.
 Result<> saveSecretBeside(const QString &planFile, const QString &name, const QString &password);
 
 } // namespace das

@@ -83,8 +83,9 @@ void visitPlanSection(auto &visitor, Section &section)
 {
     using NonConstSection = std::remove_const_t<Section>;
     if constexpr (std::is_same_v<NonConstSection, Databases>) {
-        for (const SharedDatabase &shared : sharedDatabases())
-            visitor.visitObject(shared.key, section.*shared.member, shared.presence);
+        for (const SharedDatabase &sharedDatabase : sharedDatabases())
+            visitor.visitObject(sharedDatabase.key, section.*sharedDatabase.member,
+                                sharedDatabase.presence);
         visitor.visitObject("local"_L1, section.local, KeyPresence::Optional);
     } else {
         visitor.visitSettings(section);

@@ -19,13 +19,15 @@ QStringList requiredSparkLinkPaths(const ClusterPlan &plan, const NodePlan &node
     };
     QStringList linkPaths;
     QStringList pathsOnSameHost{normalizedHomePath(node)};
-    for (const NodePlan &other : plan.nodes) {
-        if (other.home == node.home)
-            continue; // The usual case needs no link, and must stay cheap in a large plan.
-        if (!node.ip.isEmpty() && other.ip == node.ip)
-            pathsOnSameHost.append(normalizedHomePath(other));
-        else if (other.roles.testFlag(Role::Analyzer) && other.home.startsWith(u'/'))
-            linkPaths.append(normalizedHomePath(other));
+    for (const NodePlan &otherNode : plan.nodes) {
+        if (otherNode.home == node.home)
+            // Skip nodes with the same installation path early. This is the usual case, which needs
+            // no link and must be fast in a large plan.
+            continue;
+        if (!node.ip.isEmpty() && otherNode.ip == node.ip)
+            pathsOnSameHost.append(normalizedHomePath(otherNode));
+        else if (otherNode.roles.testFlag(Role::Analyzer) && otherNode.home.startsWith(u'/'))
+            linkPaths.append(normalizedHomePath(otherNode));
     }
     linkPaths.removeDuplicates();
     linkPaths.removeIf(
