@@ -38,13 +38,14 @@ enum class EditVerb : quint8 {
     JavaOption,
 };
 
-/// Describes what an edit means for a server that is already running.
+/// Describes how a configuration change affects a server that is already running.
 enum class EditEffect : quint8 {
     /// The server must be restarted to use the new value.
     NeedsRestart,
     /// The value matters only while the server starts, so a running server need not be restarted.
     NextStart,
-    /// The server must be restarted, and then no longer joins servers that have the old value.
+    /// The server must be restarted, and then cannot join a cluster whose members have the old
+    /// value.
     SplitsCluster,
 };
 
