@@ -92,10 +92,10 @@ std::optional<QString> passwordToWrite(const NodeDatabaseAccess &nodeDatabase,
 /// Adds the template variables for a datasource's password. A password is moved into Secure Vault
 /// only if the vault is not yet encrypted, because a plain-text entry in an encrypted vault
 /// prevents the server from starting (facts: vault, ciphertool.sh).
-void addPasswordVariables(Facts &facts, const NodeDatabaseAccess &nodeDatabase,
+void addPasswordVariables(TemplateVariables &variables, const NodeDatabaseAccess &nodeDatabase,
                           const DatasourceInfo &datasource, std::optional<QString> password)
 {
-    facts.flags[nodeDatabase.key + u".keepsVariable"_s] =
+    variables.flags[nodeDatabase.key + u".keepsVariable"_s] =
         nodeDatabase.isConfiguredByPlan && password && !datasource.variable.isEmpty();
     // Do not overwrite a password that is a ${name} placeholder, because the server fills it in at
     // startup (facts: files, values).
@@ -104,26 +104,27 @@ void addPasswordVariables(Facts &facts, const NodeDatabaseAccess &nodeDatabase,
     const bool hasVaultAlias = !datasource.alias.isEmpty();
     const bool needsNewVaultAlias =
         !hasVaultAlias && datasource.variable.isEmpty() &&
-        facts.satisfies(passwordInVaultFlagName(nodeDatabase.tables) + u" !vault.isEncrypted"_s);
+        variables.satisfies(passwordInVaultFlagName(nodeDatabase.tables) +
+                            u" !vault.isEncrypted"_s);
     const bool isPasswordInVault =
-        needsNewVaultAlias || (hasVaultAlias && facts.satisfies(u"vault.isOn"_s));
-    facts.texts[nodeDatabase.key + u".alias"_s] =
+        needsNewVaultAlias || (hasVaultAlias && variables.satisfies(u"vault.isOn"_s));
+    variables.texts[nodeDatabase.key + u".alias"_s] =
         hasVaultAlias ? datasource.alias
                       : u"Datasources.%1.Configuration.Password"_s.arg(datasource.name);
-    facts.texts[nodeDatabase.key + u".password"_s] =
+    variables.texts[nodeDatabase.key + u".password"_s] =
         isPasswordInVault ? kVaultPasswordPlaceholder : password.value_or(QString());
-    facts.texts[nodeDatabase.key + u".plainPassword"_s] = password.value_or(QString());
-    facts.flags[nodeDatabase.key + u".hasPassword"_s] = password.has_value();
-    facts.flags[nodeDatabase.key + u".getsAlias"_s] = needsNewVaultAlias;
-    facts.flags[nodeDatabase.key + u".isInVault"_s] = isPasswordInVault;
+    variables.texts[nodeDatabase.key + u".plainPassword"_s] = password.value_or(QString());
+    variables.flags[nodeDatabase.key + u".hasPassword"_s] = password.has_value();
+    variables.flags[nodeDatabase.key + u".getsAlias"_s] = needsNewVaultAlias;
+    variables.flags[nodeDatabase.key + u".isInVault"_s] = isPasswordInVault;
 }
 
-void addDatasourceVariables(Facts &facts, const NodeDatabaseAccess &nodeDatabase,
+void addDatasourceVariables(TemplateVariables &variables, const NodeDatabaseAccess &nodeDatabase,
                             const DatasourceInfo &datasource, const DatabaseConnection &connection)
 {
     const QString variablePrefix = nodeDatabase.key + u'.';
-    const QString url =
-        urlToWrite(nodeDatabase, datasource, facts.satisfies(variablePrefix + u"hasPassword"_s));
+    const QString url = urlToWrite(nodeDatabase, datasource,
+                                   variables.satisfies(variablePrefix + u"hasPassword"_s));
     // Leave <username> unchanged if the datasource already signs in as the planned user. That user
     // may come from the JDBC URL, which takes precedence over <username>.
     const bool keepsUsernameElement =
@@ -134,19 +135,20 @@ void addDatasourceVariables(Facts &facts, const NodeDatabaseAccess &nodeDatabase
     const DatabaseType &type =
         plannedDatabaseType == nullptr ? *connection.type : *plannedDatabaseType;
     const bool isDb2 = nodeDatabase.url.startsWith(kDb2Scheme);
-    facts.texts[variablePrefix + u"source"_s] = datasource.name;
-    facts.texts[variablePrefix + u"jndiName"_s] = datasource.jndiName;
-    facts.texts[variablePrefix + u"url"_s] = url;
-    facts.texts[variablePrefix + u"user"_s] =
+    variables.texts[variablePrefix + u"source"_s] = datasource.name;
+    variables.texts[variablePrefix + u"jndiName"_s] = datasource.jndiName;
+    variables.texts[variablePrefix + u"url"_s] = url;
+    variables.texts[variablePrefix + u"user"_s] =
         keepsUsernameElement ? datasource.user : nodeDatabase.user;
-    facts.texts[variablePrefix + u"driverClass"_s] = driverClassOf(connection, nodeDatabase.url);
-    facts.texts[variablePrefix + u"validationQuery"_s] =
+    variables.texts[variablePrefix + u"driverClass"_s] =
+        driverClassOf(connection, nodeDatabase.url);
+    variables.texts[variablePrefix + u"validationQuery"_s] =
         isDb2 ? kDb2ValidationQuery : type.validationQuery;
-    facts.flags[variablePrefix + u"isPlanned"_s] =
+    variables.flags[variablePrefix + u"isPlanned"_s] =
         nodeDatabase.isConfiguredByPlan && datasource.file.isEmpty();
     // Replace the connection pool's validation query only if the database type changes. The query
     // in the original files already works with MySQL.
-    facts.flags[variablePrefix + u"needsQuery"_s] =
+    variables.flags[variablePrefix + u"needsQuery"_s] =
         isDb2 ? !datasource.url.startsWith(kDb2Scheme)
               : currentDatabaseType != &type && (currentDatabaseType != nullptr || !isMySql(type));
     // Apply the SQL workarounds for SQL Server and PostgreSQL only when a datasource switches to
@@ -155,34 +157,34 @@ void addDatasourceVariables(Facts &facts, const NodeDatabaseAccess &nodeDatabase
     const bool isDatabaseTypeChanged =
         nodeDatabase.isConfiguredByPlan && currentDatabaseType != &type;
     const bool holdsAnalyticsRecords = nodeDatabase.tables == TableCreationMethod::CreatedAtRuntime;
-    facts.flags[u"spark.comesToSqlServer"_s] |=
+    variables.flags[u"spark.comesToSqlServer"_s] |=
         isDatabaseTypeChanged && type.name == "sqlserver"_L1 &&
         (holdsAnalyticsRecords ||
          nodeDatabase.tables == TableCreationMethod::ScheduledSparkScripts);
-    facts.flags[u"spark.comesToPostgreSql"_s] |=
+    variables.flags[u"spark.comesToPostgreSql"_s] |=
         isDatabaseTypeChanged && type.name == "postgresql"_L1 && holdsAnalyticsRecords;
 }
 
 /// Adds the template variables for a <remoteInstance> element of registry.xml. Its cacheId is built
 /// as "user@URL" from the datasource's user and JDBC URL (facts: registry, cacheid).
-void addRegistryInstanceVariables(Facts &facts, const QString &key,
+void addRegistryInstanceVariables(TemplateVariables &variables, const QString &key,
                                   const RegistryInstanceInfo &instance)
 {
-    facts.texts[key + u".instance"_s] = instance.id;
-    facts.texts[key + u".configuration"_s] = instance.dbConfigName;
-    facts.texts[key + u".cacheId"_s] =
-        facts.texts.value(key + u".user"_s) + u'@' + facts.texts.value(key + u".url"_s);
-    facts.flags[key + u".hasCacheId"_s] = instance.hasStandardCacheId;
+    variables.texts[key + u".instance"_s] = instance.id;
+    variables.texts[key + u".configuration"_s] = instance.dbConfigName;
+    variables.texts[key + u".cacheId"_s] =
+        variables.texts.value(key + u".user"_s) + u'@' + variables.texts.value(key + u".url"_s);
+    variables.flags[key + u".hasCacheId"_s] = instance.hasStandardCacheId;
 }
 
 } // namespace
 
-HomeNames defaultHomeNames(const ProductProfile &profile)
+InstalledSettings defaultInstalledSettings(const ProductProfile &profile)
 {
     const auto makeDatasourceInfo = [](const QString &name) {
         return DatasourceInfo{name, u"jdbc/"_s + name};
     };
-    HomeNames names;
+    InstalledSettings names;
     names.datasourcesByDatabaseKey.insert(kLocalRegistryJsonKey,
                                           {u"WSO2_CARBON_DB"_s, u"jdbc/WSO2CarbonDB"_s});
     for (const SharedDatabase &sharedDatabase : sharedDatabases())
@@ -199,39 +201,40 @@ HomeNames defaultHomeNames(const ProductProfile &profile)
     return names;
 }
 
-void addDatabaseVariables(Facts &facts, const ClusterPlan &plan, const NodePlan &node,
-                          const Secrets &secrets, const HomeNames &installedSettings)
+void addDatabaseVariables(TemplateVariables &variables, const ClusterPlan &plan,
+                          const NodePlan &node, const Secrets &secrets,
+                          const InstalledSettings &installedSettings)
 {
     for (const NodeDatabaseAccess &nodeDatabase : databasesOfNode(plan, node)) {
         const DatasourceInfo datasource =
             installedSettings.datasourcesByDatabaseKey.value(nodeDatabase.key);
-        addPasswordVariables(facts, nodeDatabase, datasource,
+        addPasswordVariables(variables, nodeDatabase, datasource,
                              passwordToWrite(nodeDatabase, plan, secrets, datasource));
-        addDatasourceVariables(facts, nodeDatabase, datasource,
+        addDatasourceVariables(variables, nodeDatabase, datasource,
                                plan.connectionOf(nodeDatabase.database));
     }
-    addRegistryInstanceVariables(facts, u"registry"_s, installedSettings.sharedRegistry);
-    addRegistryInstanceVariables(facts, u"configRegistry"_s, installedSettings.configRegistry);
+    addRegistryInstanceVariables(variables, u"registry"_s, installedSettings.sharedRegistry);
+    addRegistryInstanceVariables(variables, u"configRegistry"_s, installedSettings.configRegistry);
     const QString &path = plan.registry.configPath;
-    facts.texts[u"configMount.instance"_s] = facts.satisfies(u"configRegistry.isPlanned"_s)
-                                                 ? installedSettings.configRegistry.id
-                                                 : installedSettings.configMountInstanceId;
-    facts.texts[u"configMount.target"_s] = path.isEmpty() ? kConfigMountPath : path;
-    facts.texts[u"mount.overwrite"_s] =
+    variables.texts[u"configMount.instance"_s] = variables.satisfies(u"configRegistry.isPlanned"_s)
+                                                     ? installedSettings.configRegistry.id
+                                                     : installedSettings.configMountInstanceId;
+    variables.texts[u"configMount.target"_s] = path.isEmpty() ? kConfigMountPath : path;
+    variables.texts[u"mount.overwrite"_s] =
         plan.registry.mount == MountKind::HideExisting ? u"virtual"_s : u"true"_s;
-    facts.flags[u"registry.hasConfigPath"_s] = !path.isEmpty();
-    facts.flags[u"registry.hasMountKind"_s] = plan.registry.mount.has_value();
+    variables.flags[u"registry.hasConfigPath"_s] = !path.isEmpty();
+    variables.flags[u"registry.hasMountKind"_s] = plan.registry.mount.has_value();
 }
 
 QStringList filesWithPlainPasswords(const ProductProfile &profile, const ClusterPlan &plan)
 {
     NodePlan exampleAnalyzerNode;
     exampleAnalyzerNode.roles = Role::Analyzer;
-    const Facts facts = conditionFlagsFor(profile, plan, exampleAnalyzerNode);
+    const TemplateVariables variables = conditionFlagsFor(profile, plan, exampleAnalyzerNode);
     QStringList files;
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         if (sharedDatabase.isNeededBy(plan) &&
-            !facts.satisfies(passwordInVaultFlagName(sharedDatabase.tables)) &&
+            !variables.satisfies(passwordInVaultFlagName(sharedDatabase.tables)) &&
             !files.contains(sharedDatabase.datasourceFile))
             files.append(sharedDatabase.datasourceFile);
     }

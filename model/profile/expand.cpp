@@ -22,13 +22,14 @@ QStringList splitAtPlaceholders(const QString &text)
     return literalsAndPlaceholders << text.mid(literalStart);
 }
 
-QString substitutePlaceholders(const QStringList &literalsAndPlaceholders, const Facts &facts,
-                               const TextMap &loopVariables, bool shouldEscapeForXml)
+QString substitutePlaceholders(const QStringList &literalsAndPlaceholders,
+                               const TemplateVariables &variables, const TextMap &loopVariables,
+                               bool shouldEscapeForXml)
 {
     QString text = literalsAndPlaceholders.first();
     for (qsizetype i = 1; i < literalsAndPlaceholders.size(); i += 2) {
         const QString value =
-            (literalsAndPlaceholders[i].startsWith(u"item.") ? loopVariables : facts.texts)
+            (literalsAndPlaceholders[i].startsWith(u"item.") ? loopVariables : variables.texts)
                 .value(literalsAndPlaceholders[i]);
         text.append(shouldEscapeForXml ? escapedForXmlFragment(value) : value)
             .append(literalsAndPlaceholders[i + 1]);
@@ -36,13 +37,14 @@ QString substitutePlaceholders(const QStringList &literalsAndPlaceholders, const
     return text;
 }
 
-EditOp fillEditPlaceholders(EditOp op, const Facts &facts, const TextMap &loopVariables)
+EditOp fillEditPlaceholders(EditOp op, const TemplateVariables &variables,
+                            const TextMap &loopVariables)
 {
     op.location =
-        substitutePlaceholders(splitAtPlaceholders(op.location), facts, loopVariables, false);
+        substitutePlaceholders(splitAtPlaceholders(op.location), variables, loopVariables, false);
     op.precedingSiblingPath = substitutePlaceholders(splitAtPlaceholders(op.precedingSiblingPath),
-                                                     facts, loopVariables, false);
-    op.value = substitutePlaceholders(splitAtPlaceholders(op.value), facts, loopVariables,
+                                                     variables, loopVariables, false);
+    op.value = substitutePlaceholders(splitAtPlaceholders(op.value), variables, loopVariables,
                                       op.verb == EditVerb::Ensure);
     return op;
 }
@@ -58,33 +60,33 @@ QStringList placeholdersIn(const QString &text)
     return names;
 }
 
-QString fillPlaceholders(const QString &text, const Facts &facts)
+QString fillPlaceholders(const QString &text, const TemplateVariables &variables)
 {
-    return substitutePlaceholders(splitAtPlaceholders(text), facts, {}, false);
+    return substitutePlaceholders(splitAtPlaceholders(text), variables, {}, false);
 }
 
-QList<EditOp> expandEdits(const FileEditRules &file, const Facts &facts)
+QList<EditOp> expandEdits(const FileEditRules &file, const TemplateVariables &variables)
 {
     QList<EditOp> ops;
     for (const EditTemplate &editRule : file.edits) {
-        if (!facts.satisfies(editRule.condition))
+        if (!variables.satisfies(editRule.condition))
             continue;
         const QList<TextMap> variablesPerIteration =
-            facts.lists.value(editRule.loopListName, {TextMap()});
+            variables.lists.value(editRule.loopListName, {TextMap()});
         if (editRule.op.verb == EditVerb::SetChildren && editRule.loopListName.isEmpty()) {
             // Without a list to iterate over, each line of the rule is one child element.
             EditOp &op = ops.emplaceBack(editRule.op);
             op.items = std::exchange(op.value, {}).trimmed().split(u'\n');
         } else if (editRule.op.verb == EditVerb::SetChildren) {
-            EditOp &op = ops.emplaceBack(fillEditPlaceholders(editRule.op, facts, {}));
+            EditOp &op = ops.emplaceBack(fillEditPlaceholders(editRule.op, variables, {}));
             op.value.clear();
             const QStringList valueSplitAtPlaceholders = splitAtPlaceholders(editRule.op.value);
             for (const TextMap &loopVariables : variablesPerIteration)
-                op.items.append(
-                    substitutePlaceholders(valueSplitAtPlaceholders, facts, loopVariables, true));
+                op.items.append(substitutePlaceholders(valueSplitAtPlaceholders, variables,
+                                                       loopVariables, true));
         } else {
             for (const TextMap &loopVariables : variablesPerIteration)
-                ops.append(fillEditPlaceholders(editRule.op, facts, loopVariables));
+                ops.append(fillEditPlaceholders(editRule.op, variables, loopVariables));
         }
     }
     return ops;

@@ -55,27 +55,29 @@ bool isMemberListComplete(const ClusterPlan &plan, const NodePlan &listOwner,
 
 /// Adds a template variable, such as "spark.masterCount", for each setting in `planSection`. Also
 /// adds a flag with the same name, which is true unless the value is empty, 0 or false.
-void addPlanSettingVariables(Facts &facts, QLatin1StringView prefix, const auto &planSection)
+void addPlanSettingVariables(TemplateVariables &variables, QLatin1StringView prefix,
+                             const auto &planSection)
 {
     for (const Setting &setting : settingsOf(planSection)) {
         const QVariant value = setting.accessor.read(&planSection);
         const QString key = prefix + u'.' + setting.key;
-        facts.texts[key] = valueToText(value);
+        variables.texts[key] = valueToText(value);
         const bool isBoolOrInt =
             value.typeId() == QMetaType::Bool || value.typeId() == QMetaType::Int;
-        facts.flags[key] = isBoolOrInt ? value.toBool() : !facts.texts[key].isEmpty();
+        variables.flags[key] = isBoolOrInt ? value.toBool() : !variables.texts[key].isEmpty();
     }
 }
 
 /// Adds the template variables that describe the existing configuration of an installation folder,
 /// so that a profile can preserve that configuration.
-void addInstallationVariables(Facts &facts, const HomeNames &installedSettings,
+void addInstallationVariables(TemplateVariables &variables,
+                              const InstalledSettings &installedSettings,
                               int plannedTaskServerCount)
 {
-    facts.texts[u"hbase.source"_s] = installedSettings.hbaseDatasourceName;
-    facts.texts[u"hdfs.source"_s] = installedSettings.hdfsDatasourceName;
-    facts.texts[u"tasks.serverCount"_s] = QString::number(plannedTaskServerCount);
-    facts.flags.insert({
+    variables.texts[u"hbase.source"_s] = installedSettings.hbaseDatasourceName;
+    variables.texts[u"hdfs.source"_s] = installedSettings.hdfsDatasourceName;
+    variables.texts[u"tasks.serverCount"_s] = QString::number(plannedTaskServerCount);
+    variables.flags.insert({
         {u"tasks.isTooHigh"_s, installedSettings.taskServerCount < 0 ||
                                    installedSettings.taskServerCount > plannedTaskServerCount},
         {u"node.hasAddressOfStart"_s, installedSettings.hasPlaceholderMemberHost},
@@ -91,7 +93,7 @@ void addInstallationVariables(Facts &facts, const HomeNames &installedSettings,
         {u"fileSystem.isOpen"_s,
          !installedSettings.separatelyConfiguredRecordStores.contains(u"analytics-file-system"_s)},
     });
-    QList<TextMap> &modesToDisable = facts.lists[u"eventProcessor.modesBeforeHa"_s];
+    QList<TextMap> &modesToDisable = variables.lists[u"eventProcessor.modesBeforeHa"_s];
     for (const QString &mode : installedSettings.enabledModesAboveHa)
         modesToDisable.append({{u"item.name"_s, mode}});
 }
@@ -108,62 +110,62 @@ TextMap loopVariablesForFile(const QString &path, const QString &planKey)
 /// Adds the template variables that list the JDBC drivers and Subversion client libraries to copy.
 /// OSGi bundles and plain jars get separate lists, because they are installed in different folders
 /// (facts: subversion, client libraries).
-void addJarListVariables(Facts &facts, const ClusterPlan &plan)
+void addJarListVariables(TemplateVariables &variables, const ClusterPlan &plan)
 {
-    QList<TextMap> &driverJarItems = facts.lists[u"database.driverJars"_s];
+    QList<TextMap> &driverJarItems = variables.lists[u"database.driverJars"_s];
     for (const DatabaseConnection &connection : plan.connections) {
         const TextMap jar =
             loopVariablesForFile(connection.driverJar, connectionPlanKey("driverJar"_L1));
         if (!connection.driverJar.isEmpty() && !driverJarItems.contains(jar))
             driverJarItems.append(jar);
     }
-    facts.lists[u"svn.bundles"_s] = facts.lists[u"svn.libraries"_s] = {};
+    variables.lists[u"svn.bundles"_s] = variables.lists[u"svn.libraries"_s] = {};
     const DeploymentSyncPlan &deploymentSync = plan.deploymentSync;
     for (const QString &path :
          deploymentSync.kind == SyncKind::Svn ? deploymentSync.clientJars : QStringList())
-        facts.lists[isSvnKitBundle(path) ? u"svn.bundles"_s : u"svn.libraries"_s].append(
+        variables.lists[isSvnKitBundle(path) ? u"svn.bundles"_s : u"svn.libraries"_s].append(
             loopVariablesForFile(path, u"deploymentSync/clientJars"_s));
 }
 
-void addDeploymentSyncVariables(Facts &facts, const ClusterPlan &plan, const Secrets &secrets,
-                                const HomeNames &installedSettings)
+void addDeploymentSyncVariables(TemplateVariables &variables, const ClusterPlan &plan,
+                                const Secrets &secrets, const InstalledSettings &installedSettings)
 {
     const bool isSvnPasswordInVault =
         plan.cluster.secureVault &&
         (!installedSettings.hasCipherToolRun || installedSettings.hasSvnVaultAlias);
-    facts.texts[u"sync.enabled"_s] = valueToText(plan.deploymentSync.kind == SyncKind::Svn);
-    facts.texts[u"svn.password"_s] =
+    variables.texts[u"sync.enabled"_s] = valueToText(plan.deploymentSync.kind == SyncKind::Svn);
+    variables.texts[u"svn.password"_s] =
         isSvnPasswordInVault ? kVaultPasswordPlaceholder : secrets.value(kSvnPasswordName);
-    facts.texts[u"vault.svnPassword"_s] = secrets.value(kSvnPasswordName);
-    facts.flags[u"svn.hasPassword"_s] = secrets.contains(kSvnPasswordName);
-    facts.flags[u"svn.isInVault"_s] = isSvnPasswordInVault;
+    variables.texts[u"vault.svnPassword"_s] = secrets.value(kSvnPasswordName);
+    variables.flags[u"svn.hasPassword"_s] = secrets.contains(kSvnPasswordName);
+    variables.flags[u"svn.isInVault"_s] = isSvnPasswordInVault;
 }
 
-/// Adds the variables for the cluster's keystore. NodeChangeCalculator sets "keystore.isPlanned",
-/// "keystore.location" and "keystore.alias" once it has read the file.
-void addKeystoreVariables(Facts &facts, const Secrets &secrets)
+/// Adds the template variables for the cluster's keystore. NodeChangeCalculator sets
+/// "keystore.isPlanned", "keystore.location" and "keystore.alias" after it has read the keystore.
+void addKeystoreVariables(TemplateVariables &variables, const Secrets &secrets)
 {
-    facts.flags[u"keystore.isPlanned"_s] = false;
-    facts.texts[u"keystore.location"_s] = facts.texts[u"keystore.alias"_s] = QString();
-    facts.flags[u"keystore.hasPassword"_s] = secrets.contains(kKeystorePasswordName);
-    facts.texts[u"keystore.password"_s] = secrets.value(kKeystorePasswordName);
+    variables.flags[u"keystore.isPlanned"_s] = false;
+    variables.texts[u"keystore.location"_s] = variables.texts[u"keystore.alias"_s] = QString();
+    variables.flags[u"keystore.hasPassword"_s] = secrets.contains(kKeystorePasswordName);
+    variables.texts[u"keystore.password"_s] = secrets.value(kKeystorePasswordName);
 }
 
-void addAdministratorVariables(Facts &facts, const ClusterPlan &plan, const Secrets &secrets,
-                               const AdministratorInfo &administrator)
+void addAdministratorVariables(TemplateVariables &variables, const ClusterPlan &plan,
+                               const Secrets &secrets, const AdministratorInfo &administrator)
 {
-    facts.texts[u"admin.password"_s] = secrets.value(kAdminPasswordName);
-    facts.flags[u"admin.setsPassword"_s] =
+    variables.texts[u"admin.password"_s] = secrets.value(kAdminPasswordName);
+    variables.flags[u"admin.setsPassword"_s] =
         secrets.contains(kAdminPasswordName) &&
         (plan.security.ownAdminPassword || !administrator.belongsToExistingCluster);
-    facts.flags[u"admin.isInVault"_s] = administrator.isInVault;
-    facts.flags[u"admin.isUsedByDataApi"_s] = administrator.isUsedByDataApi;
+    variables.flags[u"admin.isInVault"_s] = administrator.isInVault;
+    variables.flags[u"admin.isUsedByDataApi"_s] = administrator.isUsedByDataApi;
 }
 
-/// Returns true if somebody has already configured the node for the plan's load balancer, as in an
-/// imported cluster. That balancer may use another port than ours, so the node keeps its settings.
+/// Returns true if the node is already configured for the plan's load balancer, as in an imported
+/// cluster. That load balancer may not use port 443, so the node keeps its settings.
 bool isConfiguredForBalancer(const ClusterPlan &plan, const NodePlan &node,
-                             const HomeNames &installedSettings)
+                             const InstalledSettings &installedSettings)
 {
     const auto hasPublicName = [&plan](const NodePlan &candidate) {
         return candidate.hostName == plan.cluster.publicName;
@@ -173,32 +175,33 @@ bool isConfiguredForBalancer(const ClusterPlan &plan, const NodePlan &node,
                                                  : std::ranges::any_of(plan.nodes, hasPublicName));
 }
 
-/// Adds the template variables that put the dashboard nodes behind a load balancer. Its name
-/// replaces their own host names (facts: clients, public name).
-void addLoadBalancerVariables(Facts &facts, const ClusterPlan &plan, const NodePlan &node,
-                              const HomeNames &installedSettings)
+/// Adds the template variables that put the dashboard nodes behind a load balancer. The load
+/// balancer's host name replaces the host names of these nodes (facts: clients, public name).
+void addLoadBalancerVariables(TemplateVariables &variables, const ClusterPlan &plan,
+                              const NodePlan &node, const InstalledSettings &installedSettings)
 {
     const QString &name = plan.cluster.publicName;
     const bool isPlanned =
         !name.isEmpty() && !isConfiguredForBalancer(plan, node, installedSettings);
     const bool servesDashboards = node.roles.testFlag(Role::Dashboard);
-    facts.texts[u"balancer.name"_s] = name;
-    facts.texts[u"balancer.port"_s] = QString::number(kPublicHttpsPort);
-    facts.flags[u"balancer.configuresNode"_s] = isPlanned && servesDashboards;
-    // The synchronizer shares the portal's folder between all nodes, so their copies must be equal.
-    facts.flags[u"balancer.configuresPortal"_s] =
+    variables.texts[u"balancer.name"_s] = name;
+    variables.texts[u"balancer.port"_s] = QString::number(kPublicHttpsPort);
+    variables.flags[u"balancer.configuresNode"_s] = isPlanned && servesDashboards;
+    // Subversion synchronizes the dashboard portal's folder between all nodes, so every node needs
+    // the same portal settings.
+    variables.flags[u"balancer.configuresPortal"_s] =
         isPlanned && (servesDashboards || plan.deploymentSync.kind == SyncKind::Svn);
     if (!isPlanned || !servesDashboards)
         return;
     for (const QString &key : {u"node.hostName"_s, u"node.managementHostName"_s}) {
-        facts.texts[key] = name;
-        facts.flags[key] = true;
+        variables.texts[key] = name;
+        variables.flags[key] = true;
     }
 }
 
 } // namespace
 
-bool Facts::satisfies(const QString &condition) const
+bool TemplateVariables::satisfies(const QString &condition) const
 {
     const QStringList terms = condition.split(u' ', Qt::SkipEmptyParts);
     return std::ranges::all_of(terms, [this](const QString &term) {
@@ -206,8 +209,8 @@ bool Facts::satisfies(const QString &condition) const
     });
 }
 
-Facts conditionFlagsFor(const ProductProfile &profile, const ClusterPlan &plan,
-                        const NodePlan &node)
+TemplateVariables conditionFlagsFor(const ProductProfile &profile, const ClusterPlan &plan,
+                                    const NodePlan &node)
 {
     const ProductTraits &traits = profile.traits;
     // Only analyzers read spark-defaults.conf (facts: spark, settings).
@@ -243,34 +246,36 @@ Facts conditionFlagsFor(const ProductProfile &profile, const ClusterPlan &plan,
             }};
 }
 
-NodeFactsBuilder::NodeFactsBuilder(const ProductProfile &profile, const ClusterPlan &plan,
-                                   const Secrets &secrets, const HomeNames &installedSettings)
+TemplateVariableBuilder::TemplateVariableBuilder(const ProductProfile &profile,
+                                                 const ClusterPlan &plan, const Secrets &secrets,
+                                                 const InstalledSettings &installedSettings)
     : m_profile(profile),
       m_plan(plan),
       m_secrets(secrets),
       m_installedSettings(installedSettings)
 {
-    addPlanSettingVariables(m_clusterWideFacts, "eventStore"_L1, plan.eventStore);
-    addPlanSettingVariables(m_clusterWideFacts, "deploymentSync"_L1, plan.deploymentSync);
-    addPlanSettingVariables(m_clusterWideFacts, "cluster"_L1, plan.cluster);
-    addPlanSettingVariables(m_clusterWideFacts, "spark"_L1, plan.spark);
-    addPlanSettingVariables(m_clusterWideFacts, "eventProcessor"_L1, plan.eventProcessor);
-    addPlanSettingVariables(m_clusterWideFacts, "security"_L1, plan.security);
-    addInstallationVariables(m_clusterWideFacts, installedSettings, taskServerCount(plan));
-    addJarListVariables(m_clusterWideFacts, plan);
-    addKeystoreVariables(m_clusterWideFacts, secrets);
-    addDeploymentSyncVariables(m_clusterWideFacts, plan, secrets, installedSettings);
-    addAdministratorVariables(m_clusterWideFacts, plan, secrets, installedSettings.administrator);
+    addPlanSettingVariables(m_clusterWideVariables, "eventStore"_L1, plan.eventStore);
+    addPlanSettingVariables(m_clusterWideVariables, "deploymentSync"_L1, plan.deploymentSync);
+    addPlanSettingVariables(m_clusterWideVariables, "cluster"_L1, plan.cluster);
+    addPlanSettingVariables(m_clusterWideVariables, "spark"_L1, plan.spark);
+    addPlanSettingVariables(m_clusterWideVariables, "eventProcessor"_L1, plan.eventProcessor);
+    addPlanSettingVariables(m_clusterWideVariables, "security"_L1, plan.security);
+    addInstallationVariables(m_clusterWideVariables, installedSettings, taskServerCount(plan));
+    addJarListVariables(m_clusterWideVariables, plan);
+    addKeystoreVariables(m_clusterWideVariables, secrets);
+    addDeploymentSyncVariables(m_clusterWideVariables, plan, secrets, installedSettings);
+    addAdministratorVariables(m_clusterWideVariables, plan, secrets,
+                              installedSettings.administrator);
     // cipher-tool.properties needs the configuration folder without the prefix "wso2/analytics/"
     // that it has in Enterprise Integrator.
     const QString folder = profile.analyticsFolder();
-    m_clusterWideFacts.texts[u"vault.configuration"_s] =
+    m_clusterWideVariables.texts[u"vault.configuration"_s] =
         profile.configuration.mid(folder.isEmpty() ? 0 : folder.size() + 1);
-    m_clusterWideFacts.texts[u"purging.days"_s] = QString::number(plan.eventStore.keepDays);
-    m_clusterWideFacts.flags[u"purging.hasOwnTables"_s] =
-        isOwnTableList(installedSettings.purgedTables);
-    m_clusterWideFacts.texts[u"product.singleMode"_s] = profile.traits.singleNodeModeName;
-    m_clusterWideFacts.texts[u"spark.effectiveMaster"_s] =
+    m_clusterWideVariables.texts[u"purging.days"_s] = QString::number(plan.eventStore.keepDays);
+    m_clusterWideVariables.flags[u"purging.hasOwnTables"_s] =
+        isCustomPurgedTableList(installedSettings.purgedTables);
+    m_clusterWideVariables.texts[u"product.singleMode"_s] = profile.traits.singleNodeModeName;
+    m_clusterWideVariables.texts[u"spark.effectiveMaster"_s] =
         plan.spark.master.isEmpty() ? installedSettings.embeddedSparkMasterValue
                                     : plan.spark.master;
     for (const NodePlan &node : plan.nodes)
@@ -278,52 +283,54 @@ NodeFactsBuilder::NodeFactsBuilder(const ProductProfile &profile, const ClusterP
             {{u"item.ip"_s, node.ip}, {u"item.port"_s, QString::number(node.port)}});
 }
 
-Facts NodeFactsBuilder::forNode(const NodePlan &node) const
+TemplateVariables TemplateVariableBuilder::forNode(const NodePlan &node) const
 {
-    Facts facts = m_clusterWideFacts;
-    facts.flags.insert(conditionFlagsFor(m_profile, m_plan, node).flags);
-    addPlanSettingVariables(facts, "node"_L1, node);
-    addLoadBalancerVariables(facts, m_plan, node, m_installedSettings);
-    addDatabaseVariables(facts, m_plan, node, m_secrets, m_installedSettings);
-    facts.texts[u"node.httpsPort"_s] = QString::number(9443 + node.portOffset);
-    facts.texts[u"sync.autoCommit"_s] = valueToText(
-        facts.satisfies(u"sync.isSvn"_s) && m_plan.deploymentSync.autoCommitNode == node.id);
-    facts.flags[u"cluster.listsMembers"_s] =
+    TemplateVariables variables = m_clusterWideVariables;
+    variables.flags.insert(conditionFlagsFor(m_profile, m_plan, node).flags);
+    addPlanSettingVariables(variables, "node"_L1, node);
+    addLoadBalancerVariables(variables, m_plan, node, m_installedSettings);
+    addDatabaseVariables(variables, m_plan, node, m_secrets, m_installedSettings);
+    variables.texts[u"node.httpsPort"_s] = QString::number(9443 + node.portOffset);
+    variables.texts[u"sync.autoCommit"_s] = valueToText(
+        variables.satisfies(u"sync.isSvn"_s) && m_plan.deploymentSync.autoCommitNode == node.id);
+    variables.flags[u"cluster.listsMembers"_s] =
         isMemberListComplete(m_plan, node, m_installedSettings.members);
-    QList<TextMap> &flags = facts.lists[u"launcher.flags"_s];
+    QList<TextMap> &flags = variables.lists[u"launcher.flags"_s];
     for (const QString &flag : startFlags(m_profile, node.roles))
         flags.append({{u"item.name"_s, flag}});
     // List the well-known cluster members. A node does not list itself, except in WSO2's "minimum
     // high availability" deployment pattern.
-    QList<TextMap> &members = facts.lists[u"cluster.members"_s];
+    QList<TextMap> &members = variables.lists[u"cluster.members"_s];
     for (qsizetype i = 0; i < m_memberAddresses.size(); ++i) {
         if (isWellKnownMember(m_plan, m_plan.nodes[i]) &&
             (m_plan.pattern == Pattern::MinimumHa || m_plan.nodes[i].id != node.id))
             members.append(m_memberAddresses[i]);
     }
-    return facts;
+    return variables;
 }
 
-Facts factsFor(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node)
+TemplateVariables factsFor(const ProductProfile &profile, const ClusterPlan &plan,
+                           const NodePlan &node)
 {
-    return NodeFactsBuilder(profile, plan, {}, defaultHomeNames(profile)).forNode(node);
+    return TemplateVariableBuilder(profile, plan, {}, defaultInstalledSettings(profile))
+        .forNode(node);
 }
 
-const Facts &exampleTemplateVariables()
+const TemplateVariables &exampleTemplateVariables()
 {
-    static const Facts facts = [] {
+    static const TemplateVariables variables = [] {
         ClusterPlan plan;
         plan.connection().driverJar = u"driver.jar"_s;
         plan.deploymentSync.kind = SyncKind::Svn;
         plan.deploymentSync.clientJars = QStringList{u"svnkit-all.jar"_s, u"other.jar"_s};
         plan.nodes.emplaceBack().id = u"other"_s;
-        HomeNames installedSettings;
+        InstalledSettings installedSettings;
         installedSettings.enabledModesAboveHa = QStringList{u"Single"_s};
         NodePlan node;
         node.roles = Role::Dashboard | Role::Indexer;
-        return NodeFactsBuilder({}, plan, {}, installedSettings).forNode(node);
+        return TemplateVariableBuilder({}, plan, {}, installedSettings).forNode(node);
     }();
-    return facts;
+    return variables;
 }
 
 } // namespace das

@@ -1,9 +1,8 @@
 #pragma once
 
-/// \file
-/// Computes the template variables of a node, which the code calls "facts". The rules for editing
-/// configuration files use these variables in ${name} placeholders and `when` conditions. The code
-/// in change/ and import/ evaluates those rules. This file is unrelated to productfacts.h.
+/// \file Computes the template variables of a node. The rules for editing configuration files use
+/// these variables in ${name} placeholders and `when` conditions. The code in change/ and import/
+/// evaluates those rules. This file is unrelated to productfacts.h.
 #include "plan/secrets.h"
 #include "profile/homenames.h"
 
@@ -16,7 +15,7 @@ inline const QString kVaultPasswordPlaceholder = u"password"_s;
 using TextMap = QMap<QString, QString>;
 
 /// The template variables that a product profile can use for one node.
-struct Facts {
+struct TemplateVariables {
     /// The values of the ${name} placeholders, keyed by name.
     TextMap texts = {};
     /// The boolean values that `when` conditions test, keyed by name.
@@ -33,54 +32,57 @@ struct Facts {
 /// Builds the template variables for several nodes, computing the cluster-wide ones only once. One
 /// builder serves only nodes that share `installedSettings`. The constructor's arguments must
 /// outlive the builder.
-class NodeFactsBuilder {
+class TemplateVariableBuilder {
 public:
-    NodeFactsBuilder(const ProductProfile &profile, const ClusterPlan &plan, const Secrets &secrets,
-                     const HomeNames &installedSettings);
+    TemplateVariableBuilder(const ProductProfile &profile, const ClusterPlan &plan,
+                            const Secrets &secrets, const InstalledSettings &installedSettings);
 
     /// Returns all template variables for `node`.
-    Facts forNode(const NodePlan &node) const;
+    TemplateVariables forNode(const NodePlan &node) const;
 
 private:
     const ProductProfile &m_profile;
     const ClusterPlan &m_plan;
     const Secrets &m_secrets;
-    const HomeNames &m_installedSettings;
-    Facts m_clusterWideFacts;
+    const InstalledSettings &m_installedSettings;
+    TemplateVariables m_clusterWideVariables;
     QList<TextMap>
         m_memberAddresses; ///< The address and Hazelcast port of each node, in plan order.
 };
 
 /// Returns the template variables for a new node, whose files are still the original files of the
 /// product pack. The variables contain no passwords.
-Facts factsFor(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node);
+TemplateVariables factsFor(const ProductProfile &profile, const ClusterPlan &plan,
+                           const NodePlan &node);
 
 /// Returns only the boolean template variables that depend on the product, the cluster-wide
 /// settings and the node's roles. This is much cheaper than factsFor() for a plan with many nodes.
-Facts conditionFlagsFor(const ProductProfile &profile, const ClusterPlan &plan,
-                        const NodePlan &node);
+TemplateVariables conditionFlagsFor(const ProductProfile &profile, const ClusterPlan &plan,
+                                    const NodePlan &node);
 
 /// Returns every template variable with an example value, and at least one item in each list. The
 /// profile reader uses the result to reject unknown variable names.
-const Facts &exampleTemplateVariables();
+const TemplateVariables &exampleTemplateVariables();
 
 /// Returns the names of all ${name} placeholders in `text`.
 QStringList placeholdersIn(const QString &text);
 
 /// Returns `text` with each ${name} placeholder replaced by its value. Unknown names become empty.
-QString fillPlaceholders(const QString &text, const Facts &facts);
+QString fillPlaceholders(const QString &text, const TemplateVariables &variables);
 
 /// Returns the changes to make to one configuration file: the edit rules of `file` whose conditions
-/// are true, with their ${name} placeholders replaced by the values in `facts`.
+/// are true, with their ${name} placeholders replaced by the values in `variables`.
 ///
 /// Values inside XML fragments are escaped here. All other values remain plain text, because the
 /// editor for the file's format escapes them.
-QList<EditOp> expandEdits(const FileEditRules &file, const Facts &facts);
+QList<EditOp> expandEdits(const FileEditRules &file, const TemplateVariables &variables);
 
 /// Adds the template variables for all datasources and registry mounts, such as "users.url". The
-/// "vault.*" variables must already be in `facts`, because they decide where passwords are stored.
-void addDatabaseVariables(Facts &facts, const ClusterPlan &plan, const NodePlan &node,
-                          const Secrets &secrets, const HomeNames &installedSettings);
+/// "vault.*" variables must already be in `variables`, because they decide where passwords are
+/// stored.
+void addDatabaseVariables(TemplateVariables &variables, const ClusterPlan &plan,
+                          const NodePlan &node, const Secrets &secrets,
+                          const InstalledSettings &installedSettings);
 
 /// Returns the datasource files that must keep plain-text passwords on analyzer nodes, because
 /// Spark cannot decrypt passwords from Secure Vault (facts: vault, spark).

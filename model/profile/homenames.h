@@ -35,19 +35,20 @@ struct RegistryInstanceInfo {
     bool hasStandardCacheId = true;
 };
 
-/// Describes where the files of a node keep the administrator's password.
+/// Describes where a node's configuration files store the administrator's password.
 struct AdministratorInfo {
     /// True if the files are those of an existing cluster, which keeps its password unless the plan
     /// asks for a change.
     bool belongsToExistingCluster = false;
     bool isInVault = false; ///< True if user-mgt.xml has a Secure Vault alias for the password.
-    /// True if analytics-data-config.xml has the administrator's password for the node itself.
+    /// True if analytics-data-config.xml contains the administrator's password, with which the node
+    /// signs in to its own data API.
     bool isUsedByDataApi = false;
 };
 
 /// The datasource names and other settings that already exist in an installation folder. A
 /// deployment reuses them, so that a manually configured server keeps its names.
-struct HomeNames {
+struct InstalledSettings {
     /// The datasources, keyed by the plan's key for the database, such as "users" for the user
     /// store or "local" for the local registry.
     QMap<QString, DatasourceInfo> datasourcesByDatabaseKey;
@@ -113,6 +114,6 @@ struct HomeNames {
 
 /// Returns the datasource and registry names for a new node. The datasources that the product pack
 /// lacks and a deployment adds get default names.
-HomeNames defaultHomeNames(const ProductProfile &profile);
+InstalledSettings defaultInstalledSettings(const ProductProfile &profile);
 
 } // namespace das

@@ -19,14 +19,14 @@ constexpr int kMaxPortOffset = 1000;
 QList<EffectivePort> effectivePorts(const ProductProfile &profile, const ClusterPlan &plan,
                                     const NodePlan &node)
 {
-    const Facts facts = conditionFlagsFor(profile, plan, node);
+    const TemplateVariables variables = conditionFlagsFor(profile, plan, node);
     QList<EffectivePort> ports;
     ports.append({u"hazelcast"_s, node.port, u"cluster"_s,
                   Text::tr("Cluster membership (Hazelcast)"), false});
     for (const PortTemplate &port : profile.ports) {
-        if (!facts.satisfies(port.condition))
+        if (!variables.satisfies(port.condition))
             continue;
-        const bool isShiftedByPortOffset = facts.satisfies(port.portOffsetCondition);
+        const bool isShiftedByPortOffset = variables.satisfies(port.portOffsetCondition);
         ports.append({port.id, port.number + (isShiftedByPortOffset ? node.portOffset : 0),
                       port.peerKind, translateProfileText(port.description),
                       isShiftedByPortOffset});

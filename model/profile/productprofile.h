@@ -18,10 +18,12 @@ namespace das {
 /// texts may contain ${name} placeholders.
 struct EditTemplate {
     EditOp op;
-    /// The condition under which the rule applies: space-separated flag names from Facts::flags,
-    /// each optionally negated with "!". All of them must be true. Empty means always.
+    /// The condition under which the rule applies: space-separated flag names from
+    /// TemplateVariables::flags, each optionally negated with "!". All of them must be true. Empty
+    /// means always.
     QString condition;
-    /// The name of a list in Facts::lists. If set, the rule is applied once for each list item.
+    /// The name of a list in TemplateVariables::lists. If set, the rule is applied once for each
+    /// list item.
     QString loopListName;
 
     // The path and format of the configuration file that contains the setting.
@@ -55,7 +57,7 @@ struct FileEditRules {
     /// True if the file may be missing from a product pack without causing an error.
     bool optional = false;
     QList<EditTemplate> edits = {};
-    /// True if the edits start from an empty file where this optional file is missing.
+    /// True if a missing file is created: the edits are then applied to an empty file.
     bool isCreatedIfMissing = false;
 };
 

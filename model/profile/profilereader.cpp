@@ -26,8 +26,8 @@ constexpr std::array kEditEffectKeywords{Keyword{EditEffect::NextStart, "next-st
                                          Keyword{EditEffect::SplitsCluster, "splits-cluster"_L1}};
 
 /// The optional XML attributes that every rule accepts, whether it edits or only reads a setting.
-const QStringList kOptionalRuleAttributes{u"secret"_s, u"default"_s, u"trimmed"_s,
-                                          u"stock"_s,  u"issue"_s,   u"what"_s};
+const QStringList kOptionalRuleAttributeNames{u"secret"_s, u"default"_s, u"trimmed"_s,
+                                              u"stock"_s,  u"issue"_s,   u"what"_s};
 
 /// Maps the boolean attributes of <traits> to the members of ProductTraits.
 constexpr std::array kBooleanTraitAttributes{
@@ -228,7 +228,7 @@ private:
     void readImportedSetting(const QDomElement &element)
     {
         m_xml.checkAttributes(element, {u"id"_s, u"file"_s, u"at"_s},
-                              kOptionalRuleAttributes + QStringList{u"optional"_s});
+                              kOptionalRuleAttributeNames + QStringList{u"optional"_s});
         const QString file = element.attribute(u"file"_s);
         EditTemplate setting = readCommonRuleAttributes(element);
         setting.path = m_profile.configuration + u'/' + file;
@@ -273,9 +273,9 @@ private:
         if (!takesXmlFragment)
             requiredAttributes.append(u"value"_s);
         m_xml.checkAttributes(element, requiredAttributes,
-                              kOptionalRuleAttributes + QStringList{u"after"_s, u"when"_s,
-                                                                    u"for-each"_s, u"once"_s,
-                                                                    u"effect"_s});
+                              kOptionalRuleAttributeNames + QStringList{u"after"_s, u"when"_s,
+                                                                        u"for-each"_s, u"once"_s,
+                                                                        u"effect"_s});
         EditTemplate edit = readCommonRuleAttributes(element);
         edit.op.verb = verb;
         edit.op.value = takesXmlFragment ? m_xml.readCdata(element) : element.attribute(u"value"_s);
@@ -296,7 +296,8 @@ private:
         m_profile.settingRules.emplaceBack(edit).condition.append(u' ' + file.condition);
     }
 
-    /// Returns the attribute "effect". Records an error if its value is unknown.
+    /// Parses the XML attribute "effect", which says how an edit affects a running server. Records
+    /// an error if its value is unknown.
     EditEffect readEffect(const QDomElement &element)
     {
         const QString name = element.attribute(u"effect"_s);
@@ -334,7 +335,8 @@ private:
         return condition;
     }
 
-    /// Returns the attribute "for-each". Records an error if it names no list in Facts::lists.
+    /// Returns the attribute "for-each". Records an error if it names no list in
+    /// TemplateVariables::lists.
     QString readForEachListName(const QDomElement &element)
     {
         QString name = element.attribute(u"for-each"_s);
@@ -356,7 +358,7 @@ private:
 
     void checkPlaceholders(const QDomElement &element, const EditTemplate &edit)
     {
-        const Facts &exampleVariables = exampleTemplateVariables();
+        const TemplateVariables &exampleVariables = exampleTemplateVariables();
         const QString textWithPlaceholders =
             edit.op.location + edit.op.value + edit.op.precedingSiblingPath;
         for (const QString &name : placeholdersIn(textWithPlaceholders)) {

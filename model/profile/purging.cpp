@@ -17,7 +17,7 @@ QStringList purgedTablesOf(const ProductProfile &profile)
     return tables;
 }
 
-bool isOwnTableList(const QStringList &tables)
+bool isCustomPurgedTableList(const QStringList &tables)
 {
     return !tables.isEmpty() && tables != kAllTables;
 }

@@ -4,15 +4,16 @@
 
 namespace das {
 
-/// The list of purged tables in an original analytics-config.xml. It matches every table.
+/// The default list of tables to purge in analytics-config.xml. Its one regular expression matches
+/// every table.
 inline const QStringList kAllTables{u".*"_s};
 
-/// Returns the tables from which the plan's `keepDays` deletes old records, as regular expressions
-/// (facts: event store, purged tables).
+/// Returns regular expressions for the tables from which old records are deleted if the plan sets
+/// EventStorePlan::keepDays (facts: event store, purged tables).
 QStringList purgedTablesOf(const ProductProfile &profile);
 
-/// Returns true if `tables` is a list of purged tables that somebody has chosen. A deployment keeps
-/// such a list, because a longer one would delete records that are meant to stay.
-bool isOwnTableList(const QStringList &tables);
+/// Returns true if `tables` is a customized list of tables to purge. A deployment keeps such a
+/// list, because adding tables would delete records that the user wants to keep.
+bool isCustomPurgedTableList(const QStringList &tables);
 
 } // namespace das

@@ -99,7 +99,8 @@ void StrictXmlReader::checkAttributes(const QDomElement &element, const QStringL
         if (!requiredNames.contains(name) && !optionalNames.contains(name))
             unknownAttributeNames.append(name);
     }
-    unknownAttributeNames.sort(); // The order of QDomNamedNodeMap differs from run to run.
+    // Sort the names, because the order of QDomNamedNodeMap differs from run to run.
+    unknownAttributeNames.sort();
     if (!unknownAttributeNames.isEmpty())
         recordError(element, u"<%1> has no attribute %2"_s.arg(element.tagName(),
                                                                unknownAttributeNames.first()));
