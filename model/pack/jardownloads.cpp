@@ -33,19 +33,19 @@ QString downloadedJarPath(const JarSource &jar)
 /// Returns a pom.xml with which `mvn dependency:copy` copies `jars` into the folder of that file.
 QByteArray mavenProjectFor(const QList<JarSource> &jars)
 {
-    QString items;
+    QString artifactItemsXml;
     for (const JarSource &jar : jars) {
-        const QStringList parts = QString(jar.mavenCoordinates).split(u':');
-        items += u"<artifactItem><groupId>%1</groupId><artifactId>%2</artifactId>"
-                 "<version>%3</version></artifactItem>"_s.arg(parts.value(0), parts.value(1),
-                                                              parts.value(2));
+        const QStringList coordinates = QString(jar.mavenCoordinates).split(u':');
+        artifactItemsXml += u"<artifactItem><groupId>%1</groupId><artifactId>%2</artifactId>"
+                            "<version>%3</version></artifactItem>"_s.arg(
+                                coordinates.value(0), coordinates.value(1), coordinates.value(2));
     }
     return u"<project><modelVersion>4.0.0</modelVersion><groupId>das-setup</groupId>"
            "<artifactId>jars</artifactId><version>1</version><packaging>pom</packaging>"
            "<build><plugins><plugin><artifactId>maven-dependency-plugin</artifactId>"
            "<configuration><outputDirectory>${project.basedir}</outputDirectory>"
            "<artifactItems>%1</artifactItems></configuration></plugin></plugins></build>"
-           "</project>"_s.arg(items)
+           "</project>"_s.arg(artifactItemsXml)
                .toUtf8();
 }
 
@@ -63,7 +63,7 @@ Result<bool> runMaven(const QList<JarSource> &jars, const QTemporaryDir &folder,
             writeFile(folder.filePath(u"pom.xml"_s), mavenProjectFor(jars), kPublicFileMode);
         !writeResult)
         return tl::unexpected(writeResult.error());
-    // Java's optimizing compiler would take more time than it saves in such a short run.
+    // Disable Java's optimizing compiler, which costs more time than it saves in a short Maven run.
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.insert(u"MAVEN_OPTS"_s,
                        u"-XX:TieredStopAtLevel=1 "_s + environment.value(u"MAVEN_OPTS"_s));
@@ -74,7 +74,8 @@ Result<bool> runMaven(const QList<JarSource> &jars, const QTemporaryDir &folder,
     maven.start(mavenExecutable, {u"-B"_s, u"dependency:copy"_s});
     QByteArray output;
     waitForExitOrCancel(maven, [&] {
-        // Maven prints this text when it begins with a jar, so all earlier jars have arrived.
+        // Maven prints "Configured Artifact:" when it starts on a jar. All earlier jars have then
+        // been downloaded.
         output += maven.readAll();
         return !progress(int(std::max<qsizetype>(0, output.count("Configured Artifact:") - 1)));
     });
@@ -118,8 +119,9 @@ bool conflictsWithDriverClass(const ClusterPlan &plan, const JarSource &jar)
     });
 }
 
-/// Inspects the product pack and the nodes' files, ignoring the nodes' copies of `downloadedNames`.
-/// An earlier deployment may have installed those copies, and node bundles still need the jars.
+/// Inspects the product pack and the nodes' files, as if the nodes did not have the jars in
+/// `downloadedNames`. An earlier deployment may have installed these jars, but node bundles still
+/// need to include them.
 PackSurveys surveyIgnoringJars(const ClusterPlan &plan, const QString &packPath,
                                const QStringList &downloadedNames)
 {

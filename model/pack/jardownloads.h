@@ -9,7 +9,8 @@ namespace das {
 /// The file name of the sample pack in the sandbox and in the wizard's example.
 inline const QString kPackWithoutServer = u"sample-without-server.zip"_s;
 
-/// Returns false if the plan's pack is kPackWithoutServer, in which nothing would load a jar.
+/// Returns true if the plan's nodes need JDBC drivers and SVN client libraries. They do not if the
+/// plan uses the sample pack, which contains no server.
 bool needsJars(const ClusterPlan &plan);
 
 /// Returns the JDBC drivers and SVN client libraries that the nodes need but that are neither in

@@ -35,9 +35,9 @@ public:
         return requestedBytes;
     }
 
-    /// Reads a size of the type `Number`, and then that many bytes.
+    /// Reads a length of the integer type `Number`, and then returns that many bytes.
     template <typename Number>
-    QByteArrayView readSizedBytes()
+    QByteArrayView readLengthPrefixedBytes()
     {
         return readBytes(readNumber<Number>());
     }
@@ -68,7 +68,8 @@ DerValue readDerValue(BinaryReader &reader)
 {
     const auto tag = reader.readNumber<quint8>();
     quint64 size = reader.readNumber<quint8>();
-    if (size > 0x80) { // Long form: the low bits are the number of length bytes.
+    // In DER's long form, the low bits give the number of bytes that contain the length.
+    if (size > 0x80) {
         const QByteArrayView bytes = reader.readBytes(size - 0x80);
         size = bytes.isEmpty() ? ~quint64(0) : 0;
         for (const char byte : bytes.first(qMin<qsizetype>(bytes.size(), 4)))
@@ -100,10 +101,10 @@ QStringList parseAlternativeNames(QByteArrayView list)
         if (name.tag == kDnsNameTag) {
             names.append(QString::fromLatin1(name.content).toLower());
         } else if (name.tag == kIpAddressTag && name.content.size() == 4) {
-            QStringList numbers;
+            QStringList octets;
             for (const char byte : name.content)
-                numbers.append(QString::number(quint8(byte)));
-            names.append(numbers.join(u'.'));
+                octets.append(QString::number(quint8(byte)));
+            names.append(octets.join(u'.'));
         }
     }
     return names;
@@ -116,7 +117,7 @@ constexpr QByteArrayView kKeyUsageId = "\x55\x1D\x0F";
 constexpr QByteArrayView kAlternativeNamesId = "\x55\x1D\x11";
 constexpr QByteArrayView kBasicConstraintsId = "\x55\x1D\x13";
 
-/// Returns a reader for the fields of a certificate that its signature covers.
+/// Returns a reader for the signed fields (tbsCertificate) of a DER-encoded X.509 certificate.
 BinaryReader certificateFields(QByteArrayView der)
 {
     BinaryReader file(der);
@@ -140,15 +141,16 @@ CertificateExtension findCertificateExtension(QByteArrayView der, QByteArrayView
     constexpr quint8 kExtensionsTag = 0xA3;
     DerValue field;
     for (BinaryReader fields = certificateFields(der); !fields.isAtEnd();)
-        field = readDerValue(fields); // The extensions are the last field.
+        field = readDerValue(fields); // The extensions are the last field of a certificate.
     BinaryReader list(field.tag == kExtensionsTag ? field.content : QByteArrayView());
     for (BinaryReader extensions(readDerValue(list).content); !extensions.isAtEnd();) {
         BinaryReader extension(readDerValue(extensions).content);
         if (readDerValue(extension).content != id)
             continue;
-        const DerValue next = readDerValue(extension);
-        BinaryReader value((next.tag == kDerBooleanTag ? readDerValue(extension) : next).content);
-        return {isDerTrue(next), readDerValue(value).content};
+        const DerValue fieldAfterId = readDerValue(extension);
+        BinaryReader value(
+            (fieldAfterId.tag == kDerBooleanTag ? readDerValue(extension) : fieldAfterId).content);
+        return {isDerTrue(fieldAfterId), readDerValue(value).content};
     }
     return {};
 }
@@ -175,9 +177,9 @@ std::optional<ServerCertificate> parseDerCertificate(QByteArrayView der)
     certificate.hasRsaKey = readDerValue(publicKey).content.startsWith(rsaAlgorithmId);
     certificate.names =
         parseAlternativeNames(findCertificateExtension(der, kAlternativeNamesId).content);
-    if (const CertificateExtension usage = findCertificateExtension(der, kKeyUsageId);
-        usage.isCritical && usage.content.size() > 1)
-        certificate.allowsEncryption = (quint8(usage.content[1]) & kDataEnciphermentBit) != 0;
+    if (const CertificateExtension keyUsage = findCertificateExtension(der, kKeyUsageId);
+        keyUsage.isCritical && keyUsage.content.size() > 1)
+        certificate.allowsEncryption = (quint8(keyUsage.content[1]) & kDataEnciphermentBit) != 0;
     return certificate.expiryTime.isValid() ? std::optional(certificate) : std::nullopt;
 }
 
@@ -192,30 +194,31 @@ bool mayIssueCertificates(const ServerCertificate &certificate)
            isDerTrue(readDerValue(constraints));
 }
 
-/// The parts of a JKS file.
+/// The parsed contents of a Java keystore in the JKS format.
 struct JksContents {
     QList<KeystoreEntry> entries;
-    bool isPublicPartOnly = false;
+    bool isStrippedOfPrivateKeys = false;
 };
 
-/// Reads the next entry into `contents`. Returns false if it is damaged.
+/// Reads the next keystore entry into `contents`. Returns false if the entry is damaged.
 bool readJksEntry(BinaryReader &reader, JksContents &contents)
 {
-    const QByteArrayView start = reader.unreadBytes();
+    const QByteArrayView entryStart = reader.unreadBytes();
     const auto type = reader.readNumber<quint32>();
-    KeystoreEntry entry{QString::fromUtf8(reader.readSizedBytes<quint16>()),
+    KeystoreEntry entry{QString::fromUtf8(reader.readLengthPrefixedBytes<quint16>()),
                         type == kJksPrivateKeyEntry};
     reader.readNumber<quint64>(); // Skip the creation time.
-    if (entry.isPrivateKey && reader.readSizedBytes<quint32>().isEmpty())
-        contents.isPublicPartOnly = true;
+    if (entry.isPrivateKey && reader.readLengthPrefixedBytes<quint32>().isEmpty())
+        contents.isStrippedOfPrivateKeys = true;
     const quint32 chainLength = entry.isPrivateKey ? reader.readNumber<quint32>() : 1;
     for (quint32 i = 0; i < chainLength && !reader.hasFailed(); ++i) {
-        reader.readSizedBytes<quint16>(); // Skip the certificate type.
-        const QByteArrayView certificate = reader.readSizedBytes<quint32>();
-        if (i == 0) // The other certificates of the chain are those of the authorities.
+        reader.readLengthPrefixedBytes<quint16>(); // Skip the certificate type.
+        const QByteArrayView certificate = reader.readLengthPrefixedBytes<quint32>();
+        // The first certificate of a chain belongs to the key, and the others to its issuers.
+        if (i == 0)
             entry.certificate = parseDerCertificate(certificate);
     }
-    entry.bytes = start.chopped(reader.unreadBytes().size()).toByteArray();
+    entry.bytes = entryStart.chopped(reader.unreadBytes().size()).toByteArray();
     contents.entries.append(entry);
     return !reader.hasFailed() && (entry.isPrivateKey || type == kJksCertificateEntry);
 }
@@ -227,12 +230,14 @@ std::optional<JksContents> readJksContents(const QByteArray &keystore)
         reader.readNumber<quint32>() != kJksVersion)
         return std::nullopt;
     JksContents contents;
-    for (auto entriesLeft = reader.readNumber<quint32>(); entriesLeft > 0; --entriesLeft) {
+    for (auto remainingEntryCount = reader.readNumber<quint32>(); remainingEntryCount > 0;
+         --remainingEntryCount) {
         if (!readJksEntry(reader, contents))
             return std::nullopt;
     }
     const bool hasKey = std::ranges::any_of(contents.entries, &KeystoreEntry::isPrivateKey);
-    contents.isPublicPartOnly = contents.isPublicPartOnly || (!hasKey && reader.isAtEnd());
+    contents.isStrippedOfPrivateKeys =
+        contents.isStrippedOfPrivateKeys || (!hasKey && reader.isAtEnd());
     return reader.hasFailed() ? std::nullopt : std::optional(contents);
 }
 
@@ -245,7 +250,7 @@ QByteArray bigEndianBytes(Number number)
 }
 
 template <typename Number>
-QByteArray sizedBytes(const QByteArray &bytes)
+QByteArray lengthPrefixedBytes(const QByteArray &bytes)
 {
     return bigEndianBytes(Number(bytes.size())) + bytes;
 }
@@ -271,10 +276,10 @@ bool ServerCertificate::isValidFor(const QString &name) const
 QByteArray ServerCertificate::toPem() const
 {
     constexpr qsizetype kLineLength = 64;
-    const QByteArray encoded = der.toBase64();
+    const QByteArray base64Text = der.toBase64();
     QByteArray pem = "-----BEGIN CERTIFICATE-----\n";
-    for (qsizetype start = 0; start < encoded.size(); start += kLineLength)
-        pem += encoded.mid(start, kLineLength) + '\n';
+    for (qsizetype entryStart = 0; entryStart < base64Text.size(); entryStart += kLineLength)
+        pem += base64Text.mid(entryStart, kLineLength) + '\n';
     return pem + "-----END CERTIFICATE-----\n";
 }
 
@@ -295,23 +300,24 @@ std::optional<ServerCertificate> serverCertificate(const QByteArray &keystore, c
 
 bool isPkcs12(const QByteArray &keystore)
 {
-    // The file is an ASN.1 sequence that is too long for the short form of the length.
+    // A PKCS #12 file starts with an ASN.1 sequence (0x30) whose length is in the long form.
     return keystore.size() > 1 && keystore[0] == '\x30' && quint8(keystore[1]) >= 0x80;
 }
 
-bool isPublicPartOnly(const QByteArray &keystore)
+bool isStrippedOfPrivateKeys(const QByteArray &keystore)
 {
     if (isPkcs12(keystore))
         return keystore.size() == 2 + kJksChecksumSize;
-    return readJksContents(keystore).value_or(JksContents()).isPublicPartOnly;
+    return readJksContents(keystore).value_or(JksContents()).isStrippedOfPrivateKeys;
 }
 
 bool isSameKeystore(const QByteArray &first, const QByteArray &second)
 {
-    // The last bytes are a checksum in JKS, and contain a random salt in PKCS #12.
+    // The last 20 bytes identify a keystore: they are a checksum in JKS, and contain a random salt
+    // in PKCS #12.
     return first.size() > kJksChecksumSize &&
            first.right(kJksChecksumSize) == second.right(kJksChecksumSize) &&
-           (first == second || isPublicPartOnly(first) || isPublicPartOnly(second));
+           (first == second || isStrippedOfPrivateKeys(first) || isStrippedOfPrivateKeys(second));
 }
 
 bool hasJksPassword(const QByteArray &keystore, const QString &password)
@@ -323,16 +329,18 @@ bool hasJksPassword(const QByteArray &keystore, const QString &password)
 bool isTrustedBy(const ServerCertificate &certificate, const QList<KeystoreEntry> &truststore)
 {
     return std::ranges::any_of(truststore, [&certificate](const KeystoreEntry &entry) {
-        const ServerCertificate trusted = entry.certificate.value_or(ServerCertificate());
+        const ServerCertificate trustedCertificate =
+            entry.certificate.value_or(ServerCertificate());
         const bool isIssuer =
-            trusted.subject == certificate.issuer && mayIssueCertificates(trusted) &&
-            (!certificate.isSelfSigned() || trusted.publicKey == certificate.publicKey);
-        return isIssuer || trusted.der == certificate.der;
+            trustedCertificate.subject == certificate.issuer &&
+            mayIssueCertificates(trustedCertificate) &&
+            (!certificate.isSelfSigned() || trustedCertificate.publicKey == certificate.publicKey);
+        return isIssuer || trustedCertificate.der == certificate.der;
     });
 }
 
-QByteArray truststoreWith(QList<KeystoreEntry> entries, const ServerCertificate &certificate,
-                          const QString &password)
+QByteArray truststoreWithCertificate(QList<KeystoreEntry> entries,
+                                     const ServerCertificate &certificate, const QString &password)
 {
     entries.removeIf([](const KeystoreEntry &entry) {
         return entry.alias == kDefaultKeyAlias ||
@@ -343,9 +351,9 @@ QByteArray truststoreWith(QList<KeystoreEntry> entries, const ServerCertificate 
     for (const KeystoreEntry &entry : std::as_const(entries))
         bytes += entry.bytes;
     const quint64 creationTime = 0;
-    bytes += bigEndianBytes(kJksCertificateEntry) + sizedBytes<quint16>(kDefaultKeyAlias.data()) +
-             bigEndianBytes(creationTime) + sizedBytes<quint16>("X.509") +
-             sizedBytes<quint32>(certificate.der);
+    bytes += bigEndianBytes(kJksCertificateEntry) +
+             lengthPrefixedBytes<quint16>(kDefaultKeyAlias.data()) + bigEndianBytes(creationTime) +
+             lengthPrefixedBytes<quint16>("X.509") + lengthPrefixedBytes<quint32>(certificate.der);
     return bytes + jksChecksum(bytes, password);
 }
 

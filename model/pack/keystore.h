@@ -26,18 +26,20 @@ struct ServerCertificate {
     /// every product pack.
     bool isWso2Default = false;
     QByteArray der = {}; ///< The complete certificate in DER encoding.
-    // The next three members are in DER encoding, and only serve for comparisons.
+    // The subject, issuer and public key are DER-encoded, and are only used to compare
+    // certificates.
     QByteArray subject = {};
     QByteArray issuer = {};
     QByteArray publicKey = {};
     /// The host names and IPv4 addresses among the subject alternative names, in lower case.
     QStringList names = {};
     bool hasRsaKey = true;
-    /// False if a critical key usage lacks dataEncipherment (facts: vault, key for the vault).
+    /// False if the certificate has a critical key usage extension without dataEncipherment. Secure
+    /// Vault cannot encrypt with such a key (facts: vault, key for the vault).
     bool allowsEncryption = true;
 
     bool isSelfSigned() const { return subject == issuer; }
-    /// Returns true if `names` contains `name`, or a wildcard that matches it.
+    /// Returns true if the certificate covers the host `name`, literally or through a wildcard.
     bool isValidFor(const QString &name) const;
     /// Returns the certificate in the PEM format, which keytool, OpenSSL and browsers import.
     QByteArray toPem() const;
@@ -49,9 +51,10 @@ struct ServerCertificate {
 struct KeystoreEntry {
     QString alias;
     bool isPrivateKey = false;
-    /// The trusted certificate, or the key's own one. It is std::nullopt if it cannot be parsed.
+    /// The trusted certificate, or the certificate of the private key. It is nullopt if the
+    /// certificate cannot be parsed.
     std::optional<ServerCertificate> certificate = {};
-    QByteArray bytes = {}; ///< The entry as it is stored in the file.
+    QByteArray bytes = {}; ///< The raw bytes of this entry in the keystore file.
 };
 
 /// Returns the entries of a JKS keystore. No password is needed because JKS does not encrypt
@@ -66,14 +69,15 @@ std::optional<ServerCertificate> serverCertificate(const QByteArray &keystore,
 /// Returns true if the keystore starts like a PKCS #12 file.
 bool isPkcs12(const QByteArray &keystore);
 
-/// Returns true if `keystore` is the public part that resources/node/keystore.sh puts into a
-/// snapshot. Its password cannot be tested.
-bool isPublicPartOnly(const QByteArray &keystore);
+/// Returns true if `keystore` is a copy without private keys, as resources/node/keystore.sh creates
+/// for a snapshot. The password of such a copy cannot be verified.
+bool isStrippedOfPrivateKeys(const QByteArray &keystore);
 
-/// Returns true if both are the same keystore, although one may be only its public part.
+/// Returns true if `first` and `second` are the same keystore. Either may be a copy from which the
+/// private keys were removed.
 bool isSameKeystore(const QByteArray &first, const QByteArray &second);
 
-/// Returns true if the checksum at the end of a JKS keystore fits `password`.
+/// Returns true if `password` is the password of the JKS keystore, by verifying its final checksum.
 bool hasJksPassword(const QByteArray &keystore, const QString &password);
 
 /// Returns true if Java accepts `certificate` with a truststore of these entries. That is the case
@@ -84,7 +88,7 @@ bool isTrustedBy(const ServerCertificate &certificate, const QList<KeystoreEntry
 /// Returns a JKS truststore with `entries`, in which `certificate` replaces WSO2's default
 /// certificate and the entry kDefaultKeyAlias. Unlike keytool, it gives the same bytes each time,
 /// so a deployment can tell that a node's truststore is up to date.
-QByteArray truststoreWith(QList<KeystoreEntry> entries, const ServerCertificate &certificate,
-                          const QString &password);
+QByteArray truststoreWithCertificate(QList<KeystoreEntry> entries,
+                                     const ServerCertificate &certificate, const QString &password);
 
 } // namespace das

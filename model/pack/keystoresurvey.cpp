@@ -15,9 +15,9 @@ namespace das {
 
 namespace {
 
-void readKeyEntries(const QByteArray &jks, KeystoreSurvey &survey)
+void readKeyEntries(const QByteArray &jksBytes, KeystoreSurvey &survey)
 {
-    const std::optional<QList<KeystoreEntry>> entries = readJksEntries(jks);
+    const std::optional<QList<KeystoreEntry>> entries = readJksEntries(jksBytes);
     if (!entries) {
         survey.problem = Text::tr("The file is damaged, or its format is neither JKS nor PKCS12");
         return;
@@ -30,20 +30,21 @@ void readKeyEntries(const QByteArray &jks, KeystoreSurvey &survey)
     survey.keyAliases = aliases;
     if (survey.alias.isEmpty())
         survey.alias = aliases.value(0);
-    survey.certificate = serverCertificate(jks, survey.alias);
+    survey.certificate = serverCertificate(jksBytes, survey.alias);
     if (!survey.certificate && aliases.contains(survey.alias, Qt::CaseInsensitive))
         survey.problem = Text::tr("The certificate of the key %1 is damaged").arg(survey.alias);
 }
 
 void readPkcs12Entries(const QByteArray &keystore, const QString &password, KeystoreSurvey &survey)
 {
-    const Result<QByteArray> jks = convertedToJks(keystore, password);
-    if (!jks) {
-        survey.problem = jks.error().message;
+    const Result<QByteArray> jksBytes = convertedToJks(keystore, password);
+    if (!jksBytes) {
+        survey.problem = jksBytes.error().message;
         return;
     }
-    readKeyEntries(*jks, survey);
-    survey.hasSameKeyPassword = true; // The conversion has decrypted the key with the password.
+    readKeyEntries(*jksBytes, survey);
+    // The conversion to JKS has already decrypted the key with the keystore's password.
+    survey.hasSameKeyPassword = true;
 }
 
 void testJksPasswords(const QByteArray &keystore, const QString &password, KeystoreSurvey &survey)
@@ -55,9 +56,10 @@ void testJksPasswords(const QByteArray &keystore, const QString &password, Keyst
     if (!survey.certificate)
         return;
     if (survey.certificate->isWso2Default && password == kDefaultKeystorePassword)
-        survey.hasSameKeyPassword = true; // The keystore of a product pack needs no test.
-    else if (const Result<bool> isSame = hasKeyPassword(keystore, survey.alias, password))
-        survey.hasSameKeyPassword = *isSame;
+        // WSO2's default keystore is known to use one password for the store and the key.
+        survey.hasSameKeyPassword = true;
+    else if (const Result<bool> hasSamePassword = hasKeyPassword(keystore, survey.alias, password))
+        survey.hasSameKeyPassword = *hasSamePassword;
 }
 
 KeystoreSurvey inspectKeystore(const QByteArray &keystore, const QString &password,
@@ -66,7 +68,7 @@ KeystoreSurvey inspectKeystore(const QByteArray &keystore, const QString &passwo
     KeystoreSurvey survey{.isPkcs12 = isPkcs12(keystore), .alias = alias};
     if (!survey.isPkcs12)
         readKeyEntries(keystore, survey);
-    if (password.isEmpty() || !survey.problem.isEmpty() || isPublicPartOnly(keystore))
+    if (password.isEmpty() || !survey.problem.isEmpty() || isStrippedOfPrivateKeys(keystore))
         return survey;
     if (survey.isPkcs12)
         readPkcs12Entries(keystore, password, survey);
@@ -75,8 +77,8 @@ KeystoreSurvey inspectKeystore(const QByteArray &keystore, const QString &passwo
     return survey;
 }
 
-/// Returns the text of a password, or an empty string if Secure Vault, a variable or a snapshot's
-/// placeholder hides it.
+/// Returns the password in a configuration value. Returns an empty string if the password is in
+/// Secure Vault, comes from a ${variable} or is masked in a snapshot.
 QString visiblePassword(const ConfigValue &value)
 {
     const bool isHidden =
@@ -94,7 +96,7 @@ std::optional<PackFile> readKeystoreAt(const PackSource &pack, const ProductProf
 QStringList filesNamingOtherKeystore(const ProductProfile &profile, PackFiles &files,
                                      const QString &location)
 {
-    const auto normalized = [&profile](const QString &text) {
+    const auto normalizeLocation = [&profile](const QString &text) {
         const QString path = pathOfKeystoreLocation(profile, text);
         return path.isEmpty() ? text.trimmed() : path;
     };
@@ -103,7 +105,7 @@ QStringList filesNamingOtherKeystore(const ProductProfile &profile, PackFiles &f
         if (setting.op.value != "${keystore.location}"_L1)
             continue;
         const ConfigValue value = files.value(setting);
-        if (value.exists && normalized(value.text) != normalized(location) &&
+        if (value.exists && normalizeLocation(value.text) != normalizeLocation(location) &&
             secretPlaceholdersIn(value.text.toUtf8()).isEmpty())
             names.append(setting.path.section(u'/', -1));
     }
@@ -121,14 +123,15 @@ KeystoreSurvey surveyKeystore(const QByteArray &keystore, const QString &passwor
                               const QString &alias)
 {
     static QMutex mutex;
-    static QHash<QString, KeystoreSurvey> completeSurveys;
-    const QString key = sha256Of(keystore) + sha256Of(password.toUtf8()) + alias;
+    static QHash<QString, KeystoreSurvey> surveyCache;
+    const QString cacheKey = sha256Of(keystore) + sha256Of(password.toUtf8()) + alias;
     const QMutexLocker locker(&mutex);
-    if (const auto known = completeSurveys.constFind(key); known != completeSurveys.cend())
-        return *known;
+    if (const auto cachedSurvey = surveyCache.constFind(cacheKey);
+        cachedSurvey != surveyCache.cend())
+        return *cachedSurvey;
     const KeystoreSurvey survey = inspectKeystore(keystore, password, alias);
     if (survey.hasSameKeyPassword && survey.problem.isEmpty())
-        completeSurveys.insert(key, survey);
+        surveyCache.insert(cacheKey, survey);
     return survey;
 }
 
@@ -195,23 +198,23 @@ InstalledKeystore surveyInstalledKeystore(const PackSource &pack, const ProductP
                                           PackFiles &files)
 {
     const QString location = files.value(u"keystore.location"_s).text;
-    InstalledKeystore installed{.filesWithOtherKeystore =
-                                    filesNamingOtherKeystore(profile, files, location),
-                                .isVaultEncrypted = isVaultEncrypted(profile, files)};
+    InstalledKeystore installedKeystore{.filesWithOtherKeystore =
+                                            filesNamingOtherKeystore(profile, files, location),
+                                        .isVaultEncrypted = isVaultEncrypted(profile, files)};
     const std::optional<PackFile> keystore = readKeystoreAt(pack, profile, location);
     if (!keystore)
-        return installed;
-    installed.survey =
+        return installedKeystore;
+    installedKeystore.survey =
         surveyKeystore(keystore->bytes, visiblePassword(files.value(u"keystore.password"_s)),
                        files.value(u"keystore.alias"_s).text.trimmed());
-    const std::optional<QList<KeystoreEntry>> trusted =
+    const std::optional<QList<KeystoreEntry>> truststoreEntries =
         readJksEntries(readKeystoreAt(pack, profile, files.value(u"truststore.location"_s).text)
                            .value_or(PackFile())
                            .bytes);
-    const std::optional<ServerCertificate> &certificate = installed.survey.certificate;
-    installed.isMissingFromTruststore =
-        trusted && certificate && !isTrustedBy(*certificate, *trusted);
-    return installed;
+    const std::optional<ServerCertificate> &certificate = installedKeystore.survey.certificate;
+    installedKeystore.isMissingFromTruststore =
+        truststoreEntries && certificate && !isTrustedBy(*certificate, *truststoreEntries);
+    return installedKeystore;
 }
 
 bool isVaultEncrypted(const ProductProfile &profile, PackFiles &files)

@@ -14,14 +14,14 @@ class PackSource;
 struct ClusterPlan;
 struct ProductProfile;
 
-/// The value of SecurityPlan::keystore while the cluster's key pair is still to be created. The
-/// window starts new plans with it, because the certificate needs the names of the nodes.
+/// The value of SecurityPlan::keystore until the cluster's key pair has been created. The wizard
+/// creates the key pair late, because its certificate needs the host names of all nodes.
 inline constexpr QLatin1StringView kNewKeystore{"new"};
 
-/// Returns true if the plan names the file of a keystore.
+/// Returns true if the plan refers to a keystore file, rather than to none or to kNewKeystore.
 bool hasKeystoreFile(const ClusterPlan &plan);
 
-/// What is known about a keystore. It contains no secret.
+/// The result of inspecting a keystore. It contains neither passwords nor private keys.
 struct KeystoreSurvey {
     /// The reason why the keystore cannot be read, such as a wrong password. Empty if there is
     /// none.
@@ -31,7 +31,8 @@ struct KeystoreSurvey {
     std::optional<QStringList> keyAliases = {};
     QString alias = {}; ///< The alias of the key that the server uses.
     std::optional<ServerCertificate> certificate = {};
-    /// True if the keystore's password also opens the key. It is std::nullopt if that is untested.
+    /// True if the private key has the same password as the keystore. It is nullopt if this was not
+    /// tested.
     std::optional<bool> hasSameKeyPassword = {};
 
     bool operator==(const KeystoreSurvey &) const = default;
@@ -43,7 +44,8 @@ struct KeystoreSurvey {
 /// for each keystore in the life of the process. It is thread-safe.
 KeystoreSurvey surveyKeystore(const QByteArray &keystore, const QString &password,
                               const QString &alias = {});
-/// Reads the file at `path` and inspects it with surveyKeystore().
+/// Reads and inspects the keystore file at `path`. A read error is reported in
+/// KeystoreSurvey::problem.
 KeystoreSurvey surveyKeystoreFile(const QString &path, const QString &password);
 
 /// The translated texts that describe what is wrong with a keystore.
@@ -52,19 +54,22 @@ struct KeystoreDefect {
     QString consequence;
     QString fix;
 
-    /// Returns the message and the fix in one line.
+    /// Returns the problem and its suggested fix as one line of text.
     QString text() const;
 };
 
-/// Returns the defects with which a server does not start, or presents another certificate.
+/// Returns the problems of a keystore that would stop a server from starting, or make it present
+/// the wrong certificate.
 QList<KeystoreDefect> keystoreDefects(const KeystoreSurvey &survey);
-/// Returns the reason why Secure Vault cannot encrypt with the key, if there is one.
+/// Returns the reason why Secure Vault cannot encrypt passwords with the keystore's key, or nullopt
+/// if it can.
 std::optional<KeystoreDefect> vaultKeyDefect(const KeystoreSurvey &survey);
 
-/// The keystore that an installation folder uses, and how the folder's other files agree with it.
+/// Describes the keystore of an installation folder, and whether the configuration files and the
+/// truststore match it.
 struct InstalledKeystore {
     KeystoreSurvey survey = {};
-    /// The names of the configuration files that name another keystore than carbon.xml does.
+    /// The names of the configuration files that refer to a different keystore than carbon.xml.
     QStringList filesWithOtherKeystore = {};
     /// True if the truststore was read and does not accept the server's own certificate.
     bool isMissingFromTruststore = false;
@@ -81,8 +86,8 @@ InstalledKeystore surveyInstalledKeystore(const PackSource &pack, const ProductP
 /// Returns true if ciphertool.sh has encrypted passwords in the installation folder.
 bool isVaultEncrypted(const ProductProfile &profile, PackFiles &files);
 
-/// The value with which configuration files name the keystore that a deployment installs. The
-/// product packs have theirs in the same place.
+/// The location of the deployed keystore, as written in configuration files. The default keystore
+/// of a product pack has the same location.
 inline constexpr QLatin1StringView kKeystoreLocation{
     "${carbon.home}/repository/resources/security/wso2carbon.jks"};
 

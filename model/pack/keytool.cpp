@@ -20,12 +20,14 @@ constexpr int kKeytoolTimeoutMs = 120'000;
 
 struct KeytoolOutcome {
     bool hasSucceeded = false;
-    QString output;      ///< The messages of keytool, in English.
-    QByteArray keystore; ///< The content of kKeytoolOutputFile afterwards.
+    QString output; ///< The messages of keytool, in English.
+    /// The keystore that keytool has written, or empty if it has written none.
+    QByteArray keystore;
 };
 
-/// Runs keytool in a private folder. Unless `keystore` is empty, the folder contains it as
-/// `fileName`. Fails only if keytool does not run to its end.
+/// Runs keytool in a private temporary folder. If `keystore` is not empty, it is first written to
+/// that folder as `fileName`. Fails if keytool cannot be run or does not finish; a non-zero exit
+/// code is reported in the result.
 Result<KeytoolOutcome> runKeytool(const QStringList &arguments, const QString &password,
                                   const QByteArray &keystore = {}, const QString &fileName = {})
 {
@@ -37,14 +39,15 @@ Result<KeytoolOutcome> runKeytool(const QStringList &arguments, const QString &p
         return fail(
             Text::tr("Cannot create a temporary folder for keytool: %1").arg(folder.errorString()));
     if (!keystore.isEmpty()) {
-        if (const Result<> written =
+        if (const Result<> writeResult =
                 writeFile(folder.filePath(fileName), keystore, kPrivateFileMode);
-            !written)
-            return tl::unexpected(written.error());
+            !writeResult)
+            return tl::unexpected(writeResult.error());
     }
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.insert(kKeytoolPasswordVariable, password);
-    environment.insert(u"LC_ALL"_s, u"C.UTF-8"_s); // Java decodes the password by the locale.
+    // Java decodes the password variable with the locale's encoding, so select UTF-8.
+    environment.insert(u"LC_ALL"_s, u"C.UTF-8"_s);
     QProcess keytool;
     keytool.setProcessEnvironment(environment);
     keytool.setWorkingDirectory(folder.path());
@@ -67,15 +70,15 @@ tl::unexpected<Error> keytoolFailure(const KeytoolOutcome &outcome)
                     .arg(outcome.output.mid(qMax<qsizetype>(reasonStart, 0)).section(u'\n', 0, 0)));
 }
 
-Result<QByteArray> keystoreWrittenBy(const KeytoolOutcome &outcome)
+Result<QByteArray> keystoreFromOutcome(const KeytoolOutcome &outcome)
 {
     if (!outcome.hasSucceeded || !readJksEntries(outcome.keystore))
         return keytoolFailure(outcome);
     return outcome.keystore;
 }
 
-/// Returns the options that select the key `alias` in kKeytoolOutputFile.
-QStringList keyOptions(const QString &alias)
+/// Returns keytool's options that select the key `alias` in the temporary keystore file.
+QStringList keytoolKeyOptions(const QString &alias)
 {
     return {u"-keystore"_s,      kKeytoolOutputFile,
             u"-storetype"_s,     u"JKS"_s,
@@ -84,15 +87,15 @@ QStringList keyOptions(const QString &alias)
             u"-alias"_s,         alias};
 }
 
-/// Returns the options for the names and the validity period of a certificate.
-QStringList certificateOptions(const QStringList &names)
+/// Returns keytool's options that set the host names and the validity period of a certificate.
+QStringList keytoolCertificateOptions(const QStringList &names)
 {
     static const QRegularExpression ipv4Address(uR"(\A\d+(\.\d+){3}\z)"_s);
-    QStringList typedNames;
+    QStringList alternativeNames;
     for (const QString &name : names)
-        typedNames.append((name.contains(ipv4Address) ? u"ip:"_s : u"dns:"_s) + name);
-    // The period starts a day early, because the clocks of other hosts may be behind.
-    return {u"-ext"_s,       u"SubjectAlternativeName="_s + typedNames.join(u','),
+        alternativeNames.append((name.contains(ipv4Address) ? u"ip:"_s : u"dns:"_s) + name);
+    // The certificate is valid from yesterday, because the clocks of other hosts may be behind.
+    return {u"-ext"_s,       u"SubjectAlternativeName="_s + alternativeNames.join(u','),
             u"-ext"_s,       u"ExtendedKeyUsage=serverAuth,clientAuth"_s,
             u"-startdate"_s, u"-1d"_s,
             u"-validity"_s,  QString::number(kCertificateValidityDays)};
@@ -104,8 +107,9 @@ Result<QString> findKeytool()
 {
     const QString name = u"keytool"_s;
     QString path = QStandardPaths::findExecutable(name);
-    if (const QString java = qEnvironmentVariable("JAVA_HOME"); path.isEmpty() && !java.isEmpty())
-        path = QStandardPaths::findExecutable(name, {java + u"/bin"_s});
+    if (const QString javaHome = qEnvironmentVariable("JAVA_HOME");
+        path.isEmpty() && !javaHome.isEmpty())
+        path = QStandardPaths::findExecutable(name, {javaHome + u"/bin"_s});
     if (path.isEmpty())
         return fail(Text::tr("Java's keytool is missing on this computer. Install Java, for "
                              "example the package default-jre-headless"));
@@ -114,26 +118,28 @@ Result<QString> findKeytool()
 
 Result<QByteArray> generateKeystore(const QStringList &names, const QString &password)
 {
-    constexpr qsizetype kMaxCommonNameLength = 64; // RFC 5280, appendix A.1
+    constexpr qsizetype kMaxCommonNameLength = 64; // The limit is from RFC 5280, appendix A.1.
     const QString subject =
         u"CN=%1, O=Analytics cluster"_s.arg(names.value(0).left(kMaxCommonNameLength));
-    // Java accepts a renewed certificate only if the one that it trusts may issue certificates
-    // (facts: vault, renewed certificate).
+    // Mark the certificate as a CA. Java clients that trust it then also accept a renewed
+    // certificate for the same key (facts: vault, renewed certificate).
     const QStringList arguments{
         u"-genkeypair"_s, u"-keyalg"_s, u"RSA"_s,
         u"-keysize"_s,    u"2048"_s,    u"-dname"_s,
         subject,          u"-ext"_s,    u"BasicConstraints=ca:true,pathlen:0"_s};
-    return runKeytool(arguments + keyOptions(kDefaultKeyAlias) + certificateOptions(names),
+    return runKeytool(arguments + keytoolKeyOptions(kDefaultKeyAlias) +
+                          keytoolCertificateOptions(names),
                       password)
-        .and_then(keystoreWrittenBy);
+        .and_then(keystoreFromOutcome);
 }
 
 Result<QByteArray> withRenewedCertificate(const QByteArray &keystore, const QString &alias,
                                           const QStringList &names, const QString &password)
 {
-    return runKeytool(QStringList{u"-selfcert"_s} + keyOptions(alias) + certificateOptions(names),
+    return runKeytool(QStringList{u"-selfcert"_s} + keytoolKeyOptions(alias) +
+                          keytoolCertificateOptions(names),
                       password, keystore, kKeytoolOutputFile)
-        .and_then(keystoreWrittenBy);
+        .and_then(keystoreFromOutcome);
 }
 
 Result<QByteArray> convertedToJks(const QByteArray &keystore, const QString &password)
@@ -144,14 +150,15 @@ Result<QByteArray> convertedToJks(const QByteArray &keystore, const QString &pas
                        u"-deststoretype"_s, u"JKS"_s, u"-deststorepass:env"_s,
                        kKeytoolPasswordVariable},
                       password, keystore, kKeytoolInputFile)
-        .and_then(keystoreWrittenBy);
+        .and_then(keystoreFromOutcome);
 }
 
 Result<bool> hasKeyPassword(const QByteArray &keystore, const QString &alias,
                             const QString &password)
 {
-    // Signing a certificate request needs the key, and changes nothing.
-    return runKeytool(QStringList{u"-certreq"_s} + keyOptions(alias), password, keystore,
+    // Test the key password by creating a certificate request, which needs the private key but does
+    // not change the keystore.
+    return runKeytool(QStringList{u"-certreq"_s} + keytoolKeyOptions(alias), password, keystore,
                       kKeytoolOutputFile)
         .and_then([](const KeytoolOutcome &outcome) -> Result<bool> {
             if (outcome.hasSucceeded || outcome.output.contains("Cannot recover key"_L1))

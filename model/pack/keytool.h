@@ -12,15 +12,16 @@
 
 namespace das {
 
-/// The number of days for which a created or renewed certificate is valid. Apple's systems accept
-/// no longer period.
+/// The number of days for which a created or renewed certificate is valid. Apple's operating
+/// systems reject certificates with a longer validity.
 inline constexpr int kCertificateValidityDays = 825;
 
 /// Returns the path of keytool in PATH or JAVA_HOME. Fails with the advice to install Java.
 Result<QString> findKeytool();
 
 /// Returns a JKS keystore with a new RSA key and a self-signed certificate for `names`, which are
-/// host names and IPv4 addresses. It follows all rules of (facts: vault, own keystore).
+/// host names and IPv4 addresses. The keystore meets all requirements of the WSO2 products
+/// (facts: vault, own keystore).
 Result<QByteArray> generateKeystore(const QStringList &names, const QString &password);
 
 /// Returns the JKS keystore with a new self-signed certificate for `names`. The key `alias` and the
@@ -28,10 +29,10 @@ Result<QByteArray> generateKeystore(const QStringList &names, const QString &pas
 Result<QByteArray> withRenewedCertificate(const QByteArray &keystore, const QString &alias,
                                           const QStringList &names, const QString &password);
 
-/// Returns a JKS keystore with the entries and the password of a PKCS #12 keystore.
+/// Converts a PKCS #12 keystore to the JKS format. The entries and the password stay the same.
 Result<QByteArray> convertedToJks(const QByteArray &keystore, const QString &password);
 
-/// Returns true if `password`, which opens the JKS keystore, also opens its key `alias`.
+/// Returns true if the private key `alias` has the same `password` as its JKS keystore.
 Result<bool> hasKeyPassword(const QByteArray &keystore, const QString &alias,
                             const QString &password);
 

@@ -13,9 +13,9 @@ namespace {
 QStringList urlsWithoutDriverJar(const ClusterPlan &plan)
 {
     QStringList urls;
-    for (const SharedDatabase &shared : sharedDatabases()) {
-        const Database &database = plan.databases.*shared.member;
-        if (shared.isNeededBy(plan) && database.isPlanned() &&
+    for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
+        const Database &database = plan.databases.*sharedDatabase.member;
+        if (sharedDatabase.isNeededBy(plan) && database.isPlanned() &&
             plan.connectionOf(database).driverJar.isEmpty())
             urls.append(jdbcUrl(plan, database));
     }
@@ -50,7 +50,7 @@ bool couldBeUnknownDriver(const QString &jarName)
 
 QStringList missingDriverNames(const ClusterPlan &plan, const QStringList &jarFileNames)
 {
-    QStringList titles;
+    QStringList driverNames;
     for (const QString &url : urlsWithoutDriverJar(plan)) {
         const DatabaseType *type = databaseTypeOfUrl(url);
         if (type == nullptr) {
@@ -58,7 +58,7 @@ QStringList missingDriverNames(const ClusterPlan &plan, const QStringList &jarFi
             const QString scheme = url.section(u':', 1, 1).toUpper();
             if (scheme != "H2"_L1 && jarFileNames.filter(scheme, Qt::CaseInsensitive).isEmpty() &&
                 std::ranges::none_of(jarFileNames, couldBeUnknownDriver))
-                titles.append(scheme + " JDBC"_L1);
+                driverNames.append(scheme + " JDBC"_L1);
             continue;
         }
         const auto suppliesDriver = [type](const DatabaseConnection &connection) {
@@ -69,10 +69,10 @@ QStringList missingDriverNames(const ClusterPlan &plan, const QStringList &jarFi
         };
         if (std::ranges::none_of(plan.connections, suppliesDriver) &&
             std::ranges::none_of(jarFileNames, isDriver))
-            titles.append(type->driverDisplayName);
+            driverNames.append(type->driverDisplayName);
     }
-    titles.removeDuplicates();
-    return titles;
+    driverNames.removeDuplicates();
+    return driverNames;
 }
 
 } // namespace das

@@ -9,24 +9,24 @@ namespace das {
 
 namespace {
 
-Result<PackDocument> readDocument(const PackSource &pack, const QString &path, DocumentKind kind)
+Result<ConfigDocument> readDocument(const PackSource &pack, const QString &path, DocumentKind kind)
 {
     const QString name = pack.describe(path);
     const Result<std::optional<PackFile>> file = pack.read(path);
     if (!file || !*file)
-        return file.map([&name](const auto & /*none*/) { return PackDocument{name}; });
+        return file.map([&name](const auto & /*none*/) { return ConfigDocument{name}; });
     return decodeDocument(kind, (*file)->bytes, name).and_then([&](const SourceText &source) {
         const Result<XmlIndex> index =
             kind == DocumentKind::Xml ? XmlIndex::build(source) : XmlIndex();
         return index.map([&](const XmlIndex &xmlIndex) {
-            return PackDocument{name, source, xmlIndex, LineTable(source.text())};
+            return ConfigDocument{name, source, xmlIndex, LineTable(source.text())};
         });
     });
 }
 
 /// Returns the value of the property `key`. If the key is repeated, the last line wins
 /// (facts: files, repeated elements).
-ConfigValue findPropertyValue(const PackDocument &document, const QString &key)
+ConfigValue findPropertyValue(const ConfigDocument &document, const QString &key)
 {
     ConfigValue value{.place = {document.file, 0}};
     for (const Property &property : parseProperties(document.source)) {
@@ -36,7 +36,7 @@ ConfigValue findPropertyValue(const PackDocument &document, const QString &key)
     return value;
 }
 
-ConfigValue findShellScriptValue(const PackDocument &document, const EditOp &op)
+ConfigValue findShellScriptValue(const ConfigDocument &document, const EditOp &op)
 {
     const qsizetype offset = document.source.text().lastIndexOf(op.location);
     if (offset < 0)
@@ -45,7 +45,7 @@ ConfigValue findShellScriptValue(const PackDocument &document, const EditOp &op)
     return {text, {document.file, document.lines.at(offset)}, !text.isEmpty()};
 }
 
-ConfigValue findJsonValue(const PackDocument &document, const QString &path)
+ConfigValue findJsonValue(const ConfigDocument &document, const QString &path)
 {
     const std::optional<JsonLeaf> leaf = findJsonLeaf(document.source, path);
     if (!leaf)
@@ -53,11 +53,11 @@ ConfigValue findJsonValue(const PackDocument &document, const QString &path)
     return {leaf->text, {document.file, document.lines.at(leaf->span.begin)}, true};
 }
 
-ConfigValue findSettingValue(const PackDocument &document, const EditTemplate &setting,
+ConfigValue findSettingValue(const ConfigDocument &document, const EditTemplate &setting,
                              const QString &location)
 {
     if (setting.kind == DocumentKind::Xml)
-        return PackElement{&document}.value(location);
+        return ConfigElement{&document}.value(location);
     if (setting.kind == DocumentKind::Json)
         return findJsonValue(document, location);
     return setting.kind == DocumentKind::Shell ? findShellScriptValue(document, setting.op)
@@ -66,21 +66,21 @@ ConfigValue findSettingValue(const PackDocument &document, const EditTemplate &s
 
 } // namespace
 
-FileLocation PackElement::place() const
+FileLocation ConfigElement::place() const
 {
     return {document->file,
             id < 0 ? 0 : document->lines.at(document->index.element(id).startTag.begin)};
 }
 
-QList<PackElement> PackElement::all(const QString &path) const
+QList<ConfigElement> ConfigElement::findAll(const QString &path) const
 {
-    QList<PackElement> matches;
+    QList<ConfigElement> matches;
     for (const int elementId : document->index.find(parseXmlPath(path).value_or(XmlPath()), id))
         matches.append({document, elementId});
     return matches;
 }
 
-ConfigValue PackElement::value(const QString &path) const
+ConfigValue ConfigElement::value(const QString &path) const
 {
     XmlPath xmlPath =
         path.startsWith(u'@') ? XmlPath{{}, path.mid(1)} : parseXmlPath(path).value_or(XmlPath());
@@ -88,13 +88,13 @@ ConfigValue PackElement::value(const QString &path) const
     if (matches.isEmpty()) {
         while (matches.isEmpty() && !xmlPath.steps.isEmpty())
             matches = document->index.find(xmlPath = xmlPath.parent(), id);
-        return {.place = PackElement{document, matches.value(0, id)}.place()};
+        return {.place = ConfigElement{document, matches.value(0, id)}.place()};
     }
     // If an XML element is repeated, the server normally uses the first one. For Axis2 parameters
     // and Hadoop properties, it uses the last one (facts: files, repeated elements).
     const bool usesLastMatchingElement =
         path.contains("/parameter["_L1) || path.contains("/property[name="_L1);
-    const PackElement match{document, usesLastMatchingElement ? matches.last() : matches.first()};
+    const ConfigElement match{document, usesLastMatchingElement ? matches.last() : matches.first()};
     const XmlElement &element = document->index.element(match.id);
     for (const XmlAttribute &attribute : element.attributes) {
         if (attribute.name == xmlPath.attribute)
@@ -107,11 +107,11 @@ ConfigValue PackElement::value(const QString &path) const
                                        : ConfigValue{.place = match.place()};
 }
 
-ConfigValue PackFiles::value(const EditTemplate &setting, const Facts &facts)
+ConfigValue PackFiles::value(const EditTemplate &setting, const TemplateVariables &variables)
 {
-    const PackDocument &file = document(setting.path, setting.kind, setting.isOptional);
+    const ConfigDocument &file = document(setting.path, setting.kind, setting.isOptional);
     ConfigValue value =
-        findSettingValue(file, setting, fillPlaceholders(setting.op.location, facts));
+        findSettingValue(file, setting, fillPlaceholders(setting.op.location, variables));
     if (!value.exists)
         value.text = setting.op.defaultValue.value_or(QString());
     if (setting.ignoresSurroundingWhitespace)
@@ -127,21 +127,22 @@ ConfigValue PackFiles::value(const QString &id)
                                                            : value(*matchingSetting);
 }
 
-PackElement PackFiles::xml(const QString &file)
+ConfigElement PackFiles::xmlDocument(const QString &file)
 {
     return {&document(m_profile.configuration + u'/' + file, DocumentKind::Xml)};
 }
 
-const PackDocument &PackFiles::document(const QString &path, DocumentKind kind, bool isOptionalFile)
+const ConfigDocument &PackFiles::document(const QString &path, DocumentKind kind,
+                                          bool isOptionalFile)
 {
     if (const auto cacheEntry = m_documentCacheByPath.find(path);
         cacheEntry != m_documentCacheByPath.end())
         return cacheEntry->second;
-    const Result<PackDocument> parsedDocument = readDocument(m_pack, path, kind);
+    const Result<ConfigDocument> parsedDocument = readDocument(m_pack, path, kind);
     if (!parsedDocument && !isOptionalFile && !m_firstReadError)
         m_firstReadError = parsedDocument.error();
     return m_documentCacheByPath[path] =
-               parsedDocument ? *parsedDocument : PackDocument{m_pack.describe(path)};
+               parsedDocument ? *parsedDocument : ConfigDocument{m_pack.describe(path)};
 }
 
 QStringList PackFiles::datasourceFiles() const
@@ -159,14 +160,14 @@ QStringList PackFiles::editedFiles()
 {
     NodePlan node;
     node.portOffset = m_profile.traits.portOffset;
-    const Facts facts = factsFor(m_profile, {}, node);
+    const TemplateVariables variables = factsFor(m_profile, {}, node);
     QStringList paths;
     for (const EditTemplate &setting : m_profile.settingRules) {
         if (!setting.shippedValuePattern || paths.contains(setting.path))
             continue;
-        const ConfigValue actualValue = value(setting, facts);
+        const ConfigValue actualValue = value(setting, variables);
         const QString text = actualValue.text.trimmed();
-        const QString originalValue = fillPlaceholders(*setting.shippedValuePattern, facts);
+        const QString originalValue = fillPlaceholders(*setting.shippedValuePattern, variables);
         const bool isOriginalValue = originalValue.endsWith(u'*')
                                          ? text.startsWith(originalValue.chopped(1))
                                          : text == originalValue;

@@ -23,7 +23,7 @@ struct ConfigValue {
 };
 
 /// A parsed configuration file. If the file is missing or unreadable, it has a name but no content.
-struct PackDocument {
+struct ConfigDocument {
     QString file;
     SourceText source = {};
     XmlIndex index = {};
@@ -32,12 +32,12 @@ struct PackDocument {
 
 /// An element of a parsed XML file. The default `id`, -1, refers to the whole document. The member
 /// functions take XPath-like paths relative to this element, such as "/datasources/datasource".
-struct PackElement {
-    const PackDocument *document = nullptr;
+struct ConfigElement {
+    const ConfigDocument *document = nullptr;
     int id = -1;
 
     FileLocation place() const;
-    QList<PackElement> all(const QString &path) const;
+    QList<ConfigElement> findAll(const QString &path) const;
     /// Returns the text or attribute at `path`. "@name" selects an attribute of this element.
     ConfigValue value(const QString &path) const;
 };
@@ -53,17 +53,17 @@ public:
     }
 
     /// Reads the current value of `setting` from its configuration file. Each ${name} placeholder
-    /// in the setting's XML path or property key is replaced by looking up the name in `facts`.
-    ConfigValue value(const EditTemplate &setting, const Facts &facts = {});
+    /// in the setting's XML path or property key is replaced by looking up the name in `variables`.
+    ConfigValue value(const EditTemplate &setting, const TemplateVariables &variables = {});
     /// Returns the current value of the setting that the product profile calls `id`, such as
     /// "mail.host". Returns an empty value if the ID is unknown.
     ConfigValue value(const QString &id);
     /// Returns the XML document `file`, whose path is relative to the configuration folder.
-    PackElement xml(const QString &file);
+    ConfigElement xmlDocument(const QString &file);
     /// Returns the parsed file at `path`, which is relative to the installation folder. A failure
     /// to read or parse the file is reported by error(), unless `isOptionalFile` is true.
-    const PackDocument &document(const QString &path, DocumentKind kind,
-                                 bool isOptionalFile = false);
+    const ConfigDocument &document(const QString &path, DocumentKind kind,
+                                   bool isOptionalFile = false);
     /// Returns the paths of the *-datasources.xml files relative to the configuration folder.
     /// master-datasources.xml comes first (facts: files, datasource files).
     QStringList datasourceFiles() const;
@@ -76,7 +76,7 @@ public:
 private:
     const PackSource &m_pack;
     const ProductProfile &m_profile;
-    std::map<QString, PackDocument> m_documentCacheByPath;
+    std::map<QString, ConfigDocument> m_documentCacheByPath;
     std::optional<Error> m_firstReadError;
 };
 

@@ -57,7 +57,7 @@ Result<std::optional<PackFile>> FolderPack::read(const QString &path) const
     const QFileInfo info(file);
     if (!info.exists() && !info.isSymLink())
         return std::optional<PackFile>();
-    if (const QString link = findLinkToOutside(m_root, path); !link.isEmpty())
+    if (const QString link = findSymlinkLeavingFolder(m_root, path); !link.isEmpty())
         return fail(
             Text::tr("is a symbolic link to outside the product pack; replace it with the file"),
             link);

@@ -62,10 +62,10 @@ QList<InvalidDatasourceFile> findInvalidDatasourceFiles(PackFiles &files,
     QList<InvalidDatasourceFile> invalidDatasourceFiles;
     QSet<QString> seenDatasourceNames;
     for (const QString &name : std::as_const(names)) {
-        const PackElement file = files.xml(name);
+        const ConfigElement file = files.xmlDocument(name);
         QStringList duplicateDatasourceNames;
-        for (const PackElement &datasource :
-             file.all(u"/datasources-configuration/datasources/datasource"_s)) {
+        for (const ConfigElement &datasource :
+             file.findAll(u"/datasources-configuration/datasources/datasource"_s)) {
             const QString datasourceName = datasource.value(u"/name"_s).text.trimmed();
             if (seenDatasourceNames.contains(datasourceName) &&
                 !duplicateDatasourceNames.contains(datasourceName))
@@ -81,8 +81,8 @@ QList<InvalidDatasourceFile> findInvalidDatasourceFiles(PackFiles &files,
 QStringList findDatabasesWithoutInsertSql(PackFiles &files)
 {
     QStringList names;
-    for (const PackElement &databaseElement :
-         files.xml(u"analytics/rdbms-config.xml"_s).all(u"/rdbms-configuration/database"_s)) {
+    for (const ConfigElement &databaseElement : files.xmlDocument(u"analytics/rdbms-config.xml"_s)
+                                                    .findAll(u"/rdbms-configuration/database"_s)) {
         if (!databaseElement.value(u"/recordMergeQuery"_s).exists &&
             !databaseElement.value(u"/recordInsertQuery"_s).exists)
             names.append(databaseElement.value(u"@name"_s).text);
@@ -185,7 +185,7 @@ QStringList customUserStores(const PackSource &pack, const ProductProfile &profi
     stores.sort();
     PackFiles files(pack, profile);
     const QString className = files.value(u"users.store"_s).text.trimmed();
-    const PackElement document = files.xml(u"user-mgt.xml"_s);
+    const ConfigElement document = files.xmlDocument(u"user-mgt.xml"_s);
     const QString property = u"/UserManager/Realm/UserStoreManager/Property[@name='%1']"_s;
     if (className != "org.wso2.carbon.user.core.jdbc.JDBCUserStoreManager"_L1 ||
         document.value(property.arg("dataSource"_L1)).exists ||

@@ -76,7 +76,7 @@ struct PackSurvey {
     /// True if the config registry and the governance registry use the same <remoteInstance>
     /// element in registry.xml.
     bool registryMountsShareInstance = false;
-    /// The result of customUserStores().
+    /// The user stores that differ from the product's default, as customUserStores() lists them.
     QStringList customUserStores;
     /// True if the administrator still has the default password.
     bool hasDefaultAdminPassword = false;
@@ -111,8 +111,9 @@ qint64 serverProcessId(const PackSource &pack, const ProductProfile &profile);
 /// Inspects a pack of a known product. It blocks on file access, so avoid it in the GUI thread.
 PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile);
 
-/// Returns how the user stores differ from the product's, which keeps all users in the plan's user
-/// database: the class or own database of the primary store, and the files of the secondary stores.
+/// Returns the names of the user stores that differ from the product's default, a single JDBC store
+/// in the plan's user database. The list contains the class name of a customized primary store,
+/// followed by the file names of the secondary stores.
 QStringList customUserStores(const PackSource &pack, const ProductProfile &profile);
 
 /// Returns whether `path` can be opened as a pack and has settings that differ from the originals.

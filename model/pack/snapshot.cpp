@@ -32,7 +32,8 @@ bool parseFileEntry(const QByteArray &bytes, const QString &line, qsizetype &off
     return true;
 }
 
-/// Reads "applications listed", and the lines "application HASH PATH" that follow it.
+/// Parses the snapshot lines that list deployed artifacts: "applications listed", followed by one
+/// "application HASH PATH" for each file. Ignores all other lines.
 void parseApplicationEntry(const QString &key, const QString &value, Snapshot &snapshot)
 {
     if (key == "applications"_L1)
@@ -43,8 +44,9 @@ void parseApplicationEntry(const QString &key, const QString &value, Snapshot &s
                                       value.section(u' ', 0, 0).remove(u'-').toLatin1());
 }
 
-/// Parses the files for comparing nodes, which follow the end of a snapshot, and advances `offset`
-/// past them. Returns false if one is truncated.
+/// Parses the "comparable" entries that follow the end of a snapshot into
+/// Snapshot::comparableFiles, and advances `offset` past them. Returns false if an entry is
+/// truncated.
 bool parseComparableFiles(const QByteArray &bytes, qsizetype &offset, Snapshot &snapshot)
 {
     while (QByteArrayView(bytes).sliced(offset).startsWith("comparable ")) {
@@ -98,32 +100,34 @@ std::optional<Snapshot> parseSnapshot(const QByteArray &bytes, qsizetype &offset
     return std::nullopt;
 }
 
-/// Returns `password` as the editor writes it between the brackets in cipher-text.properties.
-QByteArray cipherTextSpelling(const QString &password)
+/// Returns `password` escaped as it appears between the brackets in cipher-text.properties.
+QByteArray escapedForCipherTextFile(const QString &password)
 {
     EditOp op;
     op.location = u"a"_s;
     op.value = u'[' + password + u']';
-    const Result<SourceText> edited =
+    const Result<SourceText> editedText =
         decodeDocument(DocumentKind::Properties, "a=b", {}).and_then([&op](const SourceText &text) {
             return planEdit(DocumentKind::Properties, text, op)
                 .and_then([&text](const QList<TextEdit> &edits) { return text.withEdits(edits); });
         });
-    return edited ? edited->bytes().sliced(3).chopped(1) : QByteArray();
+    return editedText ? editedText->bytes().sliced(3).chopped(1) : QByteArray();
 }
 
-/// Returns the ways in which `secrets` may be written in the file with the content `bytes`.
-QList<QByteArray> passwordSpellings(const QByteArray &bytes, const Secrets &secrets)
+/// Returns every escaped or encoded form in which the passwords in `secrets` may appear in the file
+/// with the content `bytes`.
+QList<QByteArray> encodedPasswordVariants(const QByteArray &bytes, const Secrets &secrets)
 {
     const Result<SourceText> xml = decodeDocument(DocumentKind::Xml, bytes, {});
-    QList<QByteArray> spellings;
+    QList<QByteArray> variants;
     for (const QString &password : secrets) {
-        const QString escaped = xml ? escapedXmlText(*xml, password).value_or(password) : password;
-        for (const QString &text : {escaped, password.toHtmlEscaped(), password})
-            spellings << text.toUtf8() << text.toLatin1();
-        spellings.append(cipherTextSpelling(password));
+        const QString xmlEscapedPassword =
+            xml ? escapedXmlText(*xml, password).value_or(password) : password;
+        for (const QString &text : {xmlEscapedPassword, password.toHtmlEscaped(), password})
+            variants << text.toUtf8() << text.toLatin1();
+        variants.append(escapedForCipherTextFile(password));
     }
-    return spellings;
+    return variants;
 }
 
 } // namespace
@@ -189,14 +193,15 @@ Result<Snapshot> openSnapshot(const QString &path)
 
 Snapshot withKnownSecrets(Snapshot snapshot, const QByteArray &salt, const Secrets &secrets)
 {
-    const QSet<QString> withDigest(snapshot.digests.keyBegin(), snapshot.digests.keyEnd());
+    const QSet<QString> placeholdersWithDigest(snapshot.digests.keyBegin(),
+                                               snapshot.digests.keyEnd());
     for (QByteArray &file : snapshot.files) {
-        const QSet<QString> placeholders = secretPlaceholdersIn(file) & withDigest;
+        const QSet<QString> placeholders = secretPlaceholdersIn(file) & placeholdersWithDigest;
         if (placeholders.isEmpty())
             continue;
-        for (const QByteArray &spelling : passwordSpellings(file, secrets)) {
+        for (const QByteArray &encodedPassword : encodedPasswordVariants(file, secrets)) {
             // A placeholder does not include the whitespace around the value.
-            const QByteArray text = spelling.trimmed();
+            const QByteArray text = encodedPassword.trimmed();
             const QByteArray digest = sha256Of(salt + text).toLatin1();
             for (const QString &placeholder : placeholders) {
                 if (snapshot.digests.value(placeholder) == digest)

@@ -27,15 +27,16 @@ struct Snapshot final : PackSource {
     QMap<QString, QByteArray> files;
     /// The paths of the node's jars for which only the name was recorded, not the content.
     QStringList jars;
-    /// The SHA-256 hashes of the node's applications, as home/applications.h describes them. Not
-    /// set in a snapshot of an earlier version.
+    /// The SHA-256 hashes of the node's deployed artifacts, keyed by path (see
+    /// home/applications.h). It is nullopt if an earlier version of DAS Setup created the snapshot.
     std::optional<QMap<QString, QByteArray>> applications;
     /// The salted SHA-256 digests of masked passwords in hexadecimal, keyed by placeholder. Empty
     /// unless the script ran with the variable `digest_salt`.
     QMap<QString, QByteArray> digests;
-    /// The files for comparing nodes, keyed by path. Their placeholders contain a checksum of the
-    /// masked text instead of a number. They are not part of `bytes`, so they are never saved.
-    /// Empty unless the script ran with the variable `wants_comparison`.
+    /// Masked copies of the configuration files for comparing nodes, keyed by path. Equal secrets
+    /// have equal placeholders, because each placeholder contains a checksum. These copies are not
+    /// part of `bytes`, so they are never saved. Empty unless the script ran with the variable
+    /// `wants_comparison`.
     QMap<QString, QByteArray> comparableFiles;
     /// The unparsed text of the snapshot.
     QByteArray bytes;

@@ -17,17 +17,17 @@ namespace das {
 
 namespace {
 
-/// Streams one entry into the new file `path`. A pack can contain jars that are too large for
-/// PackSource::read().
+/// Extracts one zip entry into the new file `path`. The entry is streamed, because a product pack
+/// can contain jars that are too large for PackSource::read().
 Result<> unpackFile(zip_t *archive, zip_uint64_t index, const QString &zip, const QString &path)
 {
-    const auto unreadable = [&zip](zip_error_t *error) {
+    const auto readError = [&zip](zip_error_t *error) {
         return fail(
             Text::tr("cannot be read: %1; download the pack again").arg(zipErrorText(error)), zip);
     };
     const ZipFile entry(zip_fopen_index(archive, index, 0));
     if (!entry)
-        return unreadable(zip_get_error(archive));
+        return readError(zip_get_error(archive));
     QFile file(path);
     if (!file.open(QIODevice::WriteOnly | QIODevice::NewOnly | QIODevice::Unbuffered))
         return fail(file.errorString(), path);
@@ -35,7 +35,7 @@ Result<> unpackFile(zip_t *archive, zip_uint64_t index, const QString &zip, cons
     while (const zip_int64_t size =
                zip_fread(entry.get(), buffer.data(), zip_uint64_t(buffer.size()))) {
         if (size < 0)
-            return unreadable(zip_file_get_error(entry.get()));
+            return readError(zip_file_get_error(entry.get()));
         if (file.write(buffer.constData(), size) != size)
             return fail(file.errorString(), path);
     }
@@ -63,8 +63,8 @@ Result<> unpackEntries(zip_t *archive, const QString &zip, const QString &root,
         if (S_ISLNK(unixModeOfEntry(archive, index)))
             return fail(Text::tr("is not a regular file; download the product pack again"),
                         zip + u'/' + name);
-        if (const Result<> unpacked = unpackFile(archive, index, zip, path); !unpacked)
-            return unpacked;
+        if (const Result<> unpackResult = unpackFile(archive, index, zip, path); !unpackResult)
+            return unpackResult;
     }
     return {};
 }
@@ -76,16 +76,16 @@ Result<> unpackPack(const QString &zip, const QString &folder, const CancelCheck
     const Result<ZipArchive> archive = openZip(zip);
     if (!archive)
         return tl::unexpected(archive.error());
-    // Building the index rejects names that lead out of the folder.
+    // buildZipIndex() also rejects entry names that would lead out of the destination folder.
     const Result<ZipIndex> index = buildZipIndex(archive->get(), zip);
     if (!index)
         return tl::unexpected(index.error());
     const QString parent = QFileInfo(QDir::cleanPath(folder)).absolutePath();
     QDir().mkpath(parent);
-    const QTemporaryDir staging(parent + u"/.das-setup-unpack-XXXXXX"_s);
-    if (!staging.isValid())
-        return fail(staging.errorString(), parent);
-    const QString stagedFolder = staging.filePath(u"pack"_s);
+    const QTemporaryDir stagingFolder(parent + u"/.das-setup-unpack-XXXXXX"_s);
+    if (!stagingFolder.isValid())
+        return fail(stagingFolder.errorString(), parent);
+    const QString stagedFolder = stagingFolder.filePath(u"pack"_s);
     return unpackEntries(archive->get(), zip, index->root, stagedFolder, isCancelled)
         .and_then([&]() -> Result<> {
             if (std::rename(QFile::encodeName(stagedFolder).constData(),
