@@ -11,20 +11,23 @@ namespace das {
 
 namespace {
 
-/// Returns the paths of the files that stand for the applications in the folder `kind`.
-QStringList applicationFilesIn(const QDir &kind)
+/// Returns the paths of the deployed artifacts in a folder such as "eventstreams". A web
+/// application is represented by one file: its .war file or its jaggery.conf.
+QStringList applicationFilesIn(const QDir &artifactTypeFolder)
 {
     QStringList files;
-    if (kind.dirName() == "webapps"_L1) {
-        for (const QString &name : kind.entryList({u"*.war"_s}, QDir::Files))
-            files.append(kind.filePath(name));
-    } else if (kind.dirName() == "jaggeryapps"_L1) {
-        for (const QString &name : kind.entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
-            if (kind.exists(name + u"/jaggery.conf"_s))
-                files.append(kind.filePath(name + u"/jaggery.conf"_s));
+    if (artifactTypeFolder.dirName() == "webapps"_L1) {
+        for (const QString &name : artifactTypeFolder.entryList({u"*.war"_s}, QDir::Files))
+            files.append(artifactTypeFolder.filePath(name));
+    } else if (artifactTypeFolder.dirName() == "jaggeryapps"_L1) {
+        for (const QString &name :
+             artifactTypeFolder.entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+            if (artifactTypeFolder.exists(name + u"/jaggery.conf"_s))
+                files.append(artifactTypeFolder.filePath(name + u"/jaggery.conf"_s));
         }
-    } else if (kind.dirName() != "userstores"_L1) { // User stores count as settings.
-        for (QDirIterator file(kind.path(), QDir::Files | QDir::NoSymLinks,
+        // User stores are treated as configuration, not as deployed artifacts.
+    } else if (artifactTypeFolder.dirName() != "userstores"_L1) {
+        for (QDirIterator file(artifactTypeFolder.path(), QDir::Files | QDir::NoSymLinks,
                                QDirIterator::Subdirectories);
              file.hasNext();)
             files.append(file.next());
@@ -36,8 +39,9 @@ QStringList applicationFilesIn(const QDir &kind)
 
 QString applicationFolder(const ProductProfile &profile)
 {
-    const QString server = profile.analyticsFolder();
-    return (server.isEmpty() ? server : server + u'/') + u"repository/deployment/server"_s;
+    const QString serverFolder = profile.analyticsFolder();
+    return (serverFolder.isEmpty() ? serverFolder : serverFolder + u'/') +
+           u"repository/deployment/server"_s;
 }
 
 bool isWebApplication(const ProductProfile &profile, const QString &path)
@@ -55,8 +59,8 @@ std::optional<Applications> readApplications(const PackSource &home, const Produ
         return std::nullopt;
     const QDir folder(root.filePath(applicationFolder(profile)));
     Applications applications;
-    for (const QString &kind : folder.entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
-        for (const QString &file : applicationFilesIn(folder.filePath(kind))) {
+    for (const QString &artifactTypeFolder : folder.entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+        for (const QString &file : applicationFilesIn(folder.filePath(artifactTypeFolder))) {
             const QString path = root.relativeFilePath(file);
             const std::optional<PackFile> content = isWebApplication(profile, path)
                                                         ? std::nullopt

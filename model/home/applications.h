@@ -1,9 +1,9 @@
 #pragma once
 
-/// \file
-/// Lists the applications of a node: the artifacts in repository/deployment/server, such as
-/// streams, event receivers and .car files (facts: files, applications). `import` compares them,
-/// and a new node copies those of its peer. resources/node/snapshot.sh lists the same files.
+/// \file Lists the applications of a node: the deployed artifacts in repository/deployment/server,
+/// such as streams, event receivers and .car files (facts: files, applications). The import
+/// compares them between nodes, and a new node copies them from an existing node.
+/// resources/node/snapshot.sh lists the same files.
 
 #include "pack/packsource.h"
 #include "profile/productprofile.h"
@@ -12,19 +12,19 @@
 
 namespace das {
 
-/// The SHA-256 hashes of a node's applications in hexadecimal, by their paths in the installation
-/// folder. A hash is empty if only the name of the file is known.
+/// Maps the path of each deployed artifact, relative to the installation folder, to its SHA-256
+/// hash in hexadecimal. The hash is empty if the file was not read.
 using Applications = QMap<QString, QByteArray>;
 
-/// Returns the folder of the applications, relative to the installation folder.
+/// Returns the folder of the deployed artifacts, relative to the installation folder.
 QString applicationFolder(const ProductProfile &profile);
 
-/// Returns true if `path` stands for a web application. Those of the pack are large, so DAS Setup
-/// neither reads nor copies any of them.
+/// Returns true if `path` belongs to a web application. DAS Setup neither reads nor copies web
+/// applications, because those in the product pack are large.
 bool isWebApplication(const ProductProfile &profile, const QString &path);
 
-/// Returns the applications of an installation folder or a snapshot. Returns std::nullopt if they
-/// are unknown, as for a snapshot of an earlier version.
+/// Returns the deployed artifacts of an installation folder or snapshot. Returns nullopt if they
+/// cannot be listed, as for a snapshot that an earlier version of DAS Setup created.
 std::optional<Applications> readApplications(const PackSource &home, const ProductProfile &profile);
 
 } // namespace das

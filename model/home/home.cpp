@@ -24,8 +24,8 @@ void readDatasources(PackFiles &files, Home &home)
 {
     static const QRegularExpression variableReferencePattern(uR"(\A\$\{(env:|sys:)?[\w.-]+\}\z)"_s);
     for (const QString &file : files.datasourceFiles()) {
-        for (const PackElement &element :
-             files.xml(file).all(u"/datasources-configuration/datasources/datasource"_s)) {
+        for (const ConfigElement &element : files.xmlDocument(file).findAll(
+                 u"/datasources-configuration/datasources/datasource"_s)) {
             const auto datasourceProperty = [&element](QStringView name) {
                 return element.value(u"/definition/configuration/"_s.append(name));
             };
@@ -38,10 +38,10 @@ void readDatasources(PackFiles &files, Home &home)
                                       password.alias,
                                       variableReferencePattern.match(password.text).captured()};
             const QString type = element.value(u"/definition/@type"_s).text.trimmed();
-            home.sources.append({info, type, element.place(), datasourceProperty(u"url"),
-                                 datasourceProperty(u"username"),
-                                 datasourceProperty(u"driverClassName"),
-                                 datasourceProperty(u"maxActive"), password});
+            home.datasources.append({info, type, element.place(), datasourceProperty(u"url"),
+                                     datasourceProperty(u"username"),
+                                     datasourceProperty(u"driverClassName"),
+                                     datasourceProperty(u"maxActive"), password});
         }
     }
 }
@@ -54,8 +54,8 @@ ConfigValue resolveRegistryReference(PackFiles &files, const ConfigValue &name,
                                      const QString &element, const QString &keyXmlPath,
                                      const QString &resultXmlPath)
 {
-    for (const PackElement &candidate :
-         files.xml(u"registry.xml"_s).all(u"/wso2registry/"_s + element)) {
+    for (const ConfigElement &candidate :
+         files.xmlDocument(u"registry.xml"_s).findAll(u"/wso2registry/"_s + element)) {
         if (name.exists && candidate.value(keyXmlPath).text == name.text)
             return candidate.value(resultXmlPath);
     }
@@ -71,14 +71,16 @@ ConfigValue lookUpRegistryJndiName(PackFiles &files, const ConfigValue &dbConfig
 
 void readMounts(PackFiles &files, Home &home)
 {
-    for (const PackElement &element : files.xml(u"registry.xml"_s).all(u"/wso2registry/mount"_s)) {
+    for (const ConfigElement &element :
+         files.xmlDocument(u"registry.xml"_s).findAll(u"/wso2registry/mount"_s)) {
         const ConfigValue id = element.value(u"/instanceId"_s);
         const ConfigValue cacheId =
             resolveRegistryReference(files, id, u"remoteInstance"_s, u"/id"_s, u"/cacheId"_s);
         const ConfigValue dbConfig =
             resolveRegistryReference(files, id, u"remoteInstance"_s, u"/id"_s, u"/dbConfig"_s);
         const ConfigValue jndiName = lookUpRegistryJndiName(files, dbConfig);
-        const DataSource *source = home.findDatasource(&DatasourceInfo::jndiName, jndiName.text);
+        const InstalledDatasource *source =
+            home.findDatasource(&DatasourceInfo::jndiName, jndiName.text);
         home.mounts.append(
             {element.value(u"@path"_s), id, cacheId, dbConfig, jndiName,
              source != nullptr && cacheId.text.trimmed() == source->user + u'@' + source->url});
@@ -126,7 +128,7 @@ void readDatasourceReferences(PackFiles &files, const ProductProfile &profile, H
     // Some databases exist only in certain products, such as API Manager's statistics database.
     // No configuration setting refers to their datasources, so look them up by JNDI name.
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
-        const DataSource *source =
+        const InstalledDatasource *source =
             home.findDatasource(&DatasourceInfo::jndiName, sharedDatabase.jndiName);
         if (source != nullptr && !sharedDatabase.restrictedToProductPrefixes.front().isEmpty() &&
             sharedDatabase.existsInProduct(profile.id))
@@ -145,10 +147,10 @@ void readClusterMembers(PackFiles &files, Home &home)
     home.hasCustomMemberDiscovery =
         !scheme.isEmpty() && scheme != "wka"_L1 && scheme != "multicast"_L1;
     const auto memberListElements =
-        files.xml(u"axis2/axis2.xml"_s).all(u"/axisconfig/clustering/members"_s);
-    for (const PackElement &member : memberListElements.isEmpty()
-                                         ? memberListElements
-                                         : memberListElements.first().all(u"/member"_s)) {
+        files.xmlDocument(u"axis2/axis2.xml"_s).findAll(u"/axisconfig/clustering/members"_s);
+    for (const ConfigElement &member : memberListElements.isEmpty()
+                                           ? memberListElements
+                                           : memberListElements.first().findAll(u"/member"_s)) {
         const QString endpoint = member.value(u"/hostName"_s).text.trimmed() + u':' +
                                  member.value(u"/port"_s).text.trimmed();
         static const QRegularExpression ipRangeOrVariablePattern(
@@ -172,8 +174,8 @@ void readEventProcessorMode(PackFiles &files, Home &home)
         return name.toUpper() == "HA"_L1;
     };
     bool hasSeenHighAvailability = false;
-    for (const PackElement &mode :
-         files.xml(u"event-processor.xml"_s).all(u"/eventProcessorConfiguration/mode"_s)) {
+    for (const ConfigElement &mode : files.xmlDocument(u"event-processor.xml"_s)
+                                         .findAll(u"/eventProcessorConfiguration/mode"_s)) {
         const QString name = mode.value(u"@name"_s).text;
         const bool isModeEnabled = mode.value(u"@enable"_s).text == "true"_L1;
         if (!home.eventProcessorMode.exists && (isModeEnabled || isHighAvailabilityMode(name)))
@@ -195,10 +197,10 @@ void readEventProcessorMode(PackFiles &files, Home &home)
 void readPurging(PackFiles &files, Home &home)
 {
     home.names.isPurgingOn = files.value(u"purging.enabled"_s).text == "true"_L1;
-    for (const PackElement &table :
-         files.xml(u"analytics/analytics-config.xml"_s)
-             .all(u"/analytics-dataservice-configuration/analytics-data-purging/"
-                  "purge-include-tables/table"_s))
+    for (const ConfigElement &table :
+         files.xmlDocument(u"analytics/analytics-config.xml"_s)
+             .findAll(u"/analytics-dataservice-configuration/analytics-data-purging/"
+                      "purge-include-tables/table"_s))
         home.names.purgedTables.append(table.document->index.element(table.id).text);
     home.names.purgedTables.removeAll(QString());
 }
@@ -207,9 +209,10 @@ void readPurging(PackFiles &files, Home &home)
 /// database. Datasources that belong to none of these databases are stored as custom datasources.
 void collectDatasourceNames(Home &home)
 {
-    const DataSource *localRegistryDatasource = home.datasourceForDatabase(kLocalRegistryJsonKey);
+    const InstalledDatasource *localRegistryDatasource =
+        home.datasourceForDatabase(kLocalRegistryJsonKey);
     const auto rememberDatasourceName = [&](const QString &databaseKey, QLatin1StringView file) {
-        const DataSource *source = home.datasourceForDatabase(databaseKey);
+        const InstalledDatasource *source = home.datasourceForDatabase(databaseKey);
         if (source == nullptr || !isUsableInXmlPath(source->name) ||
             (source == localRegistryDatasource && databaseKey != kLocalRegistryJsonKey))
             return;
@@ -223,7 +226,7 @@ void collectDatasourceNames(Home &home)
         rememberDatasourceName(sharedDatabase.key, sharedDatabase.datasourceFile);
     const QList<DatasourceInfo> datasourcesOfKnownDatabases =
         home.names.datasourcesByDatabaseKey.values();
-    for (const DataSource &source : std::as_const(home.sources)) {
+    for (const InstalledDatasource &source : std::as_const(home.datasources)) {
         if (std::ranges::count(datasourcesOfKnownDatabases, source.name, &DatasourceInfo::name) ==
             0)
             home.names.customDatasources.append(source);
@@ -243,7 +246,7 @@ void collectRegistryNames(Home &home)
     const bool hasSeparateConfigDatabase =
         governanceMount.dataSource.exists &&
         configMount.dataSource.text != governanceMount.dataSource.text;
-    HomeNames &names = home.names;
+    InstalledSettings &names = home.names;
     if (hasUsableDatasource(governanceMount))
         names.sharedRegistry = {governanceMount.remoteInstanceId.text,
                                 governanceMount.dbConfig.text,
@@ -261,13 +264,14 @@ void collectRegistryNames(Home &home)
 /// unchanged.
 void collectRecordStoreNames(Home &home)
 {
-    const DataSource *eventStoreDatasource = home.findDatasource(
+    const InstalledDatasource *eventStoreDatasource = home.findDatasource(
         &DatasourceInfo::name, home.datasourceNamesByStore.value(kEventStoreName).text);
     if (eventStoreDatasource != nullptr && eventStoreDatasource->type == "HBASE"_L1 &&
         isUsableInXmlPath(eventStoreDatasource->name))
         home.names.hbaseDatasourceName = eventStoreDatasource->name;
     for (const auto &[store, reference] : home.datasourceNamesByStore.asKeyValueRange()) {
-        const DataSource *source = home.findDatasource(&DatasourceInfo::name, reference.text);
+        const InstalledDatasource *source =
+            home.findDatasource(&DatasourceInfo::name, reference.text);
         if (source == nullptr || source == eventStoreDatasource || isEmbeddedUrl(source->url))
             continue;
         if (source->type == "HDFS"_L1 && isUsableInXmlPath(source->name))
@@ -280,13 +284,14 @@ void collectRecordStoreNames(Home &home)
 
 } // namespace
 
-const DataSource *Home::findDatasource(QString DatasourceInfo::*key, const QString &name) const
+const InstalledDatasource *Home::findDatasource(QString DatasourceInfo::*key,
+                                                const QString &name) const
 {
-    const auto found = std::ranges::find(sources, name, key);
-    return name.isEmpty() || found == sources.end() ? nullptr : &*found;
+    const auto found = std::ranges::find(datasources, name, key);
+    return name.isEmpty() || found == datasources.end() ? nullptr : &*found;
 }
 
-const DataSource *Home::datasourceForDatabase(const QString &databaseKey) const
+const InstalledDatasource *Home::datasourceForDatabase(const QString &databaseKey) const
 {
     const bool isRecordStoreDatabase =
         databaseKey == "processedData"_L1 || databaseKey == "eventStore"_L1;
@@ -313,7 +318,7 @@ QString recordStoreKind(const QString &implementation)
 Home readHome(PackFiles &files, const ProductProfile &profile)
 {
     Home home;
-    home.names = defaultHomeNames(profile);
+    home.names = defaultInstalledSettings(profile);
     readDatasources(files, home);
     readMounts(files, home);
     readRecordStores(files, profile.traits, home);
@@ -334,7 +339,7 @@ Home readHome(PackFiles &files, const ProductProfile &profile)
     home.names.proxyPort = files.value(u"balancer.port"_s).text;
     home.names.hasSvnVaultAlias = files.value(u"vault.sync"_s).exists;
     const QString cipherTextPath = profile.configuration + u"/security/cipher-text.properties"_s;
-    const PackDocument &cipherTextFile =
+    const ConfigDocument &cipherTextFile =
         files.document(cipherTextPath, DocumentKind::CipherText, true);
     home.names.hasCipherToolRun = isEncrypted(cipherTextFile.source);
     return home;

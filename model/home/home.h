@@ -11,7 +11,7 @@ namespace das {
 
 /// A <datasource> element from a *-datasources.xml file of an installation folder. Its name and
 /// JNDI name are not trimmed, because the WSO2 server does not trim them (facts: files, values).
-struct DataSource : DatasourceInfo {
+struct InstalledDatasource : DatasourceInfo {
     /// The datasource's type attribute, such as "RDBMS", "HBASE" or "HDFS".
     QString type;
     FileLocation place;
@@ -34,7 +34,8 @@ struct Mount {
 /// The datasources, registry mounts and cluster settings that were read from the configuration
 /// files of one installation folder.
 struct Home {
-    QList<DataSource> sources; ///< The datasources in the order in which the product reads them.
+    QList<InstalledDatasource>
+        datasources; ///< The datasources in the order in which the product reads them.
     /// The datasource that the node uses for each database, keyed by a database key such as
     /// "users". A value is a datasource name or a JNDI name. Unused optional databases have no
     /// entry.
@@ -53,14 +54,15 @@ struct Home {
     /// True if the node discovers other cluster members in a way that a plan cannot describe, such
     /// as cloud discovery or IP address ranges (facts: clustering, members).
     bool hasCustomMemberDiscovery = false;
-    HomeNames names;
+    InstalledSettings names;
 
     /// Returns the first datasource whose field `key`, such as &DatasourceInfo::jndiName, equals
     /// `name`. Returns nullptr if there is none.
-    const DataSource *findDatasource(QString DatasourceInfo::*key, const QString &name) const;
+    const InstalledDatasource *findDatasource(QString DatasourceInfo::*key,
+                                              const QString &name) const;
     /// Returns the datasource that the node uses for a database of the plan, such as "users", or
     /// nullptr if there is none.
-    const DataSource *datasourceForDatabase(const QString &databaseKey) const;
+    const InstalledDatasource *datasourceForDatabase(const QString &databaseKey) const;
     /// Returns the first mount of a registry path, or an empty Mount if the path is not mounted.
     Mount mountAt(const QString &path) const;
 };

@@ -15,29 +15,32 @@ namespace das {
 
 namespace {
 
-const QString kMovedToPath = u"/das-setup-backup/moved-to"_s;
+const QString kMovedToMarkerPath = u"/das-setup-backup/moved-to"_s;
 
-/// Returns true if `folder` is or was the folder of a node, and so is more than an unpacked pack.
-bool isUsedHome(const ProductProfile &profile, const QString &folder)
+/// Returns true if a server has run in `folder` or was deployed there, so that it is not just an
+/// unpacked product pack.
+bool isUsedInstallationFolder(const ProductProfile &profile, const QString &folder)
 {
-    const QStringList signs =
+    const QStringList markerFiles =
         profile.traits.indexNodeIdPaths +
         QStringList{profile.analyticsFolder() + u"/repository/logs/wso2carbon.log"_s,
                     profile.analyticsFolder() + u"/wso2carbon.pid"_s,
                     u"das-setup-backup/pack-files"_s, u"das-setup-backup/received-files"_s};
-    return std::ranges::any_of(
-        signs, [&folder](const QString &sign) { return QFileInfo::exists(folder + u'/' + sign); });
+    return std::ranges::any_of(markerFiles, [&folder](const QString &markerFile) {
+        return QFileInfo::exists(folder + u'/' + markerFile);
+    });
 }
 
 /// Returns the domain, the cluster port and the address of the server in `folder`. The list is
 /// empty if the folder contains another product.
-QStringList memberIdentityOf(const ProductProfile &profile, const QString &folder)
+QStringList readClusterMemberIdentity(const ProductProfile &profile, const QString &folder)
 {
     const Result<std::unique_ptr<PackSource>> pack = openPack(folder);
     if (!pack)
         return {};
-    const Result<RecognisedPack> recognised = recognisePack(**pack, profile.id);
-    if (!recognised || recognised->profile == nullptr || recognised->profile->id != profile.id)
+    const Result<RecognisedPack> recognisedPack = recognisePack(**pack, profile.id);
+    if (!recognisedPack || recognisedPack->profile == nullptr ||
+        recognisedPack->profile->id != profile.id)
         return {};
     PackFiles files(**pack, profile);
     QStringList identity;
@@ -83,18 +86,21 @@ std::optional<FolderMove> moveSinceSnapshot(const NodePlan &node)
 
 QString successorOfHome(const ProductProfile &profile, const QString &home)
 {
-    if (!QFileInfo::exists(home + kMovedToPath))
+    if (!QFileInfo::exists(home + kMovedToMarkerPath))
         return {};
-    QStringList visited{QFileInfo(home).canonicalFilePath()};
-    while (const Result<QByteArray> text = readRegularFile(visited.last() + kMovedToPath)) {
-        const QFileInfo next(QString::fromUtf8(*text).section(u'\n', 0, 0));
-        // The owner can forge the file, so it never leads to another user.
-        if (!next.isAbsolute() || visited.contains(next.filePath()) ||
-            next.ownerId() != QFileInfo(home).ownerId() || !isUsedHome(profile, next.filePath()))
+    QStringList visitedFolders{QFileInfo(home).canonicalFilePath()};
+    while (const Result<QByteArray> text =
+               readRegularFile(visitedFolders.last() + kMovedToMarkerPath)) {
+        const QFileInfo nextFolder(QString::fromUtf8(*text).section(u'\n', 0, 0));
+        // Follow the moved-to file only to a folder of the same owner, because the owner can forge
+        // that file.
+        if (!nextFolder.isAbsolute() || visitedFolders.contains(nextFolder.filePath()) ||
+            nextFolder.ownerId() != QFileInfo(home).ownerId() ||
+            !isUsedInstallationFolder(profile, nextFolder.filePath()))
             break;
-        visited.append(next.filePath());
+        visitedFolders.append(nextFolder.filePath());
     }
-    return visited.size() > 1 ? visited.last() : QString();
+    return visitedFolders.size() > 1 ? visitedFolders.last() : QString();
 }
 
 PreviousHomeFinder::PreviousHomeFinder(const ProductProfile &profile, const ClusterPlan &plan)
@@ -110,21 +116,23 @@ QString PreviousHomeFinder::previousHomeOf(const NodePlan &node)
     const SnapshotOrigin origin = snapshotOriginOf(node.snapshot);
     if (!origin.host.isEmpty() && origin.host != QSysInfo::machineHostName())
         return {};
-    if (isUsedHome(m_profile, node.home) || QFileInfo::exists(node.home + kMovedToPath))
+    if (isUsedInstallationFolder(m_profile, node.home) ||
+        QFileInfo::exists(node.home + kMovedToMarkerPath))
         return successorOfHome(m_profile, node.home);
-    for (const QString &candidate : candidatesFor(node, origin.home)) {
-        if (!isFolderOf(node, candidate))
+    for (const QString &candidate : candidateFoldersFor(node, origin.home)) {
+        if (!isInstallationOfNode(node, candidate))
             continue;
-        const QString successor = successorOfHome(m_profile, candidate);
-        return successor.isEmpty() ? QFileInfo(candidate).canonicalFilePath() : successor;
+        const QString folderMovedTo = successorOfHome(m_profile, candidate);
+        return folderMovedTo.isEmpty() ? QFileInfo(candidate).canonicalFilePath() : folderMovedTo;
     }
     return {};
 }
 
-QStringList PreviousHomeFinder::candidatesFor(const NodePlan &node, const QString &snapshotHome)
+QStringList PreviousHomeFinder::candidateFoldersFor(const NodePlan &node,
+                                                    const QString &snapshotHome)
 {
     const auto isUnused = [this](const QString &folder) {
-        return folder.isEmpty() || !isUsedHome(m_profile, folder);
+        return folder.isEmpty() || !isUsedInstallationFolder(m_profile, folder);
     };
     const QDir parent = QFileInfo(QDir::cleanPath(node.home)).dir();
     if (!m_usedFoldersByParent.contains(parent.path())) {
@@ -133,23 +141,23 @@ QStringList PreviousHomeFinder::candidatesFor(const NodePlan &node, const QStrin
             folders.append(parent.filePath(name));
         folders.removeIf(isUnused);
     }
-    QString linked = QFileInfo(m_plan.spark.symbolicLink).symLinkTarget();
-    if (const QString suffix = u'/' + m_profile.analyticsFolder(); linked.endsWith(suffix))
-        linked.chop(suffix.size());
-    QStringList named;
+    QString sparkLinkTarget = QFileInfo(m_plan.spark.symbolicLink).symLinkTarget();
+    if (const QString suffix = u'/' + m_profile.analyticsFolder(); sparkLinkTarget.endsWith(suffix))
+        sparkLinkTarget.chop(suffix.size());
+    QStringList explicitCandidates;
     if (!snapshotHome.isEmpty() && QFileInfo(snapshotHome) != QFileInfo(node.home))
-        named.append(snapshotHome);
-    if (!isUnused(linked))
-        named.append(linked);
-    return named + m_usedFoldersByParent[parent.path()];
+        explicitCandidates.append(snapshotHome);
+    if (!isUnused(sparkLinkTarget))
+        explicitCandidates.append(sparkLinkTarget);
+    return explicitCandidates + m_usedFoldersByParent[parent.path()];
 }
 
-bool PreviousHomeFinder::isFolderOf(const NodePlan &node, const QString &folder)
+bool PreviousHomeFinder::isInstallationOfNode(const NodePlan &node, const QString &folder)
 {
     if (!m_identityByFolder.contains(folder))
-        m_identityByFolder.insert(folder, memberIdentityOf(m_profile, folder));
+        m_identityByFolder.insert(folder, readClusterMemberIdentity(m_profile, folder));
     const QStringList &identity = m_identityByFolder[folder];
-    // The address can be a variable that the server gets at its start.
+    // The configured address may be a ${variable} that is filled in when the server starts.
     return !identity.isEmpty() && identity[0] == m_plan.cluster.domain &&
            identity[1] == QString::number(node.port) &&
            (identity[2] == node.ip || identity[2].startsWith(u'$'));

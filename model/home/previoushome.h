@@ -1,10 +1,9 @@
 #pragma once
 
-/// \file
-/// Recognizes an update of the product pack. A node whose installation folder changes on the same
-/// host moves there with its settings, node ID, index and applications (facts: files, updated
-/// pack). resources/node/move.sh performs the move, and finds the previous folder by the same
-/// rules on a host.
+/// \file Detects that a node moves to a new installation folder on the same host, as it does when
+/// the product pack is updated. The node keeps its settings, node ID, index and deployed artifacts
+/// (facts: files, updated pack). resources/node/move.sh performs the move, and finds the previous
+/// folder by the same rules.
 
 #include "plan/clusterplan.h"
 #include "profile/productprofile.h"
@@ -15,58 +14,62 @@
 
 namespace das {
 
-/// The move of a node from one installation folder of its host to another one.
+/// Describes the move of a node from one installation folder to another on the same host.
 struct FolderMove {
     QString from;
     QString to;
 
-    /// Returns what the move does, as a phrase that follows the name of the node.
+    /// Returns a translated phrase such as "moves from A to B", to be shown after the node's name.
     QString description() const;
 };
 
-/// Returns the sentence that points to the file in which node.sh has listed the differences between
-/// a node and its new pack.
+/// Returns a message that refers the user to `file`, in which node.sh has listed the differences
+/// between a node's files and the updated product pack.
 QString updateNotesMessage(const QString &file);
 
-/// The first lines of a snapshot file, which tell where it was taken.
+/// The host and the installation folder from which a snapshot was taken.
 struct SnapshotOrigin {
     QString host;
     QString home;
 };
 
-/// Returns the origin of the snapshot file `path`. Both members are empty if it cannot be read.
+/// Reads the host and the installation folder from the header of the snapshot file `path`. Both are
+/// empty if the file cannot be read.
 SnapshotOrigin snapshotOriginOf(const QString &path);
 
-/// Returns the move of a node whose snapshot is from another folder than its `home`. A node that is
-/// set up like another one is a replacement, and does not move.
+/// Returns the pending move of a node whose snapshot was taken in a different folder than
+/// NodePlan::home, or nullopt. A node that copies the settings of another node is newly installed,
+/// so it never moves.
 std::optional<FolderMove> moveSinceSnapshot(const NodePlan &node);
 
-/// Returns the folder to which the node of the installation folder `home` has moved, or an empty
-/// string if it has not left.
+/// Returns the installation folder to which the node in `home` has moved, or an empty string if it
+/// has not moved.
 QString successorOfHome(const ProductProfile &profile, const QString &home);
 
-/// Finds the folders on this computer that nodes are still in, although the plan gives them another
-/// `home`. It reads each folder only once, and refers to the profile and the plan.
+/// Finds the installation folder on this computer that a node still uses after the plan has given
+/// it a new one. Each folder is read only once. The profile and the plan must outlive this object.
 class PreviousHomeFinder {
 public:
     PreviousHomeFinder(const ProductProfile &profile, const ClusterPlan &plan);
 
-    /// Returns the folder that `node` is in, or an empty string if that is its `home` or no folder.
+    /// Returns the installation folder that `node` must move from, or an empty string if there is
+    /// none.
     ///
-    /// If `home` was never used, the candidates are the folder of the node's snapshot, the target
-    /// of Spark's symbolic link, and the folders beside `home`. A candidate counts if its server
-    /// has run with the node's domain, address and port. A node with a `localFolder` never moves,
-    /// because that folder is only a copy.
+    /// If NodePlan::home was never used, the candidates are the folder of the node's snapshot, the
+    /// target of Spark's symbolic link, and the sibling folders of `home`. A candidate matches if
+    /// it is configured with the node's cluster domain, address and port. A node with a
+    /// `localFolder` never moves, because that folder is only a copy.
     QString previousHomeOf(const NodePlan &node);
 
 private:
-    QStringList candidatesFor(const NodePlan &node, const QString &snapshotHome);
-    bool isFolderOf(const NodePlan &node, const QString &folder);
+    QStringList candidateFoldersFor(const NodePlan &node, const QString &snapshotHome);
+    bool isInstallationOfNode(const NodePlan &node, const QString &folder);
 
     const ProductProfile &m_profile;
     const ClusterPlan &m_plan;
     QHash<QString, QStringList> m_usedFoldersByParent;
-    QHash<QString, QStringList> m_identityByFolder; ///< The domain, the port and the address.
+    /// Caches the cluster domain, cluster port and address of the server in each folder.
+    QHash<QString, QStringList> m_identityByFolder;
 };
 
 } // namespace das
