@@ -20,9 +20,9 @@ const QString kAdminPasswordRuleId = u"admin.password"_s;
 AdministratorInfo readAdministrator(PackFiles &files, const ProductProfile &profile,
                                     const ClusterPlan &plan)
 {
-    // An imported plan has no product pack until the user adds one for a new node. With a pack,
-    // only user-mgt.xml counts, so that an edit of another file does not take the password away
-    // again.
+    // Decide whether the node belongs to an existing cluster. In an imported plan, which has no
+    // product pack, any edited file shows that. Otherwise only user-mgt.xml counts, so that editing
+    // another file does not stop the administrator's password from being written.
     const QStringList editedFiles = files.editedFiles();
     const bool isConfigured =
         plan.source.isEmpty() ? !editedFiles.isEmpty()
@@ -45,9 +45,10 @@ std::optional<QString> customAdminPassword(PackFiles &files)
 
 Result<> checkAdminPasswordRule(const QString &password)
 {
-    // PasswordJavaRegEx of every product pack (facts: registry, administrator).
-    static const QRegularExpression rule(uR"(\A\S{5,30}\z)"_s);
-    if (rule.match(password).hasMatch())
+    // This pattern is the PasswordJavaRegEx setting of every product pack
+    // (facts: registry, administrator).
+    static const QRegularExpression passwordPattern(uR"(\A\S{5,30}\z)"_s);
+    if (passwordPattern.match(password).hasMatch())
         return {};
     return fail(Text::tr("%1 must have 5 to 30 characters and no spaces; the server refuses to "
                          "sign in with any other password")
@@ -62,7 +63,8 @@ bool setsAdminPassword(const FileChange &file)
 
 bool replacesAdminPassword(const FileChange &file)
 {
-    // The first deployment also changes the datasource of the user store in this file.
+    // A first deployment also changes the user store's datasource in user-mgt.xml. So if only
+    // passwords differ, an earlier password is being replaced.
     return setsAdminPassword(file) && withPasswordsMasked(QString::fromUtf8(file.before)) ==
                                           withPasswordsMasked(QString::fromUtf8(file.after));
 }

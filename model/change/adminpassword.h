@@ -10,7 +10,7 @@
 
 namespace das {
 
-/// Returns where `files` keep the administrator's password.
+/// Reads from a node's configuration `files` where the administrator's password is stored.
 AdministratorInfo readAdministrator(PackFiles &files, const ProductProfile &profile,
                                     const ClusterPlan &plan);
 
@@ -18,16 +18,19 @@ AdministratorInfo readAdministrator(PackFiles &files, const ProductProfile &prof
 /// std::nullopt if they still have the default of the product pack.
 std::optional<QString> customAdminPassword(PackFiles &files);
 
-/// Fails if the default user store would refuse every sign-in with `password`.
+/// Fails if `password` breaks the rule of the product's default user store, which requires 5 to 30
+/// characters without spaces.
 Result<> checkAdminPasswordRule(const QString &password);
 
 /// Returns true if the edits of `file` write the administrator's password into user-mgt.xml.
 bool setsAdminPassword(const FileChange &file);
 
-/// Returns true if `file` gives a user-mgt.xml that is already configured another password.
+/// Returns true if `file` replaces the administrator's password in a user-mgt.xml that needs no
+/// other change, as on a node that was deployed before.
 bool replacesAdminPassword(const FileChange &file);
 
-/// Returns the sentences that tell the user how to change the password of a cluster that has run.
+/// Returns instructions for changing the administrator's password in a cluster that has already
+/// been started.
 QString adminPasswordChangeAdvice();
 
 } // namespace das

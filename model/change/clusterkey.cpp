@@ -19,14 +19,15 @@ FileChange binaryFileChange(const QString &path, const std::optional<PackFile> &
     return {path, before.value_or(PackFile()).bytes, after, mode, !before, true, {change}};
 }
 
-/// Returns the password with which the truststore was written, or an empty string if it is not
-/// known. A snapshot has no checksum to test it with, but shows the default password in carbon.xml.
+/// Returns the password of the truststore, or an empty string if it is unknown. A truststore in a
+/// snapshot has no checksum to verify, so it is accepted only if carbon.xml has the default
+/// password.
 QString knownTruststorePassword(const QByteArray &truststore, PackFiles &files)
 {
-    const QString configured = files.value(u"truststore.password"_s).text.trimmed();
-    if (isPublicPartOnly(truststore))
-        return configured == kDefaultKeystorePassword ? configured : QString();
-    for (const QString &password : {configured, QString(kDefaultKeystorePassword)}) {
+    const QString configuredPassword = files.value(u"truststore.password"_s).text.trimmed();
+    if (isStrippedOfPrivateKeys(truststore))
+        return configuredPassword == kDefaultKeystorePassword ? configuredPassword : QString();
+    for (const QString &password : {configuredPassword, QString(kDefaultKeystorePassword)}) {
         if (hasJksPassword(truststore, password))
             return password;
     }
@@ -42,12 +43,14 @@ Result<> addTruststore(const ProductProfile &profile, const PackSource &pack, Pa
     const QString path = pathOfKeystoreLocation(profile, location);
     const QString keystorePath = pathOfKeystoreLocation(profile, kKeystoreLocation);
     if (path == keystorePath)
-        return {}; // The keystore trusts its own certificate.
+        // The keystore doubles as the truststore, so it already contains the certificate.
+        return {};
     const QString manualImportNote =
         Text::tr("The truststore %1 is not changed, because it has its own password, format or "
                  "folder; import the cluster's certificate there with keytool -importcert")
             .arg(location);
-    // A snapshot contains only the truststores that are beside the keystore.
+    // Ask the user to import the certificate if the truststore is not next to the keystore, because
+    // a snapshot contains no other truststores.
     if (!path.endsWith(".jks"_L1) ||
         path.section(u'/', 0, -2) != keystorePath.section(u'/', 0, -2)) {
         changes.notes.append(manualImportNote);
@@ -70,15 +73,15 @@ Result<> addTruststore(const ProductProfile &profile, const PackSource &pack, Pa
                               std::ranges::none_of(entries, &KeystoreEntry::isPrivateKey);
     if (isRewritable)
         changes.files.append(binaryFileChange(
-            path, *file, truststoreWith(entries, certificate, password), truststore.mode,
+            path, *file, truststoreWithCertificate(entries, certificate, password), truststore.mode,
             Text::tr("Trusts the cluster's certificate instead of WSO2's default one")));
     else if (!isTrustedBy(certificate, entries))
         changes.notes.append(manualImportNote);
     return {};
 }
 
-Result<> checkVaultKeepsItsKey(const ProductProfile &profile, const PackSource &pack,
-                               PackFiles &files, const ServerCertificate &certificate)
+Result<> checkVaultKeyIsUnchanged(const ProductProfile &profile, const PackSource &pack,
+                                  PackFiles &files, const ServerCertificate &certificate)
 {
     if (!isVaultEncrypted(profile, files))
         return {};
@@ -120,14 +123,15 @@ QStringList deployedKeystorePaths(const ProductProfile &profile)
     return {keystore, keystore.section(u'/', 0, -2) + u"/client-truststore.jks"_s};
 }
 
-bool isKeyEditApplicable(const EditOp &op, const QString &path, DocumentKind kind, PackFiles &files)
+bool isKeystoreEditApplicable(const EditOp &op, const QString &path, DocumentKind kind,
+                              PackFiles &files)
 {
-    const PackDocument &document = files.document(path, kind);
+    const ConfigDocument &document = files.document(path, kind);
     if (files.error() && document.source.text().isEmpty())
-        return true; // The editor then reports what is wrong with the file.
+        return true; // Keep the edit for an unreadable file, so that applying it reports the error.
     if (kind != DocumentKind::Xml)
         return !currentValue(kind, document.source, op).value_or(QString()).isEmpty();
-    const PackElement root{&document};
+    const ConfigElement root{&document};
     const QString aliasPath = op.location.section("/@"_L1, 0, 0) + u"/@svns:secretAlias"_s;
     return root.value(op.location).exists && !(op.secret && root.value(aliasPath).exists);
 }
@@ -151,9 +155,10 @@ Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
     changes.certificatePem = key.survey.certificate->toPem();
     PackFiles files(pack, profile);
     if (!isInstalled) {
-        if (Result<> checked = checkVaultKeepsItsKey(profile, pack, files, *key.survey.certificate);
-            !checked)
-            return checked;
+        if (Result<> vaultKeyCheck =
+                checkVaultKeyIsUnchanged(profile, pack, files, *key.survey.certificate);
+            !vaultKeyCheck)
+            return vaultKeyCheck;
         if (!files.value(u"keystore.password"_s).alias.isEmpty())
             changes.notes.append(Text::tr("The keystore password is in Secure Vault, and is not "
                                           "changed; make sure that it is the new keystore's"));

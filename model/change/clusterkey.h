@@ -10,14 +10,15 @@
 
 namespace das {
 
-/// The start of a text that stands in for a password that is not known yet. Such a text cannot open
-/// a keystore, so it is not tested.
+/// The prefix of the placeholders for passwords that are not known yet. A keystore is not tested
+/// with such a placeholder.
 inline constexpr QLatin1StringView kPasswordPlaceholderStart{"@das-setup:"};
 
-/// The keystore that a plan names.
+/// The contents of the plan's keystore file, and the result of inspecting it.
 struct ClusterKey {
     QByteArray bytes;
-    /// Has no certificate if the format is PKCS #12 and the password is not known.
+    /// The inspection result. It has no certificate for a PKCS #12 keystore whose password is
+    /// unknown.
     KeystoreSurvey survey;
 };
 
@@ -29,10 +30,10 @@ Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const Secrets &secret
 /// pack, relative to the installation folder.
 QStringList deployedKeystorePaths(const ProductProfile &profile);
 
-/// Returns true if the file at `path` has the setting that `op` changes, and Secure Vault does not
-/// override it.
-bool isKeyEditApplicable(const EditOp &op, const QString &path, DocumentKind kind,
-                         PackFiles &files);
+/// Returns true if the keystore edit `op` should be applied: the file at `path` contains the
+/// setting, and Secure Vault does not override its value.
+bool isKeystoreEditApplicable(const EditOp &op, const QString &path, DocumentKind kind,
+                              PackFiles &files);
 
 /// Adds the keystore and the truststore to `changes`, unless the node has them already.
 ///

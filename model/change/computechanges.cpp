@@ -30,7 +30,8 @@ struct FileEdits {
 
 namespace {
 
-QList<FileEdits> collectEditsPerFile(const ProductProfile &profile, const Facts &templateVariables)
+QList<FileEdits> collectEditsPerFile(const ProductProfile &profile,
+                                     const TemplateVariables &templateVariables)
 {
     QList<FileEdits> files;
     for (const FileEditRules &file : profile.files) {
@@ -95,7 +96,8 @@ bool isRedundantDownloadedDriver(const QString &jarPath, const ProductProfile &p
 
 /// Returns the jars to copy from this computer to the node, skipping those that the node has
 /// already. Fails if a file cannot be read.
-Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile, const Facts &templateVariables,
+Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile,
+                                     const TemplateVariables &templateVariables,
                                      const PackSource &pack)
 {
     QList<FileChange> files;
@@ -148,9 +150,10 @@ Result<> checkPasswordCharacters(const QString &password, const QString &key)
     return {};
 }
 
-/// Fails if the administrator's password is to be written and cannot work. The user store of an
-/// existing cluster may have another rule for passwords than that of the product pack.
-Result<> checkAdminPassword(const Facts &templateVariables, const HomeNames &installedSettings)
+/// Fails if the administrator's password is to be written but is not valid. The default password
+/// rule is not enforced for an existing cluster, whose user store may have a different rule.
+Result<> checkAdminPassword(const TemplateVariables &templateVariables,
+                            const InstalledSettings &installedSettings)
 {
     if (!templateVariables.satisfies(u"admin.setsPassword"_s))
         return {};
@@ -165,7 +168,8 @@ Result<> checkAdminPassword(const Facts &templateVariables, const HomeNames &ins
 
 /// Fails if the plan changes a database's user or server, but no password was entered for it.
 /// Any change of a JDBC URL that contains a password also requires a new password.
-Result<> checkDatabasePasswords(const Facts &templateVariables, const HomeNames &installedSettings)
+Result<> checkDatabasePasswords(const TemplateVariables &templateVariables,
+                                const InstalledSettings &installedSettings)
 {
     for (const auto &[databaseKey, datasource] :
          installedSettings.datasourcesByDatabaseKey.asKeyValueRange()) {
@@ -188,8 +192,8 @@ Result<> checkDatabasePasswords(const Facts &templateVariables, const HomeNames 
 
 /// Fails if two databases share one datasource on the node, but have different URLs, users or
 /// passwords in the plan. A datasource has only one URL, one user and one password.
-Result<> checkSharedDatasourcesAgree(const Facts &templateVariables,
-                                     const HomeNames &installedSettings)
+Result<> checkSharedDatasourcesAgree(const TemplateVariables &templateVariables,
+                                     const InstalledSettings &installedSettings)
 {
     QMap<QString, QString> lastDatabaseKeyByDatasource;
     for (const auto &[databaseKey, datasource] :
@@ -219,8 +223,9 @@ Result<> checkSharedDatasourcesAgree(const Facts &templateVariables,
 
 /// Returns the name of a password that the changes need but the user did not provide, or an empty
 /// string if nothing is missing.
-QString findMissingPasswordName(const Facts &templateVariables, const HomeNames &installedSettings,
-                                const Secrets &secrets, const NodeChanges &changes)
+QString findMissingPasswordName(const TemplateVariables &templateVariables,
+                                const InstalledSettings &installedSettings, const Secrets &secrets,
+                                const NodeChanges &changes)
 {
     for (const QString &databaseKey : installedSettings.datasourcesByDatabaseKey.keys()) {
         if (!secrets.contains(kDatabasePasswordName) &&
@@ -271,19 +276,19 @@ void NodeChangeCalculator::setPack(const PackSource &pack)
 {
     if (m_packReader.setPack(pack))
         return;
-    m_nodeFactsBuilder.reset();
+    m_templateVariableBuilder.reset();
     m_installedSettings.reset();
     m_fileCacheByPath.clear();
     m_jarsToCopy.reset();
-    m_keyChanges.reset();
-    m_appliesByKeyEditId.clear();
+    m_keystoreChanges.reset();
+    m_isKeystoreEditApplicableById.clear();
 }
 
 Result<NodeChanges> NodeChangeCalculator::changesFor(const NodePlan &node)
 {
     for (const auto &[name, password] : m_secrets.asKeyValueRange()) {
         if (name == kAdminPasswordName)
-            continue; // checkAdminPassword() checks it, because it is not always written.
+            continue; // checkAdminPassword() validates this password, but only if it is written.
         if (const Result<> validationResult = checkPasswordCharacters(password, name);
             !validationResult)
             return failAtPlanSetting(planKeyForPassword(name), validationResult.error());
@@ -315,9 +320,9 @@ Result<NodeChanges> NodeChangeCalculator::applyEdits(const NodePlan &node)
         m_installedSettings = home.names;
         if (m_secrets.contains(kAdminPasswordName))
             m_installedSettings->administrator = readAdministrator(files, m_profile, m_plan);
-        m_nodeFactsBuilder.emplace(m_profile, m_plan, m_secrets, *m_installedSettings);
+        m_templateVariableBuilder.emplace(m_profile, m_plan, m_secrets, *m_installedSettings);
     }
-    Facts templateVariables = m_nodeFactsBuilder->forNode(node);
+    TemplateVariables templateVariables = m_templateVariableBuilder->forNode(node);
     if (const Result<> validationResult =
             checkDatabasePasswords(templateVariables, *m_installedSettings)
                 .and_then([&] {
@@ -325,7 +330,7 @@ Result<NodeChanges> NodeChangeCalculator::applyEdits(const NodePlan &node)
                 })
                 .and_then(
                     [&] { return checkAdminPassword(templateVariables, *m_installedSettings); })
-                .and_then([&] { return prepareKeyEdits(templateVariables); });
+                .and_then([&] { return prepareKeystoreEdits(templateVariables); });
         !validationResult)
         return tl::unexpected(validationResult.error());
     const QStringList roleProperties = startFlags(m_profile, node.roles);
@@ -348,8 +353,8 @@ Result<NodeChanges> NodeChangeCalculator::applyEdits(const NodePlan &node)
         m_jarsToCopy = std::move(*jarChanges);
     }
     changes.files.append(*m_jarsToCopy);
-    if (const Result<> added = addKeyFiles(changes); !added)
-        return tl::unexpected(added.error());
+    if (const Result<> addResult = addKeystoreChanges(changes); !addResult)
+        return tl::unexpected(addResult.error());
     if (m_plan.cluster.secureVault && m_installedSettings->hasCipherToolRun) {
         addPlainTextSecretsNote(m_profile, m_packReader, changes);
     } else if (m_plan.cluster.secureVault) {
@@ -366,8 +371,9 @@ Result<NodeChanges> NodeChangeCalculator::applyEdits(const NodePlan &node)
     return changes;
 }
 
-/// Reads the plan's keystore, if it has one, and turns on the edits that refer to it.
-Result<> NodeChangeCalculator::prepareKeyEdits(Facts &templateVariables)
+/// Reads the plan's keystore, if it has one, and sets the template variables that enable the edits
+/// of the keystore settings.
+Result<> NodeChangeCalculator::prepareKeystoreEdits(TemplateVariables &templateVariables)
 {
     if (!hasKeystoreFile(m_plan))
         return {};
@@ -383,44 +389,45 @@ Result<> NodeChangeCalculator::prepareKeyEdits(Facts &templateVariables)
     return {};
 }
 
-/// Returns the edits for a node, without those for keystore settings that its files lack.
-QList<FileEdits> NodeChangeCalculator::applicableEdits(const Facts &templateVariables)
+/// Returns the edits for each configuration file of a node. Edits of keystore settings that the
+/// node's files do not contain are left out.
+QList<FileEdits> NodeChangeCalculator::applicableEdits(const TemplateVariables &templateVariables)
 {
     PackFiles installedFiles(m_packReader, m_profile);
-    QList<FileEdits> applicable;
+    QList<FileEdits> applicableFileEdits;
     for (FileEdits &file : collectEditsPerFile(m_profile, templateVariables)) {
         const qsizetype removedCount = file.ops.removeIf([&](const EditOp &op) {
             if (!op.id.startsWith("keys."_L1))
                 return false;
-            if (!m_appliesByKeyEditId.contains(op.id))
-                m_appliesByKeyEditId.insert(
-                    op.id, isKeyEditApplicable(op, file.path, file.kind, installedFiles));
-            return !m_appliesByKeyEditId.value(op.id);
+            if (!m_isKeystoreEditApplicableById.contains(op.id))
+                m_isKeystoreEditApplicableById.insert(
+                    op.id, isKeystoreEditApplicable(op, file.path, file.kind, installedFiles));
+            return !m_isKeystoreEditApplicableById.value(op.id);
         });
         if (removedCount == 0 || !file.ops.isEmpty())
-            applicable.append(std::move(file));
+            applicableFileEdits.append(std::move(file));
     }
-    return applicable;
+    return applicableFileEdits;
 }
 
-Result<> NodeChangeCalculator::addKeyFiles(NodeChanges &changes)
+Result<> NodeChangeCalculator::addKeystoreChanges(NodeChanges &changes)
 {
     if (m_plan.security.keystore == kNewKeystore)
         changes.refusalReason = Text::tr("The cluster's key pair is not created yet");
     if (!m_clusterKey)
         return {};
-    if (!m_keyChanges) {
-        NodeChanges keyChanges;
-        if (Result<> added =
-                addKeystoreFiles(m_profile, m_packReader, *m_clusterKey, m_secrets, keyChanges);
-            !added)
-            return added;
-        m_keyChanges = std::move(keyChanges);
+    if (!m_keystoreChanges) {
+        NodeChanges keystoreChanges;
+        if (Result<> addResult = addKeystoreFiles(m_profile, m_packReader, *m_clusterKey, m_secrets,
+                                                  keystoreChanges);
+            !addResult)
+            return addResult;
+        m_keystoreChanges = std::move(keystoreChanges);
     }
-    changes.files += m_keyChanges->files;
-    changes.notes += m_keyChanges->notes;
-    changes.refusalReason = m_keyChanges->refusalReason;
-    changes.certificatePem = m_keyChanges->certificatePem;
+    changes.files += m_keystoreChanges->files;
+    changes.notes += m_keystoreChanges->notes;
+    changes.refusalReason = m_keystoreChanges->refusalReason;
+    changes.certificatePem = m_keystoreChanges->certificatePem;
     return {};
 }
 

@@ -54,9 +54,9 @@ private:
     };
 
     Result<NodeChanges> applyEdits(const NodePlan &node);
-    Result<> prepareKeyEdits(Facts &templateVariables);
-    QList<FileEdits> applicableEdits(const Facts &templateVariables);
-    Result<> addKeyFiles(NodeChanges &changes);
+    Result<> prepareKeystoreEdits(TemplateVariables &templateVariables);
+    QList<FileEdits> applicableEdits(const TemplateVariables &templateVariables);
+    Result<> addKeystoreChanges(NodeChanges &changes);
     Result<> applyEditsToFile(const FileEdits &file, const QStringList &roleProperties,
                               NodeChanges &nodeChanges);
     Result<CachedFile *> loadFile(const FileEdits &file);
@@ -66,16 +66,17 @@ private:
     const Secrets &m_secrets;
     CachingPack m_packReader;
     /// The settings found in the existing configuration files, such as the datasource names.
-    std::optional<HomeNames> m_installedSettings;
-    std::optional<NodeFactsBuilder> m_nodeFactsBuilder;
+    std::optional<InstalledSettings> m_installedSettings;
+    std::optional<TemplateVariableBuilder> m_templateVariableBuilder;
     QMap<QString, CachedFile> m_fileCacheByPath;
     /// The jars to copy. They are read only once, because every node gets the same jars.
     std::optional<QList<FileChange>> m_jarsToCopy;
-    std::optional<ClusterKey> m_clusterKey; ///< The plan's keystore, once it has been read.
-    /// The keystore and truststore of the current pack with their notes, which all nodes share.
-    std::optional<NodeChanges> m_keyChanges;
-    /// Whether each edit for the keystore applies to the current pack, by the ID of its rule.
-    QMap<QString, bool> m_appliesByKeyEditId;
+    std::optional<ClusterKey> m_clusterKey; ///< Caches the plan's keystore after its first use.
+    /// Caches the changes to the keystore and the truststore, which are the same for all nodes that
+    /// start from the current pack.
+    std::optional<NodeChanges> m_keystoreChanges;
+    /// Caches isKeyEditApplicable() for the current pack, keyed by the ID of the edit rule.
+    QMap<QString, bool> m_isKeystoreEditApplicableById;
 };
 
 /// Returns the changes for a single node. Fails in the same cases as

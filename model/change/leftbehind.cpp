@@ -13,8 +13,8 @@ namespace das {
 namespace {
 
 /// Returns the datasources whose database server or password is changed by the plan.
-QList<DatasourceInfo> datasourcesChangedByPlan(const Facts &templateVariables,
-                                               const HomeNames &installedSettings,
+QList<DatasourceInfo> datasourcesChangedByPlan(const TemplateVariables &templateVariables,
+                                               const InstalledSettings &installedSettings,
                                                bool isPasswordChanged)
 {
     QList<DatasourceInfo> affectedDatasources;
@@ -32,8 +32,8 @@ QList<DatasourceInfo> datasourcesChangedByPlan(const Facts &templateVariables,
 /// Returns the datasources that the user may have to update by hand after the deployment:
 /// - datasources that are defined in a file which DAS Setup does not edit
 /// - custom datasources that use the same database server and user as a changed datasource
-QList<DatasourceInfo> datasourcesToUpdateManually(const Facts &templateVariables,
-                                                  const HomeNames &installedSettings,
+QList<DatasourceInfo> datasourcesToUpdateManually(const TemplateVariables &templateVariables,
+                                                  const InstalledSettings &installedSettings,
                                                   bool isPasswordChanged)
 {
     QMap<QString, DatasourceInfo> staleDatasourcesByName;
@@ -93,10 +93,11 @@ QStringList userStoresSharingHost(const QList<DatasourceInfo> &datasources,
     return filesWithDatabaseHost;
 }
 
-/// Returns notes about settings of a load balancer or of purging that the plan does not change,
-/// although the user may expect it to.
-QStringList keptFeatureNotes(const ProductProfile &profile, const Facts &templateVariables,
-                             const HomeNames &installedSettings)
+/// Returns notes that tell the user which existing load balancer or purging settings stay in effect
+/// although the plan does not contain them.
+QStringList unchangedFeatureNotes(const ProductProfile &profile,
+                                  const TemplateVariables &templateVariables,
+                                  const InstalledSettings &installedSettings)
 {
     QStringList notes;
     if (!installedSettings.proxyPort.isEmpty() &&
@@ -130,14 +131,15 @@ bool isSameServer(const QString &firstUrl, const QString &secondUrl)
 }
 
 QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &pack,
-                              const Facts &templateVariables, const HomeNames &installedSettings,
+                              const TemplateVariables &templateVariables,
+                              const InstalledSettings &installedSettings,
                               const NodeChanges &changes)
 {
     const bool isPasswordChanged = std::ranges::any_of(changes.files, [](const FileChange &file) {
         return file.path.endsWith("-datasources.xml"_L1) &&
                std::ranges::any_of(file.changes, &Change::secret);
     });
-    QStringList notes = keptFeatureNotes(profile, templateVariables, installedSettings);
+    QStringList notes = unchangedFeatureNotes(profile, templateVariables, installedSettings);
     for (const DatasourceInfo &datasource :
          datasourcesToUpdateManually(templateVariables, installedSettings, isPasswordChanged))
         notes.append(

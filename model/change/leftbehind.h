@@ -14,7 +14,8 @@ bool isSameServer(const QString &firstUrl, const QString &secondUrl);
 /// after `changes` are applied, such as custom datasources, user stores and bind addresses. It also
 /// mentions purging and load balancer settings that stay in effect.
 QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &pack,
-                              const Facts &templateVariables, const HomeNames &installedSettings,
+                              const TemplateVariables &templateVariables,
+                              const InstalledSettings &installedSettings,
                               const NodeChanges &changes);
 
 } // namespace das

@@ -70,20 +70,20 @@ struct CommonLines {
 };
 
 /// The lines that the old and the new text have in common, with their positions in each text.
-struct CommonLinesPerVersion {
+struct CommonLinesOfBothVersions {
     CommonLines before;
     CommonLines after;
 };
 
-CommonLinesPerVersion findCommonLines(std::span<const QStringView> oldLines,
-                                      std::span<const QStringView> newLines)
+CommonLinesOfBothVersions findCommonLines(std::span<const QStringView> oldLines,
+                                          std::span<const QStringView> newLines)
 {
     const auto hashLine = [](QStringView line) { return qHash(line); };
     std::unordered_map<QStringView, int, decltype(hashLine)> idByLine(oldLines.size(), hashLine);
     for (const QStringView line : oldLines)
         idByLine.try_emplace(line, int(idByLine.size()));
     std::vector<bool> isInBothVersions(idByLine.size());
-    CommonLinesPerVersion commonLines;
+    CommonLinesOfBothVersions commonLines;
     for (size_t j = 0; j < newLines.size(); ++j) {
         if (const auto lineIdEntry = idByLine.find(newLines[j]); lineIdEntry != idByLine.end()) {
             commonLines.after.appendLine(lineIdEntry->second, j);

@@ -62,8 +62,9 @@ private:
     const PackSource &m_originalPack;
 };
 
-/// Returns the paths of the applications that a new node copies from the node of `files`.
-QStringList copiedApplications(const ProductProfile &profile, const Snapshot &files)
+/// Returns the paths of the deployed artifacts in `files` that are copied to a new node. Web
+/// applications are not copied.
+QStringList applicationsToCopy(const ProductProfile &profile, const Snapshot &files)
 {
     QStringList paths = files.applications.value_or(Applications()).keys();
     paths.removeIf([&profile](const QString &path) {
@@ -91,7 +92,7 @@ Result<Snapshot> readInstallationFolder(const ProductProfile &profile, const QSt
     }
     Snapshot snapshot;
     snapshot.applications = readApplications(**pack, profile);
-    paths += copiedApplications(profile, snapshot);
+    paths += applicationsToCopy(profile, snapshot);
     snapshot.host = u"localhost"_s;
     snapshot.home = root.path();
     snapshot.hasSecrets = true;
@@ -168,9 +169,10 @@ Result<Snapshot> readTemplateNodeFiles(const ProductProfile &profile, const Clus
     Result<Snapshot> files = templateNode.snapshot.isEmpty()
                                  ? readInstallationFolder(profile, folder)
                                  : openSnapshot(templateNode.snapshot);
-    // A synchronizer brings the applications itself, and files in its way would be conflicts.
+    // Do not copy deployed artifacts if Subversion synchronizes them, because the copies would
+    // cause conflicts.
     const QStringList applications = files && plan.deploymentSync.kind != SyncKind::Svn
-                                         ? copiedApplications(profile, *files)
+                                         ? applicationsToCopy(profile, *files)
                                          : QStringList();
     for (const QString &path : files ? files->files.keys() : QStringList()) {
         // Copy the start script only if both nodes have the same roles, because the script may
@@ -198,7 +200,8 @@ QStringList keystoresToCopyByHand(const ProductProfile &profile, const Snapshot 
     return paths;
 }
 
-/// Returns the notes about applications of the template node that the new node does not get.
+/// Returns notes that tell the user which deployed artifacts are not copied from the existing node
+/// to the new one.
 QStringList missingApplicationNotes(const ProductProfile &profile,
                                     const Snapshot &templateNodeFiles,
                                     const PackSource &originalPack, const QString &templateNodeId)
