@@ -54,7 +54,7 @@ Result<> checkNoSharedPaths(const QList<HomeChanges> &homes)
 Result<> checkFilesStayInHome(const HomeChanges &home)
 {
     for (const PendingFile &file : home.files) {
-        const QString link = findLinkToOutside(home.home, file.backupRecord.path);
+        const QString link = findSymlinkLeavingFolder(home.home, file.backupRecord.path);
         if (!link.isEmpty())
             return fail(Text::tr("is a symbolic link that leads out of the installation folder; "
                                  "replace it with its target"),
@@ -86,7 +86,7 @@ Result<QList<HomeChanges>> resolveChangedHomes(QList<HomeChanges> homes)
 /// for a file whose owner is root but whose group is not.
 int modeWithGroupReadIfNeeded(const QString &targetPath, int mode)
 {
-    const std::optional<struct stat> status = statusOf(targetPath).value_or(std::nullopt);
+    const std::optional<struct stat> status = readFileStatus(targetPath).value_or(std::nullopt);
     const bool needsGroupRead = status && ((status->st_uid == 0 && status->st_gid != 0) ||
                                            (status->st_mode & S_IROTH) == 0);
     return needsGroupRead ? mode | int(status->st_mode & S_IRGRP) : mode;

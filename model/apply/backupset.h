@@ -27,13 +27,13 @@ struct SavedFile {
 
 /// A symbolic link to an installation folder, created or removed by a deployment. Apache Spark
 /// needs the same installation path on every node, and such a link provides that path.
-struct SavedLink {
+struct BackupLinkRecord {
     QString path;
     QString target;
     /// True if the deployment removed the link. Only DAS Setup 1.0.0 removed links.
     bool isRemovedByDeployment = false;
 
-    bool operator==(const SavedLink &) const = default;
+    bool operator==(const BackupLinkRecord &) const = default;
 };
 
 enum class BackupState : quint8 {
@@ -58,7 +58,7 @@ struct BackupSet {
     /// The folders that the deployment created and that a restore must remove, parents first. A
     /// relative path starts at the installation folder; absolute paths are allowed too.
     QStringList folders;
-    QList<SavedLink> changedSymlinks;
+    QList<BackupLinkRecord> changedSymlinks;
 
     /// Returns the path of the backup's folder.
     QString folder() const;

@@ -87,23 +87,23 @@ bool onlyReordersLines(const FileChange &change)
 
 } // namespace
 
-Result<NodeChanges> changesOfHome(NodeChangeCalculator &changeBuilder, const NodePlan &node,
+Result<NodeChanges> changesOfHome(NodeChangeCalculator &changeCalculator, const NodePlan &node,
                                   const PackSource &home)
 {
     Result<QList<DeployedFile>> deployedFiles = readDeployedFiles(node.folderOnThisComputer());
     if (!deployedFiles)
         return tl::unexpected(deployedFiles.error());
-    // Once ciphertool.sh has encrypted the passwords with the deployed key, the original keystore
-    // must not come back (facts: vault, new key).
-    PackFiles currentFiles(home, changeBuilder.profile());
-    const bool keepsKey = isVaultEncrypted(changeBuilder.profile(), currentFiles);
-    deployedFiles->removeIf([keepsKey](const DeployedFile &file) {
+    // Do not restore the original keystore after ciphertool.sh has encrypted the passwords with the
+    // deployed key, because they could no longer be decrypted (facts: vault, new key).
+    PackFiles currentFiles(home, changeCalculator.profile());
+    const bool mustKeepKeystore = isVaultEncrypted(changeCalculator.profile(), currentFiles);
+    deployedFiles->removeIf([mustKeepKeystore](const DeployedFile &file) {
         return file.isEdited || (file.isNew && file.path.endsWith(u".jar"_s)) ||
-               (keepsKey && file.path.endsWith(u".jks"_s));
+               (mustKeepKeystore && file.path.endsWith(u".jks"_s));
     });
     const OriginalFilesView originalFiles(home, *deployedFiles);
-    changeBuilder.setPack(originalFiles);
-    Result<NodeChanges> changes = changeBuilder.changesFor(node);
+    changeCalculator.setPack(originalFiles);
+    Result<NodeChanges> changes = changeCalculator.changesFor(node);
     if (!changes)
         return changes;
     rebaseOntoCurrentFiles(*changes, *deployedFiles);
@@ -111,8 +111,8 @@ Result<NodeChanges> changesOfHome(NodeChangeCalculator &changeBuilder, const Nod
         return changes;
     // Some changes do nothing but reorder lines, such as the list of cluster members. Drop such a
     // change if the file on disk already satisfies the plan, to avoid a needless rewrite.
-    changeBuilder.setPack(home);
-    const Result<NodeChanges> stillNeededChanges = changeBuilder.changesFor(node);
+    changeCalculator.setPack(home);
+    const Result<NodeChanges> stillNeededChanges = changeCalculator.changesFor(node);
     if (!stillNeededChanges)
         return changes;
     changes->files.removeIf([&stillNeededChanges](const FileChange &change) {

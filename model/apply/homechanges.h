@@ -11,8 +11,8 @@ namespace das {
 /// reverted. Added jars, and files that a user edited after their deployment, are not reverted. A
 /// change with empty new content removes the file.
 ///
-/// This function replaces the pack of `changeBuilder`, so call setPack() before reusing it.
-Result<NodeChanges> changesOfHome(NodeChangeCalculator &changeBuilder, const NodePlan &node,
+/// This function replaces the pack of `changeCalculator`, so call setPack() before reusing it.
+Result<NodeChanges> changesOfHome(NodeChangeCalculator &changeCalculator, const NodePlan &node,
                                   const PackSource &home);
 
 } // namespace das

@@ -70,8 +70,8 @@ Result<> checkNoSymlinks(const QString &backupFolderPath)
 /// folder.
 Result<> checkFileOwnerMatchesHome(const QString &home, const QString &createdFilePath)
 {
-    const Result<std::optional<struct stat>> homeStatus = statusOf(home);
-    const Result<std::optional<struct stat>> createdFileStatus = statusOf(createdFilePath);
+    const Result<std::optional<struct stat>> homeStatus = readFileStatus(home);
+    const Result<std::optional<struct stat>> createdFileStatus = readFileStatus(createdFilePath);
     if (!homeStatus || !createdFileStatus)
         return tl::unexpected(homeStatus ? createdFileStatus.error() : homeStatus.error());
     if (*homeStatus && *createdFileStatus && (*homeStatus)->st_uid == (*createdFileStatus)->st_uid)
@@ -83,7 +83,7 @@ Result<> checkFileOwnerMatchesHome(const QString &home, const QString &createdFi
 
 } // namespace
 
-Result<HomeLock> HomeLock::take(const QString &home)
+Result<HomeLock> HomeLock::acquire(const QString &home)
 {
     if (AsOwner({home}).hasFailed())
         return fail(
@@ -102,7 +102,7 @@ Result<HomeLock> HomeLock::take(const QString &home)
     }
     QDir().rmdir(lockFolder);
     const QString ownLockFileName = lockFileNameForProcess(::getpid());
-    Result<> lockResult = makeFolders(lockFolder, home, kPrivateFolderMode);
+    Result<> lockResult = createFoldersWithOwner(lockFolder, home, kPrivateFolderMode);
     if (lockResult)
         lockResult = createFileWithOwnerOf(fileToCopyOwnerFrom(home), 0600,
                                            lockFolder + u'/' + ownLockFileName, {});

@@ -11,7 +11,7 @@ class HomeLock {
 public:
     /// Acquires the lock. Fails if another process holds it, if the backup folder contains a
     /// symbolic link, or if this process cannot write as the owner of `home`.
-    static Result<HomeLock> take(const QString &home);
+    static Result<HomeLock> acquire(const QString &home);
     HomeLock(HomeLock &&other) noexcept;
     HomeLock &operator=(HomeLock &&other) noexcept;
     ~HomeLock();

@@ -23,17 +23,19 @@ QDateTime backupTime(const QString &name)
     return time.toLocalTime();
 }
 
-/// Returns whether `deployment` created the backup `set`. The node.sh script gives each folder's
-/// backup a different name, so such backups are matched by their creation time instead.
-bool belongsToDeployment(const LocalDeployment &deployment, const BackupSet &set)
+/// Returns whether `deployment` created the backup `backupSet`. The node.sh script gives each
+/// folder's backup a different name, so such backups are matched by their creation time instead.
+bool belongsToDeployment(const LocalDeployment &deployment, const BackupSet &backupSet)
 {
     const QList<BackupSet> &sets = deployment.sets;
-    if (set.name == sets.first().name)
+    if (backupSet.name == sets.first().name)
         return true;
-    const auto isMadeByApplyScript = [](const BackupSet &backup) { return backup.homes.isEmpty(); };
-    return isMadeByApplyScript(set) && std::ranges::all_of(sets, isMadeByApplyScript) &&
-           std::ranges::find(sets, set.home, &BackupSet::home) == sets.cend() &&
-           deployment.time.secsTo(backupTime(set.name)) < kMaxDeploymentDurationSeconds;
+    const auto isCreatedByNodeScript = [](const BackupSet &backup) {
+        return backup.homes.isEmpty();
+    };
+    return isCreatedByNodeScript(backupSet) && std::ranges::all_of(sets, isCreatedByNodeScript) &&
+           std::ranges::find(sets, backupSet.home, &BackupSet::home) == sets.cend() &&
+           deployment.time.secsTo(backupTime(backupSet.name)) < kMaxDeploymentDurationSeconds;
 }
 
 } // namespace
@@ -45,16 +47,16 @@ Result<LocalDeployment> lastDeployment(const QStringList &homes)
         const Result<QList<BackupSet>> sets = listBackups(home);
         if (!sets)
             return tl::unexpected(sets.error());
-        for (const BackupSet &set : *sets) {
-            if (set.state == BackupState::Applied)
-                backupsByName.insert(set.name, set);
+        for (const BackupSet &backupSet : *sets) {
+            if (backupSet.state == BackupState::Applied)
+                backupsByName.insert(backupSet.name, backupSet);
         }
     }
     LocalDeployment latestDeployment;
-    for (const BackupSet &set : std::as_const(backupsByName)) {
-        if (latestDeployment.sets.isEmpty() || !belongsToDeployment(latestDeployment, set))
-            latestDeployment = {backupTime(set.name), {}};
-        latestDeployment.sets.append(set);
+    for (const BackupSet &backupSet : std::as_const(backupsByName)) {
+        if (latestDeployment.sets.isEmpty() || !belongsToDeployment(latestDeployment, backupSet))
+            latestDeployment = {backupTime(backupSet.name), {}};
+        latestDeployment.sets.append(backupSet);
     }
     return latestDeployment;
 }
@@ -84,7 +86,7 @@ Result<FileChange> restoredFileChange(const QString &home, const RestoredFile &f
     };
     const Result<QByteArray> currentContent =
         readIfPresent(file.file.before, home + u'/' + file.file.path);
-    const Result<QByteArray> restoredContent = readIfPresent(file.file.after, file.copy);
+    const Result<QByteArray> restoredContent = readIfPresent(file.file.after, file.backupCopyPath);
     if (!currentContent || !restoredContent)
         return tl::unexpected(currentContent ? restoredContent.error() : currentContent.error());
     FileChange change;
@@ -98,20 +100,20 @@ Result<FileChange> restoredFileChange(const QString &home, const RestoredFile &f
 
 Result<QStringList> undoDeployment(const QList<BackupSet> &backups,
                                    EditedFilePolicy editedFilePolicy,
-                                   decltype(&restoreHomes) restore)
+                                   decltype(&restoreHomes) restoreFolders)
 {
     QStringList homes;
-    for (const BackupSet &set : backups) {
-        const Result<LocalDeployment> latestDeployment = lastDeployment({set.home});
+    for (const BackupSet &backupSet : backups) {
+        const Result<LocalDeployment> latestDeployment = lastDeployment({backupSet.home});
         if (!latestDeployment)
             return tl::unexpected(latestDeployment.error());
-        if (latestDeployment->sets.value(0).name != set.name)
+        if (latestDeployment->sets.value(0).name != backupSet.name)
             return fail(
                 Text::tr("was deployed to or restored in the meantime; nothing was changed"),
-                set.home);
-        homes.append(set.home);
+                backupSet.home);
+        homes.append(backupSet.home);
     }
-    const Result<RestoreOutcome> outcome = restore(homes, editedFilePolicy);
+    const Result<RestoreOutcome> outcome = restoreFolders(homes, editedFilePolicy);
     if (!outcome)
         return tl::unexpected(outcome.error());
     if (!outcome->edited.isEmpty()) {

@@ -28,7 +28,7 @@ struct RestoredFile {
     SavedFile file;
     /// The path at which the backup stores the content to restore. Nothing is stored there if the
     /// deployment created the file.
-    QString copy;
+    QString backupCopyPath;
     /// True if the file was edited after the deployment.
     bool isEdited = false;
 
@@ -46,9 +46,9 @@ Result<FileChange> restoredFileChange(const QString &home, const RestoredFile &f
 ///
 /// Fails without changing anything if a folder has been deployed to or restored since `backups`
 /// were read. With EditedFilePolicy::Refuse, it also fails if a user has edited a deployed file.
-/// `restore` does the work after that check.
+/// The function `restoreFolders` is called to restore the folders.
 Result<QStringList> undoDeployment(const QList<BackupSet> &backups,
                                    EditedFilePolicy editedFilePolicy,
-                                   decltype(&restoreHomes) restore = restoreHomes);
+                                   decltype(&restoreHomes) restoreFolders = restoreHomes);
 
 } // namespace das

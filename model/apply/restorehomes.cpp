@@ -65,8 +65,8 @@ Result<> copyCurrentFilesIntoBackup(BackupSet &backup)
             continue;
         const QString backupCopyPath = backup.contentAfterDeploymentPath(file);
         const QString temporaryPath = backupCopyPath + u".tmp"_s;
-        const Result<> makeFoldersResult =
-            makeFolders(QFileInfo(backupCopyPath).path(), backup.home, kPrivateFolderMode);
+        const Result<> makeFoldersResult = createFoldersWithOwner(QFileInfo(backupCopyPath).path(),
+                                                                  backup.home, kPrivateFolderMode);
         const Result<> removeResult =
             makeFoldersResult ? removeFile(temporaryPath) : makeFoldersResult;
         const Result<> copyResult =
@@ -188,7 +188,7 @@ Result<QList<BackupSet>> lockAndFindBackupsToRestore(const QStringList &homes,
             return tl::unexpected(existingBackup.error());
         else if (!existingBackup->has_value())
             continue;
-        Result<HomeLock> lock = HomeLock::take(*home);
+        Result<HomeLock> lock = HomeLock::acquire(*home);
         if (!lock)
             return tl::unexpected(lock.error());
         locks.push_back(std::move(*lock));
@@ -245,7 +245,7 @@ Result<QStringList> removeRestoredBackups(const QStringList &homes)
     const AsOwner ownerScope(homes);
     QStringList removedBackupPaths;
     for (const QString &home : homes) {
-        const Result<HomeLock> lock = HomeLock::take(home);
+        const Result<HomeLock> lock = HomeLock::acquire(home);
         const Result<QList<BackupSet>> backups = listBackups(home);
         if (!lock || !backups)
             return tl::unexpected(lock ? backups.error() : lock.error());

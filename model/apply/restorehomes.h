@@ -22,7 +22,8 @@ struct RestoredHome {
     QString backup;    ///< The path of the backup, which now ends in ".restored".
     QStringList files; ///< The paths of the restored files, relative to `home`.
     bool wasInterrupted = false;
-    QString leftHome = {}; ///< The folder from which the node has returned to `home`, if any.
+    /// If the restore has undone a move to another installation folder, the path of that folder.
+    QString leftHome = {};
 };
 
 struct RestoreOutcome {

@@ -45,7 +45,7 @@ Result<> stageFile(const BackupSet &backup, const SavedFile &file, FileVersion v
     const Result<QString> target = resolveTargetPath(backup.home, file.path);
     if (!target)
         return tl::unexpected(target.error());
-    const Result<std::optional<struct stat>> targetStatusWhenStaged = statusOf(*target);
+    const Result<std::optional<struct stat>> targetStatusWhenStaged = readFileStatus(*target);
     const Result<QString> currentHash = hashOfFile(*target);
     if (!targetStatusWhenStaged || !currentHash)
         return tl::unexpected(targetStatusWhenStaged ? currentHash.error()
@@ -60,7 +60,7 @@ Result<> stageFile(const BackupSet &backup, const SavedFile &file, FileVersion v
                                                    : backup.contentBeforeDeploymentPath(file);
         stagedChange.stagedCopyPath = temporaryPathFor(*target);
         const Result<> folderResult =
-            makeFolders(QFileInfo(*target).path(), backup.home, kNewFolderPermissions);
+            createFoldersWithOwner(QFileInfo(*target).path(), backup.home, kNewFolderPermissions);
         if (!folderResult)
             return folderResult;
         if (const Result<> copyResult = copyFile(backupCopyPath, stagedChange.stagedCopyPath);
@@ -79,7 +79,7 @@ Result<> stageFile(const BackupSet &backup, const SavedFile &file, FileVersion v
 /// Fails if the file that is about to be replaced or removed has changed since stageFile() read it.
 Result<> checkTargetUnmodified(const StagedFileChange &stagedChange)
 {
-    const Result<std::optional<struct stat>> currentStatus = statusOf(stagedChange.target);
+    const Result<std::optional<struct stat>> currentStatus = readFileStatus(stagedChange.target);
     if (!currentStatus)
         return tl::unexpected(currentStatus.error());
     const auto hasSameInodeSizeAndTime = [](const struct stat &left, const struct stat &right) {
@@ -137,7 +137,7 @@ bool isSymlinkInto(const QString &link, const QString &home)
 /// the deployment. A link that now points outside the installation folder is never removed.
 Result<> updateSymlinks(const BackupSet &backup, FileVersion version)
 {
-    for (const SavedLink &link : backup.changedSymlinks) {
+    for (const BackupLinkRecord &link : backup.changedSymlinks) {
         const bool shouldLinkExist =
             link.isRemovedByDeployment == (version == FileVersion::BeforeDeployment);
         if (shouldLinkExist == isSymlinkInto(link.path, backup.home))
@@ -201,7 +201,7 @@ Result<QString> resolveTargetPath(const QString &home, const QString &path)
 
 Result<QString> hashOfFile(const QString &path)
 {
-    const Result<std::optional<struct stat>> status = statusOf(path);
+    const Result<std::optional<struct stat>> status = readFileStatus(path);
     if (!status)
         return tl::unexpected(status.error());
     if (!status->has_value())

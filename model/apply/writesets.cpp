@@ -23,7 +23,7 @@ Result<std::vector<HomeLock>> lockAllHomes(const QStringList &homes)
 {
     std::vector<HomeLock> locks;
     for (const QString &home : homes) {
-        Result<HomeLock> lock = HomeLock::take(home);
+        Result<HomeLock> lock = HomeLock::acquire(home);
         if (!lock)
             return tl::unexpected(lock.error());
         locks.push_back(std::move(*lock));
@@ -64,7 +64,8 @@ Result<> createBackup(BackupSet &backup, qsizetype homeIndex,
 {
     // Remove the unfinished backup that a crashed das-setup process may have left.
     QDir(backup.folder()).removeRecursively();
-    const Result<> createResult = makeFolders(backup.folder(), backup.home, kPrivateFolderMode);
+    const Result<> createResult =
+        createFoldersWithOwner(backup.folder(), backup.home, kPrivateFolderMode);
     if (const Result<> storeFilesResult =
             createResult ? fillBackup(backup, homeIndex) : createResult;
         !storeFilesResult)
@@ -151,8 +152,8 @@ Result<> createBackupCopyFolders(const BackupSet &backup, const SavedFile &file)
 {
     for (const QString &backupCopyPath :
          {backup.contentBeforeDeploymentPath(file), backup.contentAfterDeploymentPath(file)}) {
-        const Result<> makeFoldersResult =
-            makeFolders(QFileInfo(backupCopyPath).path(), backup.home, kPrivateFolderMode);
+        const Result<> makeFoldersResult = createFoldersWithOwner(QFileInfo(backupCopyPath).path(),
+                                                                  backup.home, kPrivateFolderMode);
         if (!makeFoldersResult)
             return makeFoldersResult;
     }

@@ -49,7 +49,7 @@ Result<DeployedFile> readDeployedFile(const QList<DeployedFileChange> &revisions
     Result<> readResult;
     if (!file.isNew) {
         const Result<std::optional<struct stat>> status =
-            statusOf(oldestBackup->contentBeforeDeploymentPath(oldestRecord));
+            readFileStatus(oldestBackup->contentBeforeDeploymentPath(oldestRecord));
         file.originalMode = status && *status ? int((*status)->st_mode & 07777U) : 0644;
         readResult = readFileIntoBuffer(oldestBackup->contentBeforeDeploymentPath(oldestRecord),
                                         file.originalContent);
