@@ -21,17 +21,19 @@ namespace das {
 
 namespace {
 
-/// Whether the node of a snapshot is on this computer, and was deployed to since.
-bool isDeployedHere(const NodePlan &node)
+/// Returns true if the node's snapshot was taken on this computer and is outdated, because its
+/// installation folder has a newer backup.
+bool isSnapshotOutdatedByLocalDeployment(const NodePlan &node)
 {
-    const QFileInfo backups(backupFolder(node.folderOnThisComputer()));
-    if (!backups.isReadable() || backups.lastModified() < QFileInfo(node.snapshot).lastModified())
+    const QFileInfo backupFolderInfo(backupFolder(node.folderOnThisComputer()));
+    if (!backupFolderInfo.isReadable() ||
+        backupFolderInfo.lastModified() < QFileInfo(node.snapshot).lastModified())
         return false;
     const Result<Snapshot> snapshot = openSnapshot(node.snapshot);
     return snapshot && snapshot->host == QSysInfo::machineHostName();
 }
 
-QStringList userStoresAt(const QString &path, const ProductProfile &profile)
+QStringList customUserStoresAt(const QString &path, const ProductProfile &profile)
 {
     const Result<std::unique_ptr<PackSource>> pack = path.isEmpty() ? fail({}) : openPack(path);
     return pack ? customUserStores(**pack, profile) : QStringList();
@@ -39,89 +41,94 @@ QStringList userStoresAt(const QString &path, const ProductProfile &profile)
 
 } // namespace
 
-WorkChanges::WorkChanges(const ClusterWork &work)
-    : m_work(work),
-      m_changes(*work.profile, work.plan, work.secrets)
+WorkChanges::WorkChanges(const ClusterWork &input)
+    : m_input(input),
+      m_calculator(*input.profile, input.plan, input.secrets)
 {
 }
 
-Result<NodeChanges> WorkChanges::of(const NodeStart &start)
+Result<NodeChanges> WorkChanges::of(const NodeStart &nodeSource)
 {
-    Result<NodeChanges> changes =
-        start.path == start.node.folderOnThisComputer() ? ofHome(start.node) : ofPack(start);
+    Result<NodeChanges> changes = nodeSource.path == nodeSource.node.folderOnThisComputer()
+                                      ? changesForInstallationFolder(nodeSource.node)
+                                      : changesForPack(nodeSource);
     if (changes && changes->refusalReason.isEmpty())
-        changes->refusalReason = userStoreRefusal(start);
-    if (changes && !changes->refusalReason.isEmpty() && !m_work.isPreview)
+        changes->refusalReason = userStoreRefusalReason(nodeSource);
+    if (changes && !changes->refusalReason.isEmpty() && !m_input.isPreview)
         return fail(changes->refusalReason);
     if (changes && std::ranges::any_of(changes->files, replacesAdminPassword))
         changes->notes.append(adminPasswordChangeAdvice());
     return changes;
 }
 
-/// Returns why a new node must not be deployed if it would get other user stores than its peers.
-QString WorkChanges::userStoreRefusal(const NodeStart &start)
+/// Returns the reason to refuse a new node that would lack the custom user stores of an existing
+/// node, or an empty string if the node may be deployed.
+QString WorkChanges::userStoreRefusalReason(const NodeStart &nodeSource)
 {
-    const ProductProfile &profile = *m_work.profile;
-    if (!start.node.templateNodeId.isEmpty())
+    const ProductProfile &profile = *m_input.profile;
+    if (!nodeSource.node.templateNodeId.isEmpty())
         return {};
     if (!m_nodeWithUserStores) {
-        const auto peer = std::ranges::find_if(m_work.plan.nodes, [&profile](const NodePlan &node) {
-            return !userStoresAt(node.snapshotOrHomePath(), profile).isEmpty();
-        });
-        m_nodeWithUserStores = peer == m_work.plan.nodes.end() ? NodePlan() : *peer;
+        const auto nodeWithUserStores =
+            std::ranges::find_if(m_input.plan.nodes, [&profile](const NodePlan &node) {
+                return !customUserStoresAt(node.snapshotOrHomePath(), profile).isEmpty();
+            });
+        m_nodeWithUserStores =
+            nodeWithUserStores == m_input.plan.nodes.end() ? NodePlan() : *nodeWithUserStores;
     }
     if (m_nodeWithUserStores->id.isEmpty() ||
-        hasEditedSettings(start.node.snapshotOrHomePath(), profile))
+        hasEditedSettings(nodeSource.node.snapshotOrHomePath(), profile))
         return {};
-    const QStringList stores = userStoresAt(m_nodeWithUserStores->snapshotOrHomePath(), profile);
-    if (stores == userStoresAt(start.path, profile))
+    const QStringList userStores =
+        customUserStoresAt(m_nodeWithUserStores->snapshotOrHomePath(), profile);
+    if (userStores == customUserStoresAt(nodeSource.path, profile))
         return {};
     return Text::tr("%1 would lack the user stores of %2 (%3). Choose the node whose settings it "
                     "takes (\"like\")")
-        .arg(start.node.id, m_nodeWithUserStores->id, stores.join(u", "_s));
+        .arg(nodeSource.node.id, m_nodeWithUserStores->id, userStores.join(u", "_s));
 }
 
-Result<NodeChanges> WorkChanges::ofHome(const NodePlan &node)
+Result<NodeChanges> WorkChanges::changesForInstallationFolder(const NodePlan &node)
 {
     if (!node.snapshot.isEmpty() && node.localFolder.isEmpty()) {
-        // This computer may have a folder of the same name.
+        // Check the snapshot's host, because this computer may have an unrelated folder with the
+        // same path as the node's.
         const Result<Snapshot> snapshot = openSnapshot(node.snapshot);
         if (snapshot && snapshot->host != QSysInfo::machineHostName())
             return fail(Text::tr("%1 is on another host, %2; deploy over SSH, or create bundles")
                             .arg(node.id, snapshot->host));
     }
     m_pack.reset();
-    return openPackOf(*m_work.profile, node.folderOnThisComputer()).and_then([&](const auto &home) {
-        return changesOfHome(m_changes, node, *home);
-    });
+    return openPackOf(*m_input.profile, node.folderOnThisComputer())
+        .and_then([&](const auto &home) { return changesOfHome(m_calculator, node, *home); });
 }
 
-Result<NodeChanges> WorkChanges::ofPack(const NodeStart &start)
+Result<NodeChanges> WorkChanges::changesForPack(const NodeStart &nodeSource)
 {
-    if (!m_pack || m_path != start.path) {
-        Result<std::unique_ptr<PackSource>> pack = openPackOf(*m_work.profile, start.path);
+    if (!m_pack || m_packPath != nodeSource.path) {
+        Result<std::unique_ptr<PackSource>> pack = openPackOf(*m_input.profile, nodeSource.path);
         if (!pack)
             return tl::unexpected(pack.error());
-        m_path = start.path;
+        m_packPath = nodeSource.path;
         m_pack = std::move(*pack);
-        m_changes.setPack(*m_pack);
+        m_calculator.setPack(*m_pack);
     }
-    return m_changes.changesFor(start.node);
+    return m_calculator.changesFor(nodeSource.node);
 }
 
 Result<std::optional<Error>> refusalOf(const PackSource &pack, const ProductProfile &profile)
 {
-    const Result<RecognisedPack> recognised = recognisePack(pack, profile.id);
-    if (!recognised)
-        return tl::unexpected(recognised.error());
-    const QString place = pack.describe(u"bin/version.txt"_s);
-    if (recognised->profile == nullptr)
-        return Error{recognised->errorMessage, place};
-    if (recognised->profile->id != profile.id)
+    const Result<RecognisedPack> recognisedPack = recognisePack(pack, profile.id);
+    if (!recognisedPack)
+        return tl::unexpected(recognisedPack.error());
+    const QString versionFilePath = pack.describe(u"bin/version.txt"_s);
+    if (recognisedPack->profile == nullptr)
+        return Error{recognisedPack->errorMessage, versionFilePath};
+    if (recognisedPack->profile->id != profile.id)
         return Error{
             Text::tr("the pack is %1, but the plan is for %2; choose another pack or product")
-                .arg(recognised->profile->id, profile.id),
-            place};
+                .arg(recognisedPack->profile->id, profile.id),
+            versionFilePath};
     return std::nullopt;
 }
 
@@ -130,20 +137,20 @@ Result<std::unique_ptr<PackSource>> openPackOf(const ProductProfile &profile, co
     Result<std::unique_ptr<PackSource>> pack = openPack(path);
     if (!pack)
         return pack;
-    const Result<std::optional<Error>> refusal = refusalOf(**pack, profile);
-    if (!refusal)
-        return tl::unexpected(refusal.error());
-    if (*refusal)
-        return tl::unexpected(**refusal);
+    const Result<std::optional<Error>> mismatchError = refusalOf(**pack, profile);
+    if (!mismatchError)
+        return tl::unexpected(mismatchError.error());
+    if (*mismatchError)
+        return tl::unexpected(**mismatchError);
     return pack;
 }
 
-QList<NodeStart> startsOfBundles(const ClusterWork &work)
+QList<NodeStart> startsOfBundles(const ClusterWork &input)
 {
-    QList<NodeStart> starts;
-    for (const NodePlan &node : work.plan.nodes)
-        starts.append({node, node.snapshot.isEmpty() ? work.source : node.snapshot});
-    return starts;
+    QList<NodeStart> nodeSources;
+    for (const NodePlan &node : input.plan.nodes)
+        nodeSources.append({node, node.snapshot.isEmpty() ? input.source : node.snapshot});
+    return nodeSources;
 }
 
 bool isMissingOrEmpty(const QString &folder)
@@ -158,40 +165,42 @@ bool needsUnpacking(const NodePlan &node)
     return !node.localFolder.isEmpty() && isMissingOrEmpty(node.localFolder);
 }
 
-QList<NodeStart> startsAsTheyAre(const ClusterWork &work)
+QList<NodeStart> startsAsTheyAre(const ClusterWork &input)
 {
-    QList<NodeStart> starts = startsOfBundles(work);
-    std::optional<PreviousHomeFinder> finder;
-    if (work.profile != nullptr)
-        finder.emplace(*work.profile, work.plan);
-    for (auto &[node, path] : starts) {
+    QList<NodeStart> nodeSources = startsOfBundles(input);
+    std::optional<PreviousHomeFinder> previousHomeFinder;
+    if (input.profile != nullptr)
+        previousHomeFinder.emplace(*input.profile, input.plan);
+    for (auto &[node, path] : nodeSources) {
         if (needsUnpacking(node))
             continue;
-        if (finder && node.localFolder.isEmpty())
-            node.localFolder = finder->previousHomeOf(node);
-        const bool prefersFolder = node.snapshot.isEmpty() || !node.localFolder.isEmpty();
-        if (prefersFolder ? QFileInfo(node.folderOnThisComputer()).isDir() : isDeployedHere(node))
+        if (previousHomeFinder && node.localFolder.isEmpty())
+            node.localFolder = previousHomeFinder->previousHomeOf(node);
+        const bool prefersFolderOverSnapshot =
+            node.snapshot.isEmpty() || !node.localFolder.isEmpty();
+        if (prefersFolderOverSnapshot ? QFileInfo(node.folderOnThisComputer()).isDir()
+                                      : isSnapshotOutdatedByLocalDeployment(node))
             path = node.folderOnThisComputer();
     }
-    return starts;
+    return nodeSources;
 }
 
-bool haveOwnPasswords(const QList<NodeStart> &starts, const ProductProfile &profile)
+bool haveOwnPasswords(const QList<NodeStart> &nodeSources, const ProductProfile &profile)
 {
-    return std::ranges::all_of(starts, [&profile](const NodeStart &start) {
-        const bool isOwn =
-            start.path == start.node.snapshot ||
-            (start.path == start.node.folderOnThisComputer() &&
-             readDeployedFiles(start.path).value_or(QList<DeployedFile>()).isEmpty());
-        return isOwn && hasEditedSettings(start.path, profile);
+    return std::ranges::all_of(nodeSources, [&profile](const NodeStart &nodeSource) {
+        const bool isConfiguredExternally =
+            nodeSource.path == nodeSource.node.snapshot ||
+            (nodeSource.path == nodeSource.node.folderOnThisComputer() &&
+             readDeployedFiles(nodeSource.path).value_or(QList<DeployedFile>()).isEmpty());
+        return isConfiguredExternally && hasEditedSettings(nodeSource.path, profile);
     });
 }
 
-Result<> forEachNode(const ClusterWork &work, const QList<NodeStart> &nodes,
-                     const std::function<NodeTask()> &newTask, const Progress &begin)
+Result<> forEachNode(const ClusterWork &input, const QList<NodeStart> &nodes,
+                     const std::function<NodeTask()> &createTask, const Progress &progress)
 {
-    return runJobs(static_cast<int>(nodes.size()), begin, [&]() -> JobWorker {
-        return [&nodes, task = newTask(), changes = std::make_shared<WorkChanges>(work)](
+    return runJobs(static_cast<int>(nodes.size()), progress, [&]() -> JobWorker {
+        return [&nodes, task = createTask(), changes = std::make_shared<WorkChanges>(input)](
                    int job, const CancelCheck &isCancelled) {
             return changes->of(nodes[job]).and_then([&](const NodeChanges &node) {
                 return task(job, node, isCancelled);

@@ -1,5 +1,10 @@
 #pragma once
 
+/// \file
+/// Connects a plan to the files of its nodes: chooses the product pack, snapshot or installation
+/// folder from which each node is read, and computes the node's changes from it. The command line
+/// and the wizard use it for previews, bundles and deployments.
+
 #include "change/computechanges.h"
 #include "pack/packsource.h"
 #include "plan/clusterplan.h"
@@ -15,24 +20,29 @@
 
 namespace das {
 
-/// What the configuration of a cluster is computed from; by value, so that a worker thread has it.
+/// Everything from which the configuration of a cluster's nodes is computed. The struct holds
+/// copies, so it can be passed to a worker thread.
 struct ClusterWork {
-    ClusterPlan plan; ///< the paths of its jars and snapshots are absolute
+    ClusterPlan plan; ///< The plan, with absolute paths of jars and snapshots.
     Secrets secrets;
-    QString source; ///< the stock pack, absolute
+    QString source; ///< The absolute path of the product pack.
     const ProductProfile *profile = nullptr;
-    QString planFile = {};  ///< empty if the plan was not saved
-    bool isPreview = false; ///< nothing is written: no NodeChanges::refusalReason counts
-    QString draftId = {};   ///< Identifies a plan that has no file, for as long as it is open.
+    QString planFile = {}; ///< The path of the plan file. Empty if the plan is not saved.
+    /// True if the changes are only displayed. A NodeChanges::refusalReason is then not an error.
+    bool isPreview = false;
+    QString draftId = {}; ///< Identifies an unsaved plan for as long as it is open.
 };
 
-/// Why a pack that can be read is not one of the product; nothing if it is.
+/// Returns the error to show if `pack` does not contain the product of `profile`, or nullopt if it
+/// does. Fails if the pack cannot be read.
 Result<std::optional<Error>> refusalOf(const PackSource &pack, const ProductProfile &profile);
 
-/// Opens a pack or a home, and proves that it is of the product.
+/// Opens a product pack, snapshot or installation folder. Fails if it cannot be read or does not
+/// contain the product of `profile`.
 Result<std::unique_ptr<PackSource>> openPackOf(const ProductProfile &profile, const QString &path);
 
-/// A node, and the pack or home that its files are read from.
+/// A node and the path of the product pack, snapshot or installation folder from which its current
+/// files are read.
 struct NodeStart {
     NodePlan node;
     QString path;
@@ -41,48 +51,60 @@ struct NodeStart {
 /// Returns true if `folder` does not exist or contains nothing.
 bool isMissingOrEmpty(const QString &folder);
 
-/// Returns true if the node has a local folder that is missing or empty.
+/// Returns true if the product pack must be unpacked into the node's `localFolder`, because that
+/// folder is missing or empty.
 bool needsUnpacking(const NodePlan &node);
 
-/// Every node of the plan: from its snapshot, else from the stock pack.
-QList<NodeStart> startsOfBundles(const ClusterWork &work);
-/// The same, but from its home where that is a folder of this computer, and not as in its snapshot.
-/// A node that has yet to move to its `home` gets the folder that it is in as its `localFolder`.
-QList<NodeStart> startsAsTheyAre(const ClusterWork &work);
+/// Returns the source from which each node's bundle is computed: the node's snapshot if it has one,
+/// and otherwise the product pack.
+QList<NodeStart> startsOfBundles(const ClusterWork &input);
+/// Returns the most current source of each node's files. This is the node's installation folder if
+/// it is on this computer, and otherwise its snapshot or the product pack. A snapshot takes
+/// precedence over NodePlan::home, unless that folder was deployed to after the snapshot was taken.
+///
+/// If a node has yet to move to a new installation folder, its `localFolder` in the result is the
+/// folder that it still uses.
+QList<NodeStart> startsAsTheyAre(const ClusterWork &input);
 
-/// Whether somebody else configured the files of all these nodes: then the passwords that nobody
-/// gives stay as they are.
-bool haveOwnPasswords(const QList<NodeStart> &starts, const ProductProfile &profile);
+/// Returns true if all nodes already have their passwords, because their files are edited and come
+/// from a snapshot or from a folder that DAS Setup has not deployed to. Passwords that the user
+/// does not enter then stay unchanged.
+bool haveOwnPasswords(const QList<NodeStart> &nodeSources, const ProductProfile &profile);
 
-/// Computes what one node after the other becomes, on one thread. It refers to the work.
+/// Computes the file changes for one node after another, and reuses an opened pack between them.
+/// Use each instance from one thread. The constructor's argument must outlive the instance.
 class WorkChanges {
 public:
-    explicit WorkChanges(const ClusterWork &work);
+    explicit WorkChanges(const ClusterWork &input);
 
-    /// Fails as openPackOf() and NodeChangeCalculator::changesFor() do.
-    Result<NodeChanges> of(const NodeStart &start);
+    /// Returns the file changes for one node. Fails if its files cannot be opened or belong to
+    /// another product, or if NodeChangeCalculator::changesFor() fails. Except in a preview, it
+    /// also fails if the changes have a refusal reason.
+    Result<NodeChanges> of(const NodeStart &nodeSource);
 
 private:
-    Result<NodeChanges> ofHome(const NodePlan &node);
-    Result<NodeChanges> ofPack(const NodeStart &start);
-    QString userStoreRefusal(const NodeStart &start);
+    Result<NodeChanges> changesForInstallationFolder(const NodePlan &node);
+    Result<NodeChanges> changesForPack(const NodeStart &nodeSource);
+    QString userStoreRefusalReason(const NodeStart &nodeSource);
 
-    const ClusterWork &m_work;
-    NodeChangeCalculator m_changes;
-    std::unique_ptr<PackSource> m_pack; ///< that m_changes is turned to; null after a home
-    QString m_path;                     ///< of that pack
-    /// The first node that has custom user stores, or an empty node. It is looked for only once.
+    const ClusterWork &m_input;
+    NodeChangeCalculator m_calculator;
+    /// The opened product pack or snapshot. It is reset when an installation folder is read.
+    std::unique_ptr<PackSource> m_pack;
+    QString m_packPath; ///< The path from which that product pack or snapshot was opened.
+    /// Caches the first node that has custom user stores. It holds an empty node if there is none.
     std::optional<NodePlan> m_nodeWithUserStores;
 };
 
-/// What is to be done with the changes of the node of that number. It runs beside others; what it
-/// returns is called in the order of the nodes.
+/// Processes the changes of the node at `index`, possibly in parallel with other nodes. The
+/// returned callbacks are called one at a time, in the order of the nodes.
 using NodeTask = std::function<Result<JobEnd>(int index, const NodeChanges &changes,
                                               const CancelCheck &isCancelled)>;
 
-/// Computes what each node becomes and hands it to a task of `newTask`, which makes one for each
-/// thread. No node is kept, so memory does not grow with their number. `begin` as for runJobs().
-Result<> forEachNode(const ClusterWork &work, const QList<NodeStart> &nodes,
-                     const std::function<NodeTask()> &newTask, const Progress &begin = {});
+/// Computes the changes of each node and passes them to a task. `createTask` is called once per
+/// thread to create that task. The changes are not kept, so memory use does not grow with the
+/// number of nodes. Progress, cancellation and failures are handled as in runJobs().
+Result<> forEachNode(const ClusterWork &input, const QList<NodeStart> &nodes,
+                     const std::function<NodeTask()> &createTask, const Progress &progress = {});
 
 } // namespace das

@@ -13,90 +13,95 @@ namespace das {
 
 namespace {
 
-/// More would only wait for the disk or for memory.
+/// The maximum number of worker threads. More threads would only wait for the disk or for memory.
 constexpr int kMaxThreads = 2;
 
-class JobRun {
+class ParallelJobRunner {
 public:
-    JobRun(int count, const Progress &begin, const std::function<JobWorker()> &newWorker)
-        : m_count(count),
-          m_begin(begin),
-          m_newWorker(newWorker)
+    ParallelJobRunner(int count, const Progress &progress,
+                      const std::function<JobWorker()> &createWorker)
+        : m_jobCount(count),
+          m_progress(progress),
+          m_createWorker(createWorker)
     {
     }
 
     Result<> run()
     {
         {
-            std::vector<std::jthread> others;
-            for (int i = 1; i < std::min(m_count, kMaxThreads); ++i)
-                others.emplace_back([this] { takeJobs(); });
-            takeJobs();
+            std::vector<std::jthread> extraThreads;
+            for (int i = 1; i < std::min(m_jobCount, kMaxThreads); ++i)
+                extraThreads.emplace_back([this] { runJobsUntilDone(); });
+            runJobsUntilDone();
         }
         return m_result;
     }
 
 private:
-    void takeJobs()
+    void runJobsUntilDone()
     {
-        const JobWorker work = m_newWorker();
-        for (std::optional<int> job = next(); job; job = next())
-            end(*job, work(*job, [this] { return isCancelled(); }));
+        const JobWorker worker = m_createWorker();
+        for (std::optional<int> job = claimNextJob(); job; job = claimNextJob())
+            completeJob(*job, worker(*job, [this] { return isCancelled(); }));
     }
 
-    std::optional<int> next()
+    std::optional<int> claimNextJob()
     {
         const std::scoped_lock lock(m_mutex);
-        if (m_begun == m_count || !isWanted(m_begun))
+        if (m_startedJobCount == m_jobCount || !shouldContinue(m_startedJobCount))
             return {};
-        return m_begun++;
+        return m_startedJobCount++;
     }
 
-    /// Waits for the jobs before it.
-    void end(int job, const Result<JobEnd> &done)
+    /// Waits until all earlier jobs have completed, then calls this job's completion callback or
+    /// records its error.
+    void completeJob(int job, const Result<JobEnd> &jobResult)
     {
         std::unique_lock lock(m_mutex);
-        m_turn.wait(lock, [&] { return m_ended == job || !m_result; });
+        m_completionCondition.wait(lock, [&] { return m_completedJobCount == job || !m_result; });
         if (!m_result)
             return;
-        if (!done)
-            m_result = tl::unexpected(done.error());
-        else if (*done)
-            (*done)();
-        ++m_ended;
-        m_turn.notify_all();
+        if (!jobResult)
+            m_result = tl::unexpected(jobResult.error());
+        else if (*jobResult)
+            (*jobResult)();
+        ++m_completedJobCount;
+        m_completionCondition.notify_all();
     }
 
     bool isCancelled()
     {
         const std::scoped_lock lock(m_mutex);
-        return !isWanted(m_begun - 1);
+        return !shouldContinue(m_startedJobCount - 1);
     }
 
-    bool isWanted(int job) // under the lock
+    /// Reports `job` to the progress callback, and returns false if the run has failed or is
+    /// cancelled. The caller must hold the mutex.
+    bool shouldContinue(int job)
     {
-        if (m_result && m_begin && !m_begin(job)) {
+        if (m_result && m_progress && !m_progress(job)) {
             m_result = fail(Text::tr("stopped; nothing was changed"));
-            m_turn.notify_all();
+            m_completionCondition.notify_all();
         }
         return m_result.has_value();
     }
 
-    int m_count;
-    const Progress &m_begin;
-    const std::function<JobWorker()> &m_newWorker;
+    int m_jobCount;
+    const Progress &m_progress;
+    const std::function<JobWorker()> &m_createWorker;
     std::mutex m_mutex;
-    std::condition_variable m_turn;
-    int m_begun = 0;
-    int m_ended = 0;
+    std::condition_variable m_completionCondition;
+    int m_startedJobCount = 0;
+    int m_completedJobCount = 0;
     Result<> m_result;
 };
 
 } // namespace
 
-Result<> runJobs(int count, const Progress &begin, const std::function<JobWorker()> &newWorker)
+Result<> runJobs(int count, const Progress &progress,
+                 const std::function<JobWorker()> &createWorker)
 {
-    return JobRun(count, begin, newWorker).run();
+    return ParallelJobRunner(count, progress, createWorker).run();
 }
 
 } // namespace das

@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Runs numbered jobs on worker threads and completes them in order. forEachNode() uses it to
+/// process the nodes of a plan in parallel.
+
 #include "support/longwork.h"
 #include "support/result.h"
 
@@ -7,16 +11,21 @@
 
 namespace das {
 
-/// What is left of a job once its turn has come; may be empty.
+/// A callback that completes a job after all earlier jobs have completed. It may be empty.
 using JobEnd = std::function<void()>;
 
-/// Does the job of a number. Each thread has one of its own, which may remember what it needs
-/// again.
+/// Runs the job with the index `job`. Each thread has its own worker, so a worker may cache data
+/// without locking.
 using JobWorker = std::function<Result<JobEnd>(int job, const CancelCheck &isCancelled)>;
 
-/// Does the jobs 0 to `count` - 1, side by side as far as it pays. `begin` is told each number
-/// before its job, and the latest again while jobs go on; false stops them all. The ends of the
-/// jobs come in their order, none behind a failure. Neither is ever called by two threads at once.
-Result<> runJobs(int count, const Progress &begin, const std::function<JobWorker()> &newWorker);
+/// Runs the jobs 0 to `count` - 1 on up to two threads, and blocks until they have finished. Fails
+/// with the first error of a job, or if the run is cancelled.
+///
+/// `progress` receives the index of each job before it starts, and the latest index again whenever
+/// a job checks for cancellation. Return false to cancel all jobs. The completion callbacks are
+/// called in job order, and none is called after a failure. These callbacks and `progress` are
+/// never called concurrently.
+Result<> runJobs(int count, const Progress &progress,
+                 const std::function<JobWorker()> &createWorker);
 
 } // namespace das

@@ -18,23 +18,25 @@ QString newSnapshotFolder()
 
 Result<ClusterPlan> withSnapshotsBeside(const QString &planFile, ClusterPlan plan)
 {
-    const QDir folder = QFileInfo(planFile).absoluteDir();
-    const QString own = QFileInfo(planFile).completeBaseName() + u".snapshots"_s;
-    const QString cache = QFileInfo(newSnapshotFolder()).path() + u'/';
+    const QDir planFolder = QFileInfo(planFile).absoluteDir();
+    const QString snapshotFolderName = QFileInfo(planFile).completeBaseName() + u".snapshots"_s;
+    const QString cacheFolderPrefix = QFileInfo(newSnapshotFolder()).path() + u'/';
     for (NodePlan &node : plan.nodes) {
-        const QString source = node.snapshot;
-        if (!isSnapshotFile(source))
+        const QString sourcePath = node.snapshot;
+        if (!isSnapshotFile(sourcePath))
             continue;
-        node.snapshot = folder.relativeFilePath(source);
-        if (!node.snapshot.startsWith("../"_L1) && !source.startsWith(cache))
+        node.snapshot = planFolder.relativeFilePath(sourcePath);
+        if (!node.snapshot.startsWith("../"_L1) && !sourcePath.startsWith(cacheFolderPrefix))
             continue;
-        node.snapshot = own + u'/' + QString(node.id).replace(u'/', u'-') + kSnapshotSuffix;
-        folder.mkpath(own); // where that fails, writing fails and says why
-        const Result<> copied = readFile(source).and_then([&](const QByteArray &bytes) {
-            return writeFile(folder.filePath(node.snapshot), bytes, kPrivateFileMode);
+        node.snapshot =
+            snapshotFolderName + u'/' + QString(node.id).replace(u'/', u'-') + kSnapshotSuffix;
+        planFolder.mkpath(snapshotFolderName); // If the folder cannot be created, writeFile() below
+                                               // reports the error.
+        const Result<> copyResult = readFile(sourcePath).and_then([&](const QByteArray &bytes) {
+            return writeFile(planFolder.filePath(node.snapshot), bytes, kPrivateFileMode);
         });
-        if (!copied)
-            return tl::unexpected(copied.error());
+        if (!copyResult)
+            return tl::unexpected(copyResult.error());
     }
     return plan;
 }

@@ -4,12 +4,15 @@
 
 namespace das {
 
-/// A new folder for snapshots whose plan has no file yet, in the user's cache; not created.
+/// Returns a new path in the user's cache folder for the snapshots of an unsaved plan. The folder
+/// is not created.
 QString newSnapshotFolder();
 
-/// The plan as it is saved in `planFile`: its snapshots, whose paths are absolute, are named
-/// relative to that file, so that both can be handed over. Those from elsewhere are copied to
-/// NAME.snapshots/NODE.snapshot beside it.
+/// Returns the plan to save as `planFile`, with its absolute snapshot paths made relative to that
+/// file, so that the plan and its snapshots can be moved together.
+///
+/// Snapshots in the cache or outside the plan's folder are copied to NAME.snapshots/NODE.snapshot
+/// next to the plan file. Fails if a snapshot cannot be copied.
 Result<ClusterPlan> withSnapshotsBeside(const QString &planFile, ClusterPlan plan);
 
 } // namespace das

@@ -53,20 +53,22 @@ Result<QByteArray> renewedKeystore(const ClusterPlan &plan, const QByteArray &ke
     return withRenewedCertificate(keystore, survey.alias, names, password);
 }
 
-/// Writes the certificate file for the JKS keystore that belongs at `path`.
+/// Writes the certificate of the JKS `keystore` to a PEM file next to `path`, the keystore's path.
+/// The keystore itself is not written.
 Result<KeyPair> exportCertificate(const QString &path, const QByteArray &keystore)
 {
-    const KeyPair pair{path,
-                       surveyKeystore(keystore, {}).certificate.value_or(ServerCertificate())};
-    return writeFile(certificateFileOf(path), pair.certificate.toPem(), kPublicFileMode)
-        .map([&pair] { return pair; });
+    const KeyPair keyPair{path,
+                          surveyKeystore(keystore, {}).certificate.value_or(ServerCertificate())};
+    return writeFile(certificateFileOf(path), keyPair.certificate.toPem(), kPublicFileMode)
+        .map([&keyPair] { return keyPair; });
 }
 
-/// Writes the keystore last, so that a failure leaves the previous one as it was.
+/// Writes the certificate file and then the keystore. In this order, a failure leaves the previous
+/// keystore unchanged.
 Result<KeyPair> saveKeyPair(const QString &path, const QByteArray &keystore)
 {
-    return exportCertificate(path, keystore).and_then([&](const KeyPair &pair) {
-        return writeFile(path, keystore, kPrivateFileMode).map([&pair] { return pair; });
+    return exportCertificate(path, keystore).and_then([&](const KeyPair &keyPair) {
+        return writeFile(path, keystore, kPrivateFileMode).map([&keyPair] { return keyPair; });
     });
 }
 
@@ -110,8 +112,9 @@ QStringList certificateNames(const ClusterPlan &plan)
 
 bool isValidCertificateName(const QString &name)
 {
-    static const QRegularExpression labels(uR"(\A[a-z0-9][a-z0-9-]*(\.[a-z0-9][a-z0-9-]*)*\z)"_s);
-    return name.contains(labels);
+    static const QRegularExpression hostNamePattern(
+        uR"(\A[a-z0-9][a-z0-9-]*(\.[a-z0-9][a-z0-9-]*)*\z)"_s);
+    return name.contains(hostNamePattern);
 }
 
 QStringList namesMissingFrom(const ServerCertificate &certificate, const ClusterPlan &plan)
@@ -119,11 +122,12 @@ QStringList namesMissingFrom(const ServerCertificate &certificate, const Cluster
     static const QRegularExpression address(uR"(\A[0-9.]+\z)"_s);
     QStringList names = validCertificateNames(plan);
     names.removeIf([&](const QString &name) {
-        // With a public name, the dashboards call their server by that name instead of localhost.
-        const bool isDispensable = name.contains(address) ||
-                                   (name == "localhost"_L1 && !plan.cluster.publicName.isEmpty());
+        // A certificate can do without IP addresses. It can also do without "localhost" if the plan
+        // has a public name, because the dashboards then call their server by that name.
+        const bool isOptionalName = name.contains(address) ||
+                                    (name == "localhost"_L1 && !plan.cluster.publicName.isEmpty());
         return certificate.isValidFor(name) || name == "127.0.0.1"_L1 ||
-               (isDispensable && !certificate.isSelfSigned());
+               (isOptionalName && !certificate.isSelfSigned());
     });
     return names;
 }

@@ -21,25 +21,29 @@ void relativizeKeystorePath(ClusterPlan &plan, const QDir &planFolder);
 /// itself (facts: vault, certificate names). The first one is the certificate's common name.
 QStringList certificateNames(const ClusterPlan &plan);
 
-/// Returns true if keytool accepts `name` for a certificate. It rejects underscores, for example.
+/// Returns true if keytool accepts the host name `name` in a certificate. It rejects underscores,
+/// for example.
 bool isValidCertificateName(const QString &name);
 
-/// Returns the names that a renewal would add to `certificate`. If an authority has issued it, the
-/// function leaves out the names that authorities do not certify and that the servers do not need.
+/// Returns the plan's host names and addresses that `certificate` does not cover. For a certificate
+/// from a certificate authority, it omits names that the servers do not need and that authorities
+/// do not certify, such as IP addresses.
 QStringList namesMissingFrom(const ServerCertificate &certificate, const ClusterPlan &plan);
 
-/// Returns the path of the file with the certificate of a keystore, such as
+/// Returns the path of the PEM file that contains a keystore's certificate, such as
 /// "orders-certificate.pem" for "orders.jks".
 QString certificateFileOf(const QString &keystore);
 
-/// Returns the command that makes a publisher trust the certificate in `certificateFile`.
+/// Returns the keytool command that imports `certificateFile` into the truststore of a client that
+/// publishes events.
 QString certificateImportCommand(const ClusterPlan &plan, const QString &certificateFile);
 
 enum class CertificateRenewal : quint8 { Keep, Renew };
 
-/// A keystore in the JKS format, whose certificate is in certificateFileOf().
+/// The cluster's keystore in the JKS format and its certificate.
 struct KeyPair {
-    QString keystore; ///< The absolute path, which the caller must enter in the plan.
+    /// The absolute path of the keystore, which the caller must store in the plan.
+    QString keystore;
     ServerCertificate certificate;
 };
 
@@ -55,7 +59,7 @@ struct KeyPair {
 Result<KeyPair> provideKeyPair(const ClusterPlan &plan, const QString &planFile,
                                const QString &password, CertificateRenewal renewal);
 
-/// Returns the advice for a certificate that expires or lacks a name.
+/// Returns instructions for replacing a certificate that is about to expire or lacks a host name.
 QString renewalInstruction(const ServerCertificate &certificate);
 
 } // namespace das

@@ -19,91 +19,96 @@ const QString kMissingPasswordPlaceholder = kPasswordPlaceholderStart + u"not-gi
 
 /// The values that installation folders have for each password name. An empty value stands for a
 /// password that cannot be read, such as one in Secure Vault.
-using FoundPasswords = QMap<QString, QSet<QString>>;
+using PasswordValuesByName = QMap<QString, QSet<QString>>;
 
-/// Adds the passwords that the folder has for the users that the plan names.
-void addPasswordsOfFolder(FoundPasswords &found, const NodePlan &node, const PackSource &folder,
-                          const ClusterWork &work)
+/// Adds to `foundPasswords` the passwords that an installation folder has for the plan's database
+/// and Subversion users.
+void collectFolderPasswords(PasswordValuesByName &foundPasswords, const NodePlan &node,
+                            const PackSource &folder, const ClusterWork &input)
 {
-    const ClusterPlan &plan = work.plan;
-    PackFiles files(folder, *work.profile);
-    const Home home = readHome(files, *work.profile);
-    const auto addDatabase = [&](const QString &key, const Database &database) {
-        const DataSource *source = home.datasourceForDatabase(key);
+    const ClusterPlan &plan = input.plan;
+    PackFiles files(folder, *input.profile);
+    const Home home = readHome(files, *input.profile);
+    const auto addDatabasePassword = [&](const QString &key, const Database &database) {
+        const InstalledDatasource *source = home.datasourceForDatabase(key);
         if (source == nullptr || !database.isPlanned() ||
             source->user != databaseUserOf(plan, database))
             return;
         const DatabaseConnection &connection = plan.connectionOf(database);
-        const bool isInUrl = readJdbcUrl(source->url).value_or(DatabaseUrl()).urlContainedPassword;
-        found[source->user == connection.user ? passwordName(plan, connection)
-                                              : databasePasswordName(key)]
-            .insert(isInUrl || !source->variable.isEmpty() ? QString() : source->password.text);
+        const bool isPasswordInUrl =
+            readJdbcUrl(source->url).value_or(DatabaseUrl()).urlContainedPassword;
+        foundPasswords[source->user == connection.user ? passwordName(plan, connection)
+                                                       : databasePasswordName(key)]
+            .insert(isPasswordInUrl || !source->variable.isEmpty() ? QString()
+                                                                   : source->password.text);
     };
-    addDatabase(kLocalRegistryJsonKey, localRegistryDatabase(plan, node));
-    for (const SharedDatabase &shared : sharedDatabases()) {
-        if (shared.isNeededBy(plan))
-            addDatabase(shared.key, plan.databases.*shared.member);
+    addDatabasePassword(kLocalRegistryJsonKey, localRegistryDatabase(plan, node));
+    for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
+        if (sharedDatabase.isNeededBy(plan))
+            addDatabasePassword(sharedDatabase.key, plan.databases.*sharedDatabase.member);
     }
     if (plan.deploymentSync.kind == SyncKind::Svn &&
         files.value(u"sync.user"_s).text == plan.deploymentSync.user)
-        found[kSvnPasswordName].insert(files.value(u"sync.password"_s).text);
+        foundPasswords[kSvnPasswordName].insert(files.value(u"sync.password"_s).text);
 }
 
-/// Returns the passwords on which all installation folders on this computer agree.
-Secrets passwordsOfFolders(const ClusterWork &work)
+/// Returns the passwords that are readable and identical in all installation folders on this
+/// computer.
+Secrets readInstalledPasswords(const ClusterWork &input)
 {
-    FoundPasswords found;
-    for (const auto &[node, path] : startsAsTheyAre(work)) {
+    PasswordValuesByName foundPasswords;
+    for (const auto &[node, path] : startsAsTheyAre(input)) {
         if (path.isEmpty() || path != node.folderOnThisComputer())
             continue;
         if (const Result<std::unique_ptr<PackSource>> folder = openPack(path))
-            addPasswordsOfFolder(found, node, **folder, work);
+            collectFolderPasswords(foundPasswords, node, **folder, input);
     }
     Secrets secrets;
-    for (const auto &[name, values] : found.asKeyValueRange()) {
+    for (const auto &[name, values] : foundPasswords.asKeyValueRange()) {
         if (values.size() == 1 && !values.contains(QString()))
             secrets.insert(name, *values.begin());
     }
     return secrets;
 }
 
-/// Finds out whether the files of the nodes can be computed with fewer passwords.
-class PasswordTrial {
+/// Tests whether the nodes' configuration files can be computed without some of the passwords.
+class PasswordSufficiencyCheck {
 public:
-    /// `work` has all passwords.
-    PasswordTrial(ClusterWork work, const QList<NodeStart> &sources)
-        : m_work(std::move(work)),
+    /// `input` must contain all passwords, because it serves as the reference for comparisons.
+    PasswordSufficiencyCheck(ClusterWork input, const QList<NodeStart> &sources)
+        : m_input(std::move(input)),
           m_sources(sources)
     {
-        m_work.isPreview = true;
+        m_input.isPreview = true;
     }
 
     /// Returns true if the files of all nodes can be computed from `secrets`, and no node is
     /// refused for the lack of a password.
     bool isSufficient(const Secrets &secrets) const
     {
-        ClusterWork reducedWork = m_work;
-        reducedWork.secrets = secrets;
-        WorkChanges reduced(reducedWork);
-        WorkChanges complete(m_work);
+        ClusterWork reducedInput = m_input;
+        reducedInput.secrets = secrets;
+        WorkChanges withFewerPasswords(reducedInput);
+        WorkChanges withAllPasswords(m_input);
         return std::ranges::all_of(m_sources, [&](const NodeStart &source) {
-            const Result<NodeChanges> changes = reduced.of(source);
+            const Result<NodeChanges> changes = withFewerPasswords.of(source);
             if (changes && changes->refusalReason.isEmpty())
                 return true;
             if (!changes)
                 return false;
-            const Result<NodeChanges> reference = complete.of(source);
-            return reference && reference->refusalReason == changes->refusalReason;
+            const Result<NodeChanges> changesWithAllPasswords = withAllPasswords.of(source);
+            return changesWithAllPasswords &&
+                   changesWithAllPasswords->refusalReason == changes->refusalReason;
         });
     }
 
 private:
-    ClusterWork m_work;
+    ClusterWork m_input;
     QList<NodeStart> m_sources;
 };
 
-/// Returns true if a deployment has changed one of the folders. Its next deployment starts from the
-/// original files, so a password that is left out would change back to the original one.
+/// Returns true if DAS Setup has deployed to one of the installation folders. The next deployment
+/// there starts from the original files, so an omitted password would revert to its original value.
 bool hasDeployedFolder(const QList<NodeStart> &sources)
 {
     return std::ranges::any_of(sources, [](const NodeStart &source) {
@@ -114,7 +119,7 @@ bool hasDeployedFolder(const QList<NodeStart> &sources)
 
 /// Adds a placeholder for each password that the plan needs and `secrets` lacks. Returns their
 /// names.
-QStringList addPlaceholders(Secrets &secrets, const ClusterPlan &plan)
+QStringList addPasswordPlaceholders(Secrets &secrets, const ClusterPlan &plan)
 {
     QStringList names = databasePasswordNames(plan) + missingSecrets(plan, {});
     names.removeDuplicates();
@@ -126,72 +131,75 @@ QStringList addPlaceholders(Secrets &secrets, const ClusterPlan &plan)
 
 } // namespace
 
-std::optional<QString> deployedAdminPassword(const ClusterWork &work)
+std::optional<QString> deployedAdminPassword(const ClusterWork &input)
 {
-    const QString path = work.profile->configuration + u"/user-mgt.xml"_s;
-    for (const NodePlan &node : work.plan.nodes) {
+    const QString path = input.profile->configuration + u"/user-mgt.xml"_s;
+    for (const NodePlan &node : input.plan.nodes) {
         const QString &home = node.folderOnThisComputer();
         if (home.isEmpty() || !QFileInfo::exists(backupFolder(home)))
             continue;
         const Result<std::unique_ptr<PackSource>> folder = openPack(home);
         if (!folder)
             continue;
-        PackFiles files(**folder, *work.profile);
+        PackFiles files(**folder, *input.profile);
         const QString password = customAdminPassword(files).value_or(QString());
         if (password.isEmpty())
             continue;
-        const QList<DeployedFile> deployed =
+        const QList<DeployedFile> deployedFiles =
             readDeployedFiles(home).value_or(QList<DeployedFile>());
-        if (std::ranges::find(deployed, path, &DeployedFile::path) != deployed.end())
+        if (std::ranges::find(deployedFiles, path, &DeployedFile::path) != deployedFiles.end())
             return password;
     }
     return std::nullopt;
 }
 
-DeploymentPasswords choosePasswords(const ClusterWork &work, const QList<NodeStart> &sources,
+DeploymentPasswords choosePasswords(const ClusterWork &input, const QList<NodeStart> &sources,
                                     const QStringList &replacedNames)
 {
-    Secrets installed = passwordsOfFolders(work);
+    Secrets installedPasswords = readInstalledPasswords(input);
     for (const QString &name : replacedNames)
-        installed.remove(name);
-    // The administrator's password is entered only in order to set it, so an entered one is used.
-    if (!work.secrets.contains(kAdminPasswordName)) {
-        if (const std::optional<QString> password = deployedAdminPassword(work))
-            installed.insert(kAdminPasswordName, *password);
+        installedPasswords.remove(name);
+    // Keep the deployed administrator's password only if the user has entered none. An entered one
+    // is always meant as the new password.
+    if (!input.secrets.contains(kAdminPasswordName)) {
+        if (const std::optional<QString> password = deployedAdminPassword(input))
+            installedPasswords.insert(kAdminPasswordName, *password);
     }
-    ClusterWork complete = work;
-    complete.secrets.insert(installed);
-    DeploymentPasswords chosen;
-    chosen.missing = addPlaceholders(complete.secrets, work.plan);
-    chosen.secrets = complete.secrets;
-    // Database passwords stand in for each other, so they can only be left out together.
-    QStringList databaseNames = complete.secrets.keys();
+    ClusterWork withAllPasswords = input;
+    withAllPasswords.secrets.insert(installedPasswords);
+    DeploymentPasswords chosenPasswords;
+    chosenPasswords.missing = addPasswordPlaceholders(withAllPasswords.secrets, input.plan);
+    chosenPasswords.secrets = withAllPasswords.secrets;
+    // Database passwords are omitted all together or not at all, because one can serve as the
+    // default for another.
+    QStringList databaseSecretNames = withAllPasswords.secrets.keys();
     for (const QLatin1StringView name :
          {kSvnPasswordName, kAdminPasswordName, kKeystorePasswordName})
-        databaseNames.removeAll(name);
-    const auto isSettled = [&](const QString &name) {
-        return installed.contains(name) || replacedNames.contains(name);
+        databaseSecretNames.removeAll(name);
+    const auto isInstalledOrReplaced = [&](const QString &name) {
+        return installedPasswords.contains(name) || replacedNames.contains(name);
     };
-    const PasswordTrial trial(complete, sources);
-    const bool mayLeaveOut = !hasDeployedFolder(sources);
-    for (const QStringList &group : {databaseNames, QStringList(kSvnPasswordName)}) {
-        Secrets reduced = chosen.secrets;
-        for (const QString &name : group)
-            reduced.remove(name);
-        if (mayLeaveOut && reduced != chosen.secrets && std::ranges::none_of(group, isSettled) &&
-            trial.isSufficient(reduced))
-            chosen.secrets = reduced;
+    const PasswordSufficiencyCheck sufficiencyCheck(withAllPasswords, sources);
+    const bool mayOmitPasswords = !hasDeployedFolder(sources);
+    for (const QStringList &passwordGroup : {databaseSecretNames, QStringList(kSvnPasswordName)}) {
+        Secrets withFewerPasswords = chosenPasswords.secrets;
+        for (const QString &name : passwordGroup)
+            withFewerPasswords.remove(name);
+        if (mayOmitPasswords && withFewerPasswords != chosenPasswords.secrets &&
+            std::ranges::none_of(passwordGroup, isInstalledOrReplaced) &&
+            sufficiencyCheck.isSufficient(withFewerPasswords))
+            chosenPasswords.secrets = withFewerPasswords;
     }
-    for (const QString &name : complete.secrets.keys()) {
-        if (installed.contains(name) || !chosen.secrets.contains(name)) {
-            chosen.missing.removeAll(name);
-            chosen.kept.append(name);
+    for (const QString &name : withAllPasswords.secrets.keys()) {
+        if (installedPasswords.contains(name) || !chosenPasswords.secrets.contains(name)) {
+            chosenPasswords.missing.removeAll(name);
+            chosenPasswords.kept.append(name);
         }
-        if (installed.contains(name) &&
-            work.secrets.value(name, installed[name]) != installed[name])
-            chosen.differing.append(name);
+        if (installedPasswords.contains(name) &&
+            input.secrets.value(name, installedPasswords[name]) != installedPasswords[name])
+            chosenPasswords.differing.append(name);
     }
-    return chosen;
+    return chosenPasswords;
 }
 
 } // namespace das
