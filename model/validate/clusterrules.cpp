@@ -172,7 +172,8 @@ void checkNodesWithoutRole(const RuleInput &input, Issues &issues)
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
         if (input.plan.nodes[i].roles || input.plan.pattern == Pattern::MinimumHa)
             continue;
-        issues.add(nodeKey(i, "roles"_L1), Text::tr("%1 has no role").arg(nodeLabel(input.plan, i)),
+        issues.add(nodePlanKey(i, "roles"_L1),
+                   Text::tr("%1 has no role").arg(nodeLabel(input.plan, i)),
                    Text::tr("It would do nothing."), manualFix(Text::tr("Choose a role")));
     }
 }
@@ -183,7 +184,7 @@ void checkOneRolePerNode(const RuleInput &input, Issues &issues)
         return;
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i)
         if (std::popcount(unsigned(input.plan.nodes[i].roles.toInt())) > 1)
-            issues.add(nodeKey(i, "roles"_L1),
+            issues.add(nodePlanKey(i, "roles"_L1),
                        Text::tr("%1 has several roles").arg(nodeLabel(input.plan, i)),
                        Text::tr("In a fully distributed cluster, each node has one role."),
                        switchToCustomPatternFix());
@@ -197,16 +198,17 @@ void checkTwoNodesPerRole(const RuleInput &input, Issues &issues)
 {
     if (input.plan.pattern != Pattern::FullyDistributed)
         return;
-    const auto check = [&](Role role, const QString &message, const QString &fix) {
+    const auto reportIfSingleNode = [&](Role role, const QString &message, const QString &fix) {
         if (input.plan.nodesWith(role).size() == 1)
             issues.add(u"nodes"_s, message, Text::tr("If it fails, no other node takes over."),
                        manualFix(fix));
     };
-    check(Role::Indexer, Text::tr("Only one indexer node"), Text::tr("Add a second indexer node"));
-    check(Role::Analyzer, Text::tr("Only one analyzer node"),
-          Text::tr("Add a second analyzer node"));
-    check(Role::Dashboard, Text::tr("Only one dashboard node"),
-          Text::tr("Add a second dashboard node"));
+    reportIfSingleNode(Role::Indexer, Text::tr("Only one indexer node"),
+                       Text::tr("Add a second indexer node"));
+    reportIfSingleNode(Role::Analyzer, Text::tr("Only one analyzer node"),
+                       Text::tr("Add a second analyzer node"));
+    reportIfSingleNode(Role::Dashboard, Text::tr("Only one dashboard node"),
+                       Text::tr("Add a second dashboard node"));
 }
 
 /// Reports a cluster with only one receiver. High-availability event processing needs one active
@@ -266,7 +268,7 @@ void checkMinimumHaRoles(const RuleInput &input, Issues &issues)
         return;
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i)
         if (input.plan.nodes[i].roles != kAllRoles)
-            issues.add(nodeKey(i, "roles"_L1),
+            issues.add(nodePlanKey(i, "roles"_L1),
                        Text::tr("%1 does not have all four roles").arg(nodeLabel(input.plan, i)),
                        Text::tr("In minimum high availability, each node has all roles."),
                        nodeFix(Text::tr("Give it all four roles"), i,
@@ -296,7 +298,7 @@ void checkPortOffsetBelowDefault(const RuleInput &input, Issues &issues)
         if (offset < 0 || offset >= defaultOffset)
             continue;
         issues.add(
-            nodeKey(i, "portOffset"_L1),
+            nodePlanKey(i, "portOffset"_L1),
             Text::tr("%1 uses the ports of the integrator").arg(nodeLabel(input.plan, i)),
             Text::tr(
                 "The product pack has port offset %1, so that both servers can run on one host.")
@@ -345,7 +347,7 @@ void checkInvalidPublicName(const RuleInput &input, Issues &issues)
                fix);
 }
 
-void checkPublicNameLeadsToNode(const RuleInput &input, Issues &issues)
+void checkPublicNameResolvesToNode(const RuleInput &input, Issues &issues)
 {
     const ClusterPlan &plan = input.plan;
     const QString &name = plan.cluster.publicName;
@@ -378,9 +380,9 @@ void checkNegativeFailoverTime(const RuleInput &input, Issues &issues)
                    recommendedFailoverFix());
 }
 
-/// Reports a cluster that keeps a failed node for as long as Carbon does by default, or longer
-/// (facts: clustering, heartbeat).
-void checkSlowFailover(const RuleInput &input, Issues &issues)
+/// Reports a cluster that needs ten minutes or more to remove a failed node. Ten minutes is the
+/// default of WSO2's Carbon kernel (facts: clustering, heartbeat).
+void checkTooLongFailoverTime(const RuleInput &input, Issues &issues)
 {
     constexpr int kCarbonFailoverSeconds = 600;
     const int seconds = input.plan.cluster.failoverSeconds;
@@ -394,7 +396,7 @@ void checkSlowFailover(const RuleInput &input, Issues &issues)
                recommendedFailoverFix());
 }
 
-void checkHastyFailover(const RuleInput &input, Issues &issues)
+void checkTooShortFailoverTime(const RuleInput &input, Issues &issues)
 {
     constexpr int kShortestSafeSeconds = 10;
     const int seconds = input.plan.cluster.failoverSeconds;
@@ -437,12 +439,13 @@ constexpr Rule kClusterRules[] = {
     {"cluster.domain.blanks", Severity::Warning, checkSpacesInDomain, "clustering, domain"},
     {"cluster.public-name.invalid", Severity::Error, checkInvalidPublicName,
      "clients, public name"},
-    {"cluster.public-name.node", Severity::Warning, checkPublicNameLeadsToNode,
+    {"cluster.public-name.node", Severity::Warning, checkPublicNameResolvesToNode,
      "clients, public name"},
     {"cluster.failover.invalid", Severity::Error, checkNegativeFailoverTime,
      "clustering, heartbeat"},
-    {"cluster.failover.slow", Severity::Warning, checkSlowFailover, "clustering, heartbeat"},
-    {"cluster.failover.short", Severity::Warning, checkHastyFailover, "clustering, heartbeat"},
+    {"cluster.failover.slow", Severity::Warning, checkTooLongFailoverTime, "clustering, heartbeat"},
+    {"cluster.failover.short", Severity::Warning, checkTooShortFailoverTime,
+     "clustering, heartbeat"},
 };
 
 } // namespace

@@ -15,10 +15,10 @@ namespace {
 const JarInfo *findJarOnThisComputer(const RuleInput &input, JarKind kind)
 {
     const QList<JarInfo> &jars = input.packs.jars.discoveredJars;
-    const auto found = std::ranges::find_if(jars, [kind](const JarInfo &jar) {
+    const auto matchingJar = std::ranges::find_if(jars, [kind](const JarInfo &jar) {
         return jar.kind == kind && (jar.isOsgiBundle || kind != JarKind::SvnKit);
     });
-    return found == jars.end() ? nullptr : &*found;
+    return matchingJar == jars.end() ? nullptr : &*matchingJar;
 }
 
 const JarInfo *findDriverOnThisComputer(const RuleInput &input, const DatabaseType &type)
@@ -26,9 +26,9 @@ const JarInfo *findDriverOnThisComputer(const RuleInput &input, const DatabaseTy
     if (isMySql(type))
         return findJarOnThisComputer(input, JarKind::ConnectorJ);
     const QList<JarInfo> &jars = input.packs.jars.discoveredJars;
-    const auto found =
+    const auto matchingJar =
         std::ranges::find(jars, QString(type.recommendedDriver.name), &JarInfo::name);
-    return found == jars.end() ? nullptr : &*found;
+    return matchingJar == jars.end() ? nullptr : &*matchingJar;
 }
 
 void checkJarIsMySqlDriver(const RuleInput &input, Issues &issues)
@@ -101,13 +101,13 @@ Fix missingDriverFix(const RuleInput &input, const DatabaseConnection &connectio
     return {Text::tr("Use %1").arg(jar->path),
             [name = connection.name, path = jar->path,
              isConnectorJ8OrLater = jar->isConnectorJ8OrLater()](ClusterPlan &plan) {
-                const auto changed =
+                const auto changedConnection =
                     std::ranges::find(plan.connections, name, &DatabaseConnection::name);
-                if (changed == plan.connections.end())
+                if (changedConnection == plan.connections.end())
                     return;
-                changed->driverJar = path;
-                changed->driverClass =
-                    changed->type->driverClassNames[isConnectorJ8OrLater ? 1 : 0];
+                changedConnection->driverJar = path;
+                changedConnection->driverClass =
+                    changedConnection->type->driverClassNames[isConnectorJ8OrLater ? 1 : 0];
             }};
 }
 
@@ -120,11 +120,11 @@ Fix missingSvnClientFix(const RuleInput &input)
     }
     const QList<JarInfo> &jarsOnThisComputer = input.packs.jars.discoveredJars;
     for (const JarSource &missingJar : missingSvnJars(jars)) {
-        const auto found =
+        const auto matchingJar =
             std::ranges::find(jarsOnThisComputer, QString(missingJar.name), &JarInfo::name);
-        if (found == jarsOnThisComputer.end())
+        if (matchingJar == jarsOnThisComputer.end())
             return manualFix(Text::tr("Download them with --fetch-jars"));
-        jars.append(found->path);
+        jars.append(matchingJar->path);
     }
     return {Text::tr("Use the SVN client libraries in %1").arg(jars.first().section(u'/', 0, -2)),
             [jars](ClusterPlan &plan) { plan.deploymentSync.clientJars = jars; }};

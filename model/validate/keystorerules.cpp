@@ -13,10 +13,10 @@ namespace {
 const QString kKeystoreSettingKey = u"security/keystore"_s;
 
 using KeystoreDefects = QList<KeystoreDefect>;
-/// Returns the defects of one kind that a keystore has.
+/// A function that checks a keystore for one kind of problem.
 using DefectFinder = KeystoreDefects (*)(const RuleInput &input, const KeystoreSurvey &survey);
 
-QString newKeyInstruction()
+QString createKeyPairInstruction()
 {
     if (const Result<QString> keytool = findKeytool(); !keytool)
         return Text::tr("%1. Then run `das-setup keys`").arg(keytool.error().message);
@@ -29,7 +29,7 @@ QString defaultKeyConsequence()
         "Anyone with a product pack could decrypt the traffic or impersonate a server.");
 }
 
-KeystoreDefects findStartDefects(const RuleInput & /*input*/, const KeystoreSurvey &survey)
+KeystoreDefects findStartupDefects(const RuleInput & /*input*/, const KeystoreSurvey &survey)
 {
     return keystoreDefects(survey);
 }
@@ -65,7 +65,7 @@ KeystoreDefects findExpiryDefects(const RuleInput & /*input*/, const KeystoreSur
              renewalInstruction(*survey.certificate)}};
 }
 
-KeystoreDefects findNameDefects(const RuleInput &input, const KeystoreSurvey &survey)
+KeystoreDefects findMissingHostNameDefects(const RuleInput &input, const KeystoreSurvey &survey)
 {
     const QStringList names =
         survey.certificate ? namesMissingFrom(*survey.certificate, input.plan) : QStringList();
@@ -77,7 +77,7 @@ KeystoreDefects findNameDefects(const RuleInput &input, const KeystoreSurvey &su
              renewalInstruction(*survey.certificate)}};
 }
 
-KeystoreDefects findUntestedParts(const RuleInput & /*input*/, const KeystoreSurvey &survey)
+KeystoreDefects findSkippedKeystoreChecks(const RuleInput & /*input*/, const KeystoreSurvey &survey)
 {
     if (survey.hasSameKeyPassword || !keystoreDefects(survey).isEmpty())
         return {};
@@ -103,52 +103,56 @@ void checkKeyPairIsCreated(const RuleInput &input, Issues &issues)
 {
     if (input.plan.security.keystore == kNewKeystore)
         issues.add(kKeystoreSettingKey, Text::tr("The cluster's key pair is not created yet"), {},
-                   manualFix(newKeyInstruction()));
+                   manualFix(createKeyPairInstruction()));
 }
 
-/// Returns what is known about the installation folder of the node at `index`, or nullptr.
+/// Returns the inspection result for the installation folder of the node at `index`. Returns
+/// nullptr if the folder was not inspected or contains another product.
 const PackSurvey *surveyOfNode(const RuleInput &input, qsizetype index)
 {
     const auto home = input.packs.homes.constFind(input.plan.nodes[index].snapshotOrHomePath());
-    const bool isKnown = input.profile != nullptr && home != input.packs.homes.constEnd() &&
-                         home->productId == input.profile->id;
-    return isKnown ? &*home : nullptr;
+    const bool isInspected = input.profile != nullptr && home != input.packs.homes.constEnd() &&
+                             home->productId == input.profile->id;
+    return isInspected ? &*home : nullptr;
 }
 
-/// Adds one issue for each defect that `findDefects` returns for an installation folder, with the
-/// names of all nodes that have it. A keystore in the plan replaces theirs, so it hides the issues.
-void addIssuesForNodes(const RuleInput &input, Issues &issues,
-                       const std::function<KeystoreDefects(const PackSurvey &)> &findDefects)
+/// Adds one issue for each keystore problem that `findDefects` finds in the installation folders,
+/// and names all affected nodes in it. Reports nothing if the plan has its own keystore, because
+/// that replaces the nodes' keystores.
+void addKeystoreIssuesForNodes(
+    const RuleInput &input, Issues &issues,
+    const std::function<KeystoreDefects(const PackSurvey &)> &findDefects)
 {
     if (!input.plan.security.keystore.isEmpty())
         return;
     struct SharedDefect {
         KeystoreDefect defect;
-        qsizetype firstNode = 0;
+        qsizetype firstNodeIndex = 0;
         QStringList nodes = {};
     };
-    QList<SharedDefect> found;
+    QList<SharedDefect> sharedDefects;
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
         const PackSurvey *home = surveyOfNode(input, i);
         for (const KeystoreDefect &defect :
              home == nullptr ? KeystoreDefects() : findDefects(*home)) {
-            auto shared = std::ranges::find_if(found, [&defect](const SharedDefect &other) {
-                return other.defect.message == defect.message;
-            });
-            if (shared == found.end())
-                shared = found.insert(shared, {defect, i});
-            shared->nodes.append(nodeLabel(input.plan, i));
+            auto sharedDefect =
+                std::ranges::find_if(sharedDefects, [&defect](const SharedDefect &candidate) {
+                    return candidate.defect.message == defect.message;
+                });
+            if (sharedDefect == sharedDefects.end())
+                sharedDefect = sharedDefects.insert(sharedDefect, {defect, i});
+            sharedDefect->nodes.append(nodeLabel(input.plan, i));
         }
     }
-    for (const auto &[defect, firstNode, nodes] : std::as_const(found))
-        issues.add(nodeKey(firstNode, "home"_L1),
+    for (const auto &[defect, firstNodeIndex, nodes] : std::as_const(sharedDefects))
+        issues.add(nodePlanKey(firstNodeIndex, "home"_L1),
                    Text::tr("%1 (on %2)").arg(defect.message, joinFirstFewNames(nodes)),
                    defect.consequence, manualFix(defect.fix));
 }
 
 void checkInstalledKeystores(const RuleInput &input, Issues &issues)
 {
-    addIssuesForNodes(input, issues, [&input](const PackSurvey &home) {
+    addKeystoreIssuesForNodes(input, issues, [&input](const PackSurvey &home) {
         const InstalledKeystore &keystore = home.keystore;
         KeystoreDefects defects =
             keystoreDefects(keystore.survey) + findFormatDefects(input, keystore.survey);
@@ -175,7 +179,7 @@ void checkInstalledKeystores(const RuleInput &input, Issues &issues)
 
 void checkInstalledVaultKeys(const RuleInput &input, Issues &issues)
 {
-    addIssuesForNodes(input, issues, [&input](const PackSurvey &home) {
+    addKeystoreIssuesForNodes(input, issues, [&input](const PackSurvey &home) {
         return home.keystore.isVaultEncrypted ? KeystoreDefects()
                                               : findVaultDefects(input, home.keystore.survey);
     });
@@ -183,7 +187,7 @@ void checkInstalledVaultKeys(const RuleInput &input, Issues &issues)
 
 void checkInstalledCertificates(const RuleInput &input, Issues &issues)
 {
-    addIssuesForNodes(input, issues, [&input](const PackSurvey &home) {
+    addKeystoreIssuesForNodes(input, issues, [&input](const PackSurvey &home) {
         return findExpiryDefects(input, home.keystore.survey);
     });
 }
@@ -193,7 +197,8 @@ bool hasDefaultKey(const KeystoreSurvey &survey)
     return survey.certificate && survey.certificate->isWso2Default;
 }
 
-/// Returns true if a node will be installed from a product pack that has no key of the user.
+/// Returns true if a node will be installed from a product pack that still has WSO2's default
+/// private key.
 bool installsDefaultKey(const RuleInput &input)
 {
     const std::optional<PackSurvey> &pack = input.packs.source;
@@ -214,34 +219,34 @@ void checkDefaultPrivateKey(const RuleInput &input, Issues &issues)
     const QString message = Text::tr("The nodes will have WSO2's default private key");
     if (input.plan.security.keystore.isEmpty() && installsDefaultKey(input))
         issues.add(kKeystoreSettingKey, message, defaultKeyConsequence(),
-                   manualFix(newKeyInstruction()));
+                   manualFix(createKeyPairInstruction()));
     if (hasKeystoreFile(input.plan) &&
         hasDefaultKey(input.packs.keystore.value_or(KeystoreSurvey())))
         issues.add(
             kKeystoreSettingKey, message, defaultKeyConsequence(),
             manualFix(Text::tr("Remove this keystore from the plan, and create a key pair")));
-    addIssuesForNodes(input, issues, [](const PackSurvey &home) {
+    addKeystoreIssuesForNodes(input, issues, [](const PackSurvey &home) {
         if (!hasDefaultKey(home.keystore.survey))
             return KeystoreDefects();
         return KeystoreDefects{{Text::tr("The server still has WSO2's default private key"),
-                                defaultKeyConsequence(), newKeyInstruction()}};
+                                defaultKeyConsequence(), createKeyPairInstruction()}};
     });
 }
 
 void checkDefaultKeystorePassword(const RuleInput &input, Issues &issues)
 {
-    addIssuesForNodes(input, issues, [](const PackSurvey &home) {
+    addKeystoreIssuesForNodes(input, issues, [](const PackSurvey &home) {
         if (!home.hasDefaultKeystorePassword || hasDefaultKey(home.keystore.survey))
             return KeystoreDefects();
         return KeystoreDefects{{Text::tr("The keystore still has the default password, wso2carbon"),
                                 Text::tr("Only the file permissions protect the key."),
-                                newKeyInstruction()}};
+                                createKeyPairInstruction()}};
     });
 }
 
 constexpr Rule kKeystoreRules[] = {
     {"keystore.pending", Severity::Error, checkKeyPairIsCreated, "vault, keystore"},
-    {"keystore.unusable", Severity::Error, checkPlannedKeystore<findStartDefects>,
+    {"keystore.unusable", Severity::Error, checkPlannedKeystore<findStartupDefects>,
      "vault, own keystore"},
     {"keystore.vault", Severity::Error, checkPlannedKeystore<findVaultDefects>,
      "vault, key for the vault"},
@@ -249,9 +254,9 @@ constexpr Rule kKeystoreRules[] = {
      "vault, own keystore"},
     {"keystore.expiry", Severity::Warning, checkPlannedKeystore<findExpiryDefects>,
      "vault, keystore"},
-    {"keystore.names", Severity::Warning, checkPlannedKeystore<findNameDefects>,
+    {"keystore.names", Severity::Warning, checkPlannedKeystore<findMissingHostNameDefects>,
      "vault, certificate names"},
-    {"keystore.untested", Severity::Hint, checkPlannedKeystore<findUntestedParts>,
+    {"keystore.untested", Severity::Hint, checkPlannedKeystore<findSkippedKeystoreChecks>,
      "vault, own keystore"},
     {"pack.key", Severity::Warning, checkDefaultPrivateKey, "vault, keystore"},
     {"pack.key-password", Severity::Hint, checkDefaultKeystorePassword, "vault, keystore"},

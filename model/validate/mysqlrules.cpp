@@ -57,9 +57,9 @@ void checkEachMySqlConnection(const RuleInput &input, Issues &issues)
 QList<Database> sharedDatabasesOnConnection(const ConnectionRuleContext &context)
 {
     QList<Database> databases;
-    for (const SharedDatabase &shared : sharedDatabases()) {
-        const Database &database = context.input.plan.databases.*shared.member;
-        if (shared.isNeededBy(context.input.plan) &&
+    for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
+        const Database &database = context.input.plan.databases.*sharedDatabase.member;
+        if (sharedDatabase.isNeededBy(context.input.plan) &&
             &context.input.plan.connectionOf(database) == &context.connection)
             databases.append(database);
     }
@@ -222,10 +222,11 @@ QString urlOptionsWithoutPasswords(const DatabaseConnection &connection)
             options.append(match.captured());
     }
     const qsizetype removedCount = options.removeIf(isPasswordOption);
-    // The second step finds a password that follows the separator of another type of server.
-    const QString rest =
+    // withoutUrlPassword() also removes a password that follows the wrong separator for this server
+    // type, such as ";" in a MySQL URL.
+    const QString remainingOptions =
         removedCount == 0 ? connection.urlOptions : options.join(isSqlServer ? u';' : u'&');
-    return withoutUrlPassword(u'?' + rest).mid(1);
+    return withoutUrlPassword(u'?' + remainingOptions).mid(1);
 }
 
 void checkPasswordInUrlOptions(const ConnectionRuleContext &context)
@@ -248,14 +249,14 @@ void checkPasswordInJdbcUrls(const ConnectionRuleContext &context)
                          context.fix(Text::tr("Remove it"), [](DatabaseConnection &changed) {
                              changed.url = withoutUrlPassword(changed.url);
                          }));
-    for (const SharedDatabase &shared : sharedDatabases()) {
-        const Database &database = plan.databases.*shared.member;
+    for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
+        const Database &database = plan.databases.*sharedDatabase.member;
         if (&plan.connectionOf(database) == &context.connection &&
             withoutUrlPassword(database.url) != database.url)
-            context.issues.add(u"databases/%1/url"_s.arg(shared.key),
+            context.issues.add(u"databases/%1/url"_s.arg(sharedDatabase.key),
                                Text::tr("The URL parameters contain a password"), detail,
-                               {Text::tr("Remove it"), [&shared](ClusterPlan &changed) {
-                                    QString &url = (changed.databases.*shared.member).url;
+                               {Text::tr("Remove it"), [&sharedDatabase](ClusterPlan &changed) {
+                                    QString &url = (changed.databases.*sharedDatabase.member).url;
                                     url = withoutUrlPassword(url);
                                 }});
     }
@@ -391,7 +392,8 @@ const DatabaseType *serverTypeOfDriverClass(const ConnectionRuleContext &context
 void checkDriverClassMatchesServer(const ConnectionRuleContext &context)
 {
     const DatabaseType &connectionType = *context.connection.type;
-    // A URL for another known server gets that server's class, whatever the plan says.
+    // Skip a connection whose URLs are for another server type. Such URLs always get that type's
+    // default driver class.
     if (driverTypeOf(context.input.plan, context.connection) != &connectionType)
         return;
     if (const DatabaseType *type = serverTypeOfDriverClass(context);

@@ -48,11 +48,12 @@ void forEachDuplicateNodeValue(const ClusterPlan &plan, QString NodePlan::*field
             continue;
         QList<qsizetype> &nodeIndexesWithEqualValue =
             nodeIndexesByValue[(node.*field).toCaseFolded()];
-        const auto other = std::ranges::find_if(nodeIndexesWithEqualValue, [&](qsizetype index) {
-            return isConflict(plan.nodes[index], node);
-        });
-        if (other != nodeIndexesWithEqualValue.end())
-            report(*other, i);
+        const auto earlierNodeIndex =
+            std::ranges::find_if(nodeIndexesWithEqualValue, [&](qsizetype index) {
+                return isConflict(plan.nodes[index], node);
+            });
+        if (earlierNodeIndex != nodeIndexesWithEqualValue.end())
+            report(*earlierNodeIndex, i);
         nodeIndexesWithEqualValue.append(i);
     }
 }
@@ -97,7 +98,7 @@ void checkInvalidNodeId(const ClusterPlan &plan, qsizetype index, Issues &issues
         if (!id.isEmpty() && changed.deploymentSync.autoCommitNode == id)
             changed.deploymentSync.autoCommitNode = newId;
     };
-    issues.add(nodeKey(index, "id"_L1),
+    issues.add(nodePlanKey(index, "id"_L1),
                id.isEmpty() ? Text::tr("The name of %1 is missing").arg(nodeLabel(plan, index))
                             : Text::tr("\"%1\" is not a valid node name").arg(id),
                Text::tr("Use at most 64 letters, digits, dots, underscores and hyphens. Start "
@@ -109,13 +110,14 @@ void checkDuplicateNodeIds(const RuleInput &input, Issues &issues)
 {
     const auto isAlwaysConflict = [](const NodePlan &, const NodePlan &) { return true; };
     forEachDuplicateNodeValue(
-        input.plan, &NodePlan::id, isAlwaysConflict, [&](qsizetype /*other*/, qsizetype index) {
+        input.plan, &NodePlan::id, isAlwaysConflict,
+        [&](qsizetype /*earlierNodeIndex*/, qsizetype index) {
             const QString id = input.plan.nodes[index].id;
             static const QRegularExpression trailingDigitsPattern(u"\\d+\\z"_s);
             const QString idWithoutDigits = QString(id).remove(trailingDigitsPattern);
             const QString newId = makeUniqueNodeId(
                 input.plan, index, idWithoutDigits.isEmpty() ? u"node2"_s : idWithoutDigits + u'2');
-            issues.add(nodeKey(index, "id"_L1), Text::tr("Two nodes have the name %1").arg(id),
+            issues.add(nodePlanKey(index, "id"_L1), Text::tr("Two nodes have the name %1").arg(id),
                        Text::tr("Their bundles would have the same name."),
                        nodeFix(Text::tr("Rename the second one to %1").arg(newId), index,
                                [newId](NodePlan &node) { node.id = newId; }));
@@ -125,7 +127,7 @@ void checkDuplicateNodeIds(const RuleInput &input, Issues &issues)
 void checkMissingNodeAddress(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     if (plan.nodes[index].ip.isEmpty() && plan.cluster.membership == Membership::WellKnownAddresses)
-        issues.add(nodeKey(index, "ip"_L1),
+        issues.add(nodePlanKey(index, "ip"_L1),
                    Text::tr("The address of %1 is missing").arg(nodeLabel(plan, index)),
                    Text::tr("The other nodes connect to this address."),
                    manualFix(Text::tr("Enter the IPv4 address of the node")));
@@ -138,7 +140,7 @@ void checkLoopbackNodeAddress(const ClusterPlan &plan, qsizetype index, Issues &
     const QString ip = plan.nodes[index].ip.trimmed();
     if (isLoopback(ip) && !isStandalone(plan) && !isLoopbackCluster(plan) &&
         plan.cluster.membership == Membership::WellKnownAddresses)
-        issues.add(nodeKey(index, "ip"_L1),
+        issues.add(nodePlanKey(index, "ip"_L1),
                    Text::tr("%1 has the loopback address %2").arg(nodeLabel(plan, index), ip),
                    Text::tr("Other nodes cannot reach it there."),
                    manualFix(Text::tr("Enter an address that the other nodes can reach")));
@@ -149,7 +151,7 @@ void checkUnusableNodeAddress(const ClusterPlan &plan, qsizetype index, Issues &
     const QString ip = plan.nodes[index].ip.trimmed();
     const bool isMulticastOrReserved = isIpv4(ip) && ip.section(u'.', 0, 0).toInt() >= 224;
     if (isMulticastOrReserved || (isIpv4(ip) && ip.startsWith("0."_L1)))
-        issues.add(nodeKey(index, "ip"_L1),
+        issues.add(nodePlanKey(index, "ip"_L1),
                    Text::tr("%1 is not the address of a single node").arg(ip),
                    Text::tr("Other nodes cannot connect to it."),
                    manualFix(Text::tr("Enter the node's own address")));
@@ -175,7 +177,7 @@ void checkNodeAddressIsIp(const ClusterPlan &plan, qsizetype index, Issues &issu
     if (hostEntry != plan.hosts.end())
         fix = nodeFix(Text::tr("Use %1").arg(hostEntry->address), index,
                       [address = hostEntry->address](NodePlan &node) { node.ip = address; });
-    issues.add(nodeKey(index, "ip"_L1), Text::tr("\"%1\" is not an IP address").arg(ip),
+    issues.add(nodePlanKey(index, "ip"_L1), Text::tr("\"%1\" is not an IP address").arg(ip),
                Text::tr("Use IP addresses for all nodes, or DNS names for all."), fix);
 }
 
@@ -183,14 +185,14 @@ void checkMissingNodeHostNames(const ClusterPlan &plan, qsizetype index, Issues 
 {
     const NodePlan &node = plan.nodes[index];
     if (node.hostName.isEmpty())
-        issues.add(nodeKey(index, "hostName"_L1),
+        issues.add(nodePlanKey(index, "hostName"_L1),
                    Text::tr("The host name of %1 is missing").arg(nodeLabel(plan, index)),
                    Text::tr("Users and clients reach the node by this name."),
                    nodeFix(Text::tr("Use its address"), index,
                            [](NodePlan &changed) { changed.hostName = changed.ip; }));
     if (node.managementHostName.isEmpty())
         issues.add(
-            nodeKey(index, "managementHostName"_L1),
+            nodePlanKey(index, "managementHostName"_L1),
             Text::tr("The management host name of %1 is missing").arg(nodeLabel(plan, index)),
             Text::tr("It is the host name of the management console."),
             nodeFix(Text::tr("Use its host name"), index, [](NodePlan &changed) {
@@ -204,7 +206,7 @@ void checkInvalidNodeHostNames(const ClusterPlan &plan, qsizetype index, Issues 
     const auto reportInvalidHostName = [&](QLatin1StringView key, const QString &name) {
         if (name.isEmpty() || (isHostName(name.trimmed()) && !name.contains(u'_')))
             return;
-        issues.add(nodeKey(index, key), Text::tr("\"%1\" is not a valid host name").arg(name),
+        issues.add(nodePlanKey(index, key), Text::tr("\"%1\" is not a valid host name").arg(name),
                    Text::tr("Use only letters, digits, hyphens and dots."),
                    manualFix(Text::tr("Enter a host name")));
     };
@@ -212,8 +214,8 @@ void checkInvalidNodeHostNames(const ClusterPlan &plan, qsizetype index, Issues 
     reportInvalidHostName("managementHostName"_L1, plan.nodes[index].managementHostName);
 }
 
-/// Returns the fix that makes `name` the public name. The dashboard nodes then need it no longer as
-/// their own name, and get the settings for a load balancer.
+/// Returns a fix that makes `name` the plan's public name (the host name of a load balancer).
+/// Dashboard nodes that had this host name get their IP address instead.
 Fix useAsPublicNameFix(const QString &name)
 {
     return {Text::tr("Use %1 as the public name of a load balancer").arg(name),
@@ -233,16 +235,18 @@ void checkDuplicateNodeHostNames(const RuleInput &input, Issues &issues)
         return a.ip != b.ip;
     };
     forEachDuplicateNodeValue(
-        plan, &NodePlan::hostName, areOnDifferentHosts, [&](qsizetype other, qsizetype index) {
+        plan, &NodePlan::hostName, areOnDifferentHosts,
+        [&](qsizetype earlierNodeIndex, qsizetype index) {
             const QString &name = plan.nodes[index].hostName;
             if (name.compare(plan.cluster.publicName, Qt::CaseInsensitive) == 0)
                 return;
             const bool canBePublicName =
                 plan.cluster.publicName.isEmpty() && !isLoopback(name) &&
-                (plan.nodes[other].roles & plan.nodes[index].roles).testFlag(Role::Dashboard);
-            issues.add(nodeKey(index, "hostName"_L1),
+                (plan.nodes[earlierNodeIndex].roles & plan.nodes[index].roles)
+                    .testFlag(Role::Dashboard);
+            issues.add(nodePlanKey(index, "hostName"_L1),
                        Text::tr("%1 and %2 have the same host name, %3")
-                           .arg(nodeLabel(plan, other), nodeLabel(plan, index), name),
+                           .arg(nodeLabel(plan, earlierNodeIndex), nodeLabel(plan, index), name),
                        Text::tr("DAS Setup leaves this name out of the hosts files."),
                        canBePublicName
                            ? useAsPublicNameFix(name)
@@ -254,7 +258,7 @@ void checkDuplicateNodeHostNames(const RuleInput &input, Issues &issues)
 void checkMissingHomePath(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     if (plan.nodes[index].home.isEmpty())
-        issues.add(nodeKey(index, "home"_L1),
+        issues.add(nodePlanKey(index, "home"_L1),
                    Text::tr("The installation folder of %1 is missing").arg(nodeLabel(plan, index)),
                    Text::tr("DAS Setup can create a bundle for it, but cannot deploy to it."),
                    manualFix(Text::tr("Enter the folder that contains its product pack")));
@@ -265,7 +269,7 @@ void checkHomePathIsAbsolute(const ClusterPlan &plan, qsizetype index, Issues &i
     const QString home = plan.nodes[index].home.trimmed();
     if (home.isEmpty() || isAbsolutePath(home))
         return;
-    issues.add(nodeKey(index, "home"_L1),
+    issues.add(nodePlanKey(index, "home"_L1),
                Text::tr("The installation folder \"%1\" is not a full path").arg(home),
                Text::tr("Scripts and the symbolic link need the full path."),
                absolutePathFix(home, [index](ClusterPlan &changed, const QString &path) {
@@ -281,7 +285,7 @@ void checkSpacesInHomePath(const ClusterPlan &plan, qsizetype index, Issues &iss
     static const QRegularExpression whitespacePattern(u"\\s"_s);
     const QString home = plan.nodes[index].home.trimmed();
     if (home.contains(whitespacePattern))
-        issues.add(nodeKey(index, "home"_L1),
+        issues.add(nodePlanKey(index, "home"_L1),
                    Text::tr("The installation folder of %1 has a space in its path")
                        .arg(nodeLabel(plan, index)),
                    Text::tr("The server does not start from such a folder."),
@@ -297,7 +301,7 @@ void checkDuplicateHomePath(const ClusterPlan &plan, qsizetype index, Issues &is
         });
     if (conflictingNodeIndex < 0)
         return;
-    issues.add(nodeKey(index, "home"_L1),
+    issues.add(nodePlanKey(index, "home"_L1),
                Text::tr("%1 and %2 have the same installation folder on %3")
                    .arg(nodeLabel(plan, conflictingNodeIndex), nodeLabel(plan, index),
                         plan.nodes[index].ip),
@@ -316,7 +320,7 @@ void checkMissingLocalDatabase(const ClusterPlan &plan, qsizetype index, Issues 
 {
     if (plan.nodes[index].database.isEmpty() && plan.nodes[index].databaseUrl.isEmpty() &&
         !plan.databases.local.isEmbedded)
-        issues.add(nodeKey(index, "database"_L1),
+        issues.add(nodePlanKey(index, "database"_L1),
                    Text::tr("The database of %1 is missing").arg(nodeLabel(plan, index)),
                    Text::tr("Each node needs its own database for the local registry."),
                    suggestedDatabaseNameFix(plan, index));
@@ -326,7 +330,7 @@ void checkInvalidLocalDatabaseName(const ClusterPlan &plan, qsizetype index, Iss
 {
     const QString name = plan.nodes[index].database;
     if (!name.isEmpty() && !isValidDatabaseName(name.trimmed()))
-        issues.add(nodeKey(index, "database"_L1),
+        issues.add(nodePlanKey(index, "database"_L1),
                    Text::tr("\"%1\" is not a valid database name").arg(name),
                    Text::tr("Use at most 64 letters, digits, underscores, hyphens and $."),
                    suggestedDatabaseNameFix(plan, index));
@@ -341,7 +345,7 @@ void checkDuplicateLocalDatabase(const ClusterPlan &plan, qsizetype index, Issue
         });
     if (conflictingNodeIndex < 0)
         return;
-    issues.add(nodeKey(index, "database"_L1),
+    issues.add(nodePlanKey(index, "database"_L1),
                Text::tr("%1 and %2 share the database %3")
                    .arg(nodeLabel(plan, conflictingNodeIndex), nodeLabel(plan, index),
                         plan.nodes[index].database),
@@ -353,15 +357,15 @@ void checkLocalDatabaseNameClash(const ClusterPlan &plan, qsizetype index, Issue
 {
     const QString name = plan.nodes[index].database;
     const Database localRegistry = localRegistryDatabase(plan, plan.nodes[index]);
-    const auto sharesLocalRegistryDatabase = [&](const SharedDatabase &shared) {
-        const Database &database = plan.databases.*shared.member;
+    const auto sharesLocalRegistryDatabase = [&](const SharedDatabase &sharedDatabase) {
+        const Database &database = plan.databases.*sharedDatabase.member;
         return database.name == name && database.schema == localRegistry.schema &&
                database.url == localRegistry.url &&
                &plan.connectionOf(database) == &plan.connectionOf(localRegistry);
     };
     if (name.isEmpty() || std::ranges::none_of(sharedDatabases(), sharesLocalRegistryDatabase))
         return;
-    issues.add(nodeKey(index, "database"_L1),
+    issues.add(nodePlanKey(index, "database"_L1),
                Text::tr("%1 uses the shared database %2 for its local registry")
                    .arg(nodeLabel(plan, index), name),
                Text::tr("Its data would mix with the data that all nodes share."),
@@ -372,7 +376,7 @@ void checkPasswordInLocalDatabaseUrl(const ClusterPlan &plan, qsizetype index, I
 {
     const QString urlWithoutPassword = withoutUrlPassword(plan.nodes[index].databaseUrl);
     if (urlWithoutPassword != plan.nodes[index].databaseUrl)
-        issues.add(nodeKey(index, "databaseUrl"_L1),
+        issues.add(nodePlanKey(index, "databaseUrl"_L1),
                    Text::tr("The URL parameters contain a password"),
                    Text::tr("It would be visible in the plan and in logs."),
                    nodeFix(Text::tr("Remove it"), index, [urlWithoutPassword](NodePlan &node) {
@@ -385,7 +389,7 @@ void checkUnknownTemplateNode(const ClusterPlan &plan, qsizetype index, Issues &
     const NodePlan &node = plan.nodes[index];
     if (!node.templateNodeId.isEmpty() &&
         (node.templateNodeId == node.id || plan.node(node.templateNodeId) == nullptr))
-        issues.add(nodeKey(index, "like"_L1),
+        issues.add(nodePlanKey(index, "like"_L1),
                    Text::tr("%1 takes the settings of %2, which is not another node")
                        .arg(nodeLabel(plan, index), node.templateNodeId),
                    {}, nodeFix(Text::tr("Remove it"), index, [](NodePlan &changed) {
@@ -401,7 +405,7 @@ void checkInvalidHeapSize(const ClusterPlan &plan, qsizetype index, Issues &issu
     const QString &size = plan.nodes[index].heapSize;
     if (!size.isEmpty() && heapSizeInMegabytes(size) < kMinimumHeapMegabytes)
         issues.add(
-            nodeKey(index, "heapSize"_L1),
+            nodePlanKey(index, "heapSize"_L1),
             Text::tr("The heap size of %1 is not valid: %2").arg(nodeLabel(plan, index), size),
             Text::tr("Java needs at least 256m to start the server."),
             manualFix(Text::tr("Enter a heap size such as 4g or 2048m")));
@@ -414,21 +418,23 @@ void checkMissingTemplateNode(const RuleInput &input, Issues &issues)
     const auto surveyOf = [&input](const NodePlan &node) {
         return input.packs.homes.value(node.snapshotOrHomePath());
     };
-    const QStringList storesOfPack = input.packs.source.value_or(PackSurvey()).customUserStores;
-    QList<NodePlan> peers = input.plan.nodes;
-    peers.removeIf([&](const NodePlan &node) {
-        const QStringList stores = surveyOf(node).customUserStores;
-        return node.snapshot.isEmpty() && (stores.isEmpty() || stores == storesOfPack);
+    const QStringList userStoresOfPack = input.packs.source.value_or(PackSurvey()).customUserStores;
+    QList<NodePlan> existingNodes = input.plan.nodes;
+    existingNodes.removeIf([&](const NodePlan &node) {
+        const QStringList userStores = surveyOf(node).customUserStores;
+        return node.snapshot.isEmpty() && (userStores.isEmpty() || userStores == userStoresOfPack);
     });
-    for (qsizetype i = 0; i < input.plan.nodes.size() && !peers.isEmpty(); ++i) {
+    for (qsizetype i = 0; i < input.plan.nodes.size() && !existingNodes.isEmpty(); ++i) {
         const NodePlan &node = input.plan.nodes[i];
-        if (!node.templateNodeId.isEmpty() || peers.contains(node) ||
+        if (!node.templateNodeId.isEmpty() || existingNodes.contains(node) ||
             !surveyOf(node).editedFiles.isEmpty())
             continue;
-        const auto nodeWithSameRoles = std::ranges::find(peers, node.roles, &NodePlan::roles);
-        const QString suggestedNodeId =
-            nodeWithSameRoles == peers.end() ? peers.first().id : nodeWithSameRoles->id;
-        issues.add(nodeKey(i, "like"_L1),
+        const auto nodeWithSameRoles =
+            std::ranges::find(existingNodes, node.roles, &NodePlan::roles);
+        const QString suggestedNodeId = nodeWithSameRoles == existingNodes.end()
+                                            ? existingNodes.first().id
+                                            : nodeWithSameRoles->id;
+        issues.add(nodePlanKey(i, "like"_L1),
                    Text::tr("%1 would start from the original files").arg(nodeLabel(input.plan, i)),
                    Text::tr("It would lack the keystores, user stores and jars of the others."),
                    nodeFix(Text::tr("Take the settings of %1").arg(suggestedNodeId), i,

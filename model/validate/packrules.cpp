@@ -44,7 +44,7 @@ std::vector<InspectedPackOrHome> inspectedPacksAndHomes(const RuleInput &input)
         const auto home = input.packs.homes.constFind(input.plan.nodes[i].snapshotOrHomePath());
         if (home != input.packs.homes.constEnd())
             addIfMatchesProduct(
-                *home, nodeKey(i, "home"_L1),
+                *home, nodePlanKey(i, "home"_L1),
                 Text::tr("The installation folder of %1").arg(nodeLabel(input.plan, i)), i);
     }
     return packs;
@@ -106,7 +106,7 @@ void checkInstallationHasProduct(const RuleInput &input, Issues &issues)
             : differsFromPlannedProduct
                 ? Text::tr("It contains %1.").arg(productTitleOf(home->productId))
                 : Text::tr("%1 is missing.").arg(joinFirstFewNames(home->missingFiles));
-        issues.add(nodeKey(i, "home"_L1),
+        issues.add(nodePlanKey(i, "home"_L1),
                    Text::tr("The installation folder of %1 does not contain %2")
                        .arg(nodeLabel(input.plan, i), productTitleOf(input.plan.product)),
                    reason, manualFix(Text::tr("Unpack the product pack there")));
@@ -294,18 +294,18 @@ void checkEventsAreNeverPurged(const RuleInput &input, Issues &issues)
 /// may send the alert emails after a failover (facts: event processing, alerts).
 void checkReceiverMailSettingsMatch(const RuleInput &input, Issues &issues)
 {
-    const InspectedPackOrHome *first = nullptr;
+    const InspectedPackOrHome *firstReceiver = nullptr;
     const std::vector<InspectedPackOrHome> packs = inspectedPacksAndHomes(input);
     for (const InspectedPackOrHome &pack : packs) {
         if (!pack.isInstallationFolder() ||
             !input.plan.nodes[pack.nodeIndex].roles.testFlag(Role::Receiver))
             continue;
-        if (first == nullptr)
-            first = &pack;
-        else if (pack.contents.mailSenderAndHost != first->contents.mailSenderAndHost)
+        if (firstReceiver == nullptr)
+            firstReceiver = &pack;
+        else if (pack.contents.mailSenderAndHost != firstReceiver->contents.mailSenderAndHost)
             issues.add(pack.planKey,
                        Text::tr("%1 and %2 have different mail settings")
-                           .arg(nodeLabel(input.plan, first->nodeIndex),
+                           .arg(nodeLabel(input.plan, firstReceiver->nodeIndex),
                                 nodeLabel(input.plan, pack.nodeIndex)),
                        Text::tr("Either of them may send the alerts."),
                        manualFix(Text::tr(

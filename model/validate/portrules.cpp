@@ -99,7 +99,7 @@ void checkClusterPortRange(const RuleInput &input, Issues &issues)
 {
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i)
         if (!isValidPortNumber(input.plan.nodes[i].port))
-            issues.add(nodeKey(i, "port"_L1),
+            issues.add(nodePlanKey(i, "port"_L1),
                        Text::tr("%1 is not a valid port").arg(input.plan.nodes[i].port),
                        Text::tr("Enter a port from 1 to 65535."), unusedClusterPortFix(input, i));
 }
@@ -113,7 +113,7 @@ void checkDuplicateClusterPorts(const RuleInput &input, Issues &issues)
         for (qsizetype i = 0; i < j; ++i) {
             if (!areOnSameHost(nodes[i], nodes[j]) || nodes[i].port != nodes[j].port)
                 continue;
-            issues.add(nodeKey(j, "port"_L1),
+            issues.add(nodePlanKey(j, "port"_L1),
                        Text::tr("%1 and %2 have the same address and port, %3:%4")
                            .arg(nodeLabel(input.plan, i), nodeLabel(input.plan, j), nodes[j].ip,
                                 QString::number(nodes[j].port)),
@@ -139,7 +139,7 @@ void checkPortOffsetRange(const RuleInput &input, Issues &issues)
         const int suggestedOffset =
             FreePorts(input.plan, input.profile).findFreePortOffset(i).value_or(defaultOffset);
         issues.add(
-            nodeKey(i, "portOffset"_L1),
+            nodePlanKey(i, "portOffset"_L1),
             Text::tr("Port offset %1 is not valid").arg(node.portOffset),
             node.portOffset < 0
                 ? Text::tr("The port offset must be 0 or more.")
@@ -160,7 +160,7 @@ void checkPortCollisionsWithinNode(const RuleInput &input, Issues &issues)
         // The port offset does not apply to the Hazelcast port. If that port collides, suggest
         // another Hazelcast port; otherwise suggest another port offset.
         const bool involvesClusterPort = portNumbers.contains(node.port);
-        issues.add(nodeKey(i, involvesClusterPort ? "port"_L1 : "portOffset"_L1),
+        issues.add(nodePlanKey(i, involvesClusterPort ? "port"_L1 : "portOffset"_L1),
                    Text::tr("%1 opens %2 twice")
                        .arg(nodeLabel(input.plan, i), joinPortNumbers(portNumbers)),
                    Text::tr("Two of its services use this port."),
@@ -217,7 +217,7 @@ void checkNodePairPorts(const RuleInput &input, qsizetype leftNodeIndex, qsizety
                                                  qsizetype nodeIndex) {
         if (!collisions.isEmpty())
             issues.add(
-                nodeKey(nodeIndex, "port"_L1),
+                nodePlanKey(nodeIndex, "port"_L1),
                 collisionMessage(input.plan, leftNodeIndex, rightNodeIndex, collisions),
                 Text::tr("No other service on the host may use the cluster port. The port offset "
                          "does not change it."),
@@ -227,7 +227,7 @@ void checkNodePairPorts(const RuleInput &input, qsizetype leftNodeIndex, qsizety
     reportClusterPortCollisions(rightNodeHazelcastCollisions, rightNodeIndex);
     if (!portOffsetCollisions.isEmpty())
         issues.add(
-            nodeKey(rightNodeIndex, "portOffset"_L1),
+            nodePlanKey(rightNodeIndex, "portOffset"_L1),
             collisionMessage(input.plan, leftNodeIndex, rightNodeIndex, portOffsetCollisions),
             Text::tr("Both run on %1. The second one would fail to start. Nodes on one host "
                      "need different port offsets.")

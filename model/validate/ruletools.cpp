@@ -18,7 +18,7 @@ bool matches(const QRegularExpression &pattern, QStringView text)
 
 } // namespace
 
-QString nodeKey(qsizetype index, QLatin1StringView key)
+QString nodePlanKey(qsizetype index, QLatin1StringView key)
 {
     return u"nodes/"_s + QString::number(index) + u'/' + key;
 }

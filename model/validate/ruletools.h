@@ -13,7 +13,7 @@
 namespace das {
 
 /// Returns the JSON path of a node's setting in the plan file, such as "nodes/1/port".
-QString nodeKey(qsizetype index, QLatin1StringView key);
+QString nodePlanKey(qsizetype index, QLatin1StringView key);
 /// Returns the node's ID for use in a message, or a label such as "node 2" if the ID is empty.
 QString nodeLabel(const ClusterPlan &plan, qsizetype index);
 /// Joins `names` for a message and shortens a long list, as in "a, b, c and 4 more".

@@ -84,7 +84,7 @@ void checkAnalyzerPathsNeedLinks(const RuleInput &input, Issues &issues)
         if (node.home.isEmpty() || linkPaths.isEmpty())
             continue;
         issues.add(
-            nodeKey(i, "home"_L1),
+            nodePlanKey(i, "home"_L1),
             Text::tr("%1 needs %2 as a link to its installation folder")
                 .arg(node.id, linkPaths.first()),
             Text::tr("Spark uses the leading analyzer's folder on all analyzers. A deployment over "
@@ -112,13 +112,13 @@ void checkSparkLinkOnSharedHost(const RuleInput &input, Issues &issues)
 {
     if (input.plan.spark.symbolicLink.isEmpty())
         return;
-    const QList<NodePlan> analyzerCount = input.plan.nodesWith(Role::Analyzer);
-    for (qsizetype j = 1; j < analyzerCount.size(); ++j)
+    const QList<NodePlan> analyzers = input.plan.nodesWith(Role::Analyzer);
+    for (qsizetype j = 1; j < analyzers.size(); ++j)
         for (qsizetype i = 0; i < j; ++i)
-            if (!analyzerCount[j].ip.isEmpty() && analyzerCount[i].ip == analyzerCount[j].ip) {
+            if (!analyzers[j].ip.isEmpty() && analyzers[i].ip == analyzers[j].ip) {
                 issues.add(u"spark/symbolicLink"_s,
                            Text::tr("%1 and %2 use the same link on %3")
-                               .arg(analyzerCount[i].id, analyzerCount[j].id, analyzerCount[j].ip),
+                               .arg(analyzers[i].id, analyzers[j].id, analyzers[j].ip),
                            Text::tr("It can point to only one installation folder."),
                            manualFix(Text::tr("Move the analyzers to different hosts")));
                 return;

@@ -24,38 +24,38 @@ void addIssueForAffectedNodes(const RuleInput &input, Issues &issues, Predicate 
             !isAffected(*home))
             continue;
         if (nodes.isEmpty())
-            planKey = nodeKey(i, "home"_L1);
+            planKey = nodePlanKey(i, "home"_L1);
         nodes.append(nodeLabel(input.plan, i));
     }
     if (!nodes.isEmpty())
         issues.add(planKey, message.arg(joinFirstFewNames(nodes)), detail, manualFix(fix));
 }
 
-Fix ownAdminPasswordFix()
+Fix customAdminPasswordFix()
 {
     return {Text::tr("Set security/ownAdminLogin, so that a password is generated"),
             [](ClusterPlan &plan) { plan.security.ownAdminPassword = true; }};
 }
 
-/// Reports a plan whose new nodes get the password of the product pack.
+/// Reports a plan in which all nodes are new and would keep the administrator's default password.
 void checkPlanKeepsDefaultAdminPassword(const RuleInput &input, Issues &issues)
 {
-    const auto isNewWithDefault = [](const PackSurvey &pack) {
+    const auto isUnconfiguredWithDefaultPassword = [](const PackSurvey &pack) {
         return pack.hasDefaultAdminPassword && pack.editedFiles.isEmpty();
     };
-    const auto getsDefault = [&](const NodePlan &node) {
+    const auto getsDefaultPassword = [&](const NodePlan &node) {
         const auto home = input.packs.homes.constFind(node.snapshotOrHomePath());
         return home != input.packs.homes.constEnd()
-                   ? isNewWithDefault(*home)
-                   : input.packs.source && isNewWithDefault(*input.packs.source);
+                   ? isUnconfiguredWithDefaultPassword(*home)
+                   : input.packs.source && isUnconfiguredWithDefaultPassword(*input.packs.source);
     };
     if (!input.plan.security.ownAdminPassword && !input.plan.nodes.isEmpty() &&
-        std::ranges::all_of(input.plan.nodes, getsDefault))
+        std::ranges::all_of(input.plan.nodes, getsDefaultPassword))
         issues.add(u"security/ownAdminLogin"_s,
                    Text::tr("The plan keeps the default administrator password, admin"),
                    Text::tr("Anyone can sign in to the management console, unless you supply "
                             "admin.password with every deployment."),
-                   ownAdminPasswordFix());
+                   customAdminPasswordFix());
 }
 
 /// Reports configured nodes with the default password in their files. This is only a hint, because

@@ -38,14 +38,15 @@ void forEachTextValue(const RuleInput &input, const auto &visitText)
 Fix textTransformFix(const QString &label, const QString &planKey, void (*change)(QString &text))
 {
     return {label, [planKey, change](ClusterPlan &plan) {
-                const std::optional<PlanValue> found = valueAt(plan, planKey);
-                if (!found)
+                const std::optional<PlanValue> planValueToFix = valueAt(plan, planKey);
+                if (!planValueToFix)
                     return;
-                QStringList texts = found->value.toStringList();
+                QStringList texts = planValueToFix->value.toStringList();
                 std::ranges::for_each(texts, change);
                 setValueAt(plan, planKey,
-                           found->value.typeId() == QMetaType::QString ? QVariant(texts.value(0))
-                                                                       : texts);
+                           planValueToFix->value.typeId() == QMetaType::QString
+                               ? QVariant(texts.value(0))
+                               : texts);
             }};
 }
 
@@ -79,10 +80,10 @@ void checkControlCharacters(const RuleInput &input, Issues &issues)
                 planKey,
                 Text::tr("A value contains a line break, control character or direction mark"),
                 Text::tr("It could break a file, or change how the value is displayed."),
-                textTransformFix(Text::tr("Remove it"), planKey, [](QString &changed) {
-                    changed.removeIf(isControlCharacter);
-                    if (!changed.isValidUtf16())
-                        changed.removeIf([](QChar c) { return c.isSurrogate(); });
+                textTransformFix(Text::tr("Remove it"), planKey, [](QString &textToFix) {
+                    textToFix.removeIf(isControlCharacter);
+                    if (!textToFix.isValidUtf16())
+                        textToFix.removeIf([](QChar c) { return c.isSurrogate(); });
                 }));
     });
 }
@@ -94,8 +95,9 @@ void checkSurroundingWhitespace(const RuleInput &input, Issues &issues)
         if (text.trimmed() != text && std::ranges::none_of(text, isControlCharacter))
             issues.add(planKey, Text::tr("\"%1\" starts or ends with a space").arg(text),
                        Text::tr("The servers treat spaces as part of the value."),
-                       textTransformFix(Text::tr("Remove them"), planKey,
-                                        [](QString &changed) { changed = changed.trimmed(); }));
+                       textTransformFix(Text::tr("Remove them"), planKey, [](QString &textToFix) {
+                           textToFix = textToFix.trimmed();
+                       }));
     });
 }
 
@@ -118,7 +120,8 @@ template <bool forNodeSettings>
 void checkIpv6Addresses(const RuleInput &input, Issues &issues)
 {
     forEachTextValue(input, [&](const QString &planKey, const QString &text) {
-        if (planKey.startsWith("ssh/"_L1)) // The servers never use the SSH settings.
+        // IPv6 is allowed in the SSH settings, which the WSO2 servers never use.
+        if (planKey.startsWith("ssh/"_L1))
             return;
         const QString address = findIpv6Address(text);
         if (!address.isEmpty() && planKey.startsWith("nodes/"_L1) == forNodeSettings)
@@ -130,9 +133,9 @@ void checkIpv6Addresses(const RuleInput &input, Issues &issues)
     });
 }
 
-/// Reports the unknown keys of one object of the plan file that resemble one of its known keys. It
-/// is a visitor for visitPlanSection(). Other unknown keys may be notes, or settings of a later
-/// version.
+/// Reports unknown keys in the plan file that look like misspellings of known keys. Other unknown
+/// keys are accepted, because they may be notes or settings of a later version. This class is a
+/// visitor for visitPlanSection().
 class MistypedKeyFinder {
 public:
     static void check(const QString &path, const auto &section, Issues &issues)
@@ -140,10 +143,11 @@ public:
         MistypedKeyFinder finder(path, issues);
         visitPlanSection(finder, section);
         for (const QString &key : section.unknownKeys.keys()) {
-            if (const QString known = closestWord(key, finder.m_knownKeys); !known.isEmpty())
+            if (const QString similarKey = closestWord(key, finder.m_knownKeys);
+                !similarKey.isEmpty())
                 issues.add(path + key, Text::tr("The unknown key \"%1\" is ignored").arg(key),
                            Text::tr("Correct it in the plan file."),
-                           manualFix(Text::tr("Did you mean \"%1\"?").arg(known)));
+                           manualFix(Text::tr("Did you mean \"%1\"?").arg(similarKey)));
         }
     }
 
@@ -175,7 +179,8 @@ public:
 private:
     MistypedKeyFinder(QString path, Issues &issues) : m_path(std::move(path)), m_issues(issues) {}
 
-    QString m_path; ///< The path of the object with a final slash, or empty for the plan itself.
+    /// The path of the visited JSON object with a trailing slash. Empty for the plan itself.
+    QString m_path;
     Issues &m_issues;
     QStringList m_knownKeys;
 };
