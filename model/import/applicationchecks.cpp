@@ -7,24 +7,26 @@ namespace das {
 
 namespace {
 
-/// A version of an application, and the first node that has it.
-struct FirstApplication {
+/// The content hash of a deployed artifact, and the node against which other nodes are compared.
+struct ReferenceApplication {
     QByteArray hash;
     QString nodeId;
 };
 
-/// Returns each application that any node has. A node that knows the hash is preferred.
-QMap<QString, FirstApplication> applicationsOfCluster(const QList<HomeReading> &homes)
+/// Returns the deployed artifacts of all nodes, keyed by path. Each entry refers to the first node
+/// that has the artifact, preferring a node on which its hash is known.
+QMap<QString, ReferenceApplication> applicationsOfCluster(const QList<HomeReading> &homes)
 {
-    QMap<QString, FirstApplication> all;
+    QMap<QString, ReferenceApplication> applicationsByPath;
     for (const HomeReading &home : homes) {
         const Applications applications = home.applications.value_or(Applications());
         for (const auto &[path, hash] : applications.asKeyValueRange()) {
-            if (!all.contains(path) || (all[path].hash.isEmpty() && !hash.isEmpty()))
-                all.insert(path, {hash, home.id});
+            if (!applicationsByPath.contains(path) ||
+                (applicationsByPath[path].hash.isEmpty() && !hash.isEmpty()))
+                applicationsByPath.insert(path, {hash, home.id});
         }
     }
-    return all;
+    return applicationsByPath;
 }
 
 } // namespace
@@ -34,34 +36,40 @@ void compareApplications(ImportState &state)
     if (state.plan.deploymentSync.kind == SyncKind::Svn)
         return;
     const QString folder = applicationFolder(state.profile);
-    const auto nameOf = [&folder](const QString &path) { return path.mid(folder.size() + 1); };
-    const QMap<QString, FirstApplication> all = applicationsOfCluster(state.homes);
+    const auto displayNameOf = [&folder](const QString &path) {
+        return path.mid(folder.size() + 1);
+    };
+    const QMap<QString, ReferenceApplication> applicationsByPath =
+        applicationsOfCluster(state.homes);
     for (const HomeReading &home : std::as_const(state.homes)) {
         if (!home.applications)
             continue;
-        QMap<QString, QStringList> missingByNode;
-        QMap<QString, QStringList> differentByNode;
-        for (const auto &[path, first] : all.asKeyValueRange()) {
-            const auto own = home.applications->constFind(path);
-            if (own == home.applications->cend())
-                missingByNode[first.nodeId].append(nameOf(path));
-            else if (!own->isEmpty() && *own != first.hash)
-                differentByNode[first.nodeId].append(nameOf(path));
+        QMap<QString, QStringList> missingNamesByOtherNode;
+        QMap<QString, QStringList> differentNamesByOtherNode;
+        for (const auto &[path, reference] : applicationsByPath.asKeyValueRange()) {
+            const auto hashOnNode = home.applications->constFind(path);
+            if (hashOnNode == home.applications->cend())
+                missingNamesByOtherNode[reference.nodeId].append(displayNameOf(path));
+            else if (!hashOnNode->isEmpty() && *hashOnNode != reference.hash)
+                differentNamesByOtherNode[reference.nodeId].append(displayNameOf(path));
         }
-        const auto report = [&](const QMap<QString, QStringList> &namesByNode,
-                                const QString &message, const QString &fix) {
-            for (const auto &[other, names] : namesByNode.asKeyValueRange())
+        const auto reportDifferences = [&](const QMap<QString, QStringList> &namesByNode,
+                                           const QString &message, const QString &fix) {
+            for (const auto &[otherNodeId, names] : namesByNode.asKeyValueRange())
                 state.addIssue(home, {home.path + u'/' + folder},
                                {u"import.applications"_s,
-                                message.arg(home.id, other, joinFirstFewNames(names)),
+                                message.arg(home.id, otherNodeId, joinFirstFewNames(names)),
                                 Text::tr("No synchronizer copies applications between these nodes. "
                                          "A receiver drops the events of a stream that it lacks."),
-                                fix.arg(other), Severity::Warning});
+                                fix.arg(otherNodeId), Severity::Warning});
         };
-        report(missingByNode, Text::tr("%1 lacks applications that %2 has: %3"),
-               Text::tr("Copy them from %1, unless the difference is intended"));
-        report(differentByNode, Text::tr("%1 and %2 have different versions of applications: %3"),
-               Text::tr("Compare them with those of %1, and keep the right version on both"));
+        reportDifferences(missingNamesByOtherNode,
+                          Text::tr("%1 lacks applications that %2 has: %3"),
+                          Text::tr("Copy them from %1, unless the difference is intended"));
+        reportDifferences(
+            differentNamesByOtherNode,
+            Text::tr("%1 and %2 have different versions of applications: %3"),
+            Text::tr("Compare them with those of %1, and keep the right version on both"));
     }
 }
 

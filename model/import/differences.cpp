@@ -78,7 +78,7 @@ bool isUnanimous(const NodeValues &nodeValues)
 void ImportState::addIssue(const HomeReading &home, const FileLocation &place,
                            const IssueDraft &draft)
 {
-    issues.append({draft.id, draft.severity, home.nodeKey(), draft.message, draft.detail,
+    issues.append({draft.id, draft.severity, home.nodePlanKey(), draft.message, draft.detail,
                    Fix{draft.fix}, place});
 }
 
@@ -159,8 +159,9 @@ void ImportState::addImportSummaryRows(const QString &settingName, const NodeVal
 void reportPlannedChanges(ImportState &state)
 {
     for (const HomeReading &home : std::as_const(state.homes)) {
-        const Facts templateVariables = NodeFactsBuilder(state.profile, state.plan, {}, home.names)
-                                            .forNode(state.plan.nodes[home.nodeIndex]);
+        const TemplateVariables templateVariables =
+            TemplateVariableBuilder(state.profile, state.plan, {}, home.names)
+                .forNode(state.plan.nodes[home.nodeIndex]);
         for (const EditTemplate &editRule : state.profile.settingRules) {
             const QString &id = editRule.op.id;
             const ConfigValue value = home.settingValue(id);

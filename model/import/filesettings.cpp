@@ -13,15 +13,17 @@ namespace das {
 
 namespace {
 
-/// Returns `name` if it has the form of an identifier and is not masked, and otherwise nothing.
+/// Returns `name` if it is safe to display, that is, if it looks like an identifier and is not
+/// masked. Otherwise returns an empty string.
 QString displayableName(const QString &name)
 {
-    static const QRegularExpression identifier(uR"(\A(?!.*__kept_)[\w.:/-]{1,80}\z)"_s);
-    return name.contains(identifier) ? name : QString();
+    static const QRegularExpression identifierPattern(uR"(\A(?!.*__kept_)[\w.:/-]{1,80}\z)"_s);
+    return name.contains(identifierPattern) ? name : QString();
 }
 
-/// Returns the value that tells an XML element from its siblings, such as the name of a datasource.
-/// Returns an empty string if there is none, or if a snapshot has masked it without a checksum.
+/// Returns the value that distinguishes an XML element from its siblings, such as the name of a
+/// datasource. Returns an empty string if there is none, or if a snapshot has masked it without a
+/// checksum.
 QString distinguishingValue(const XmlIndex &index, const XmlElement &element)
 {
     static const QRegularExpression numberedPlaceholder(u"__kept_[1-9]"_s);
@@ -52,7 +54,8 @@ QList<FileSetting> xmlSettings(const SourceText &source, const LineTable &lines)
         if (const int count = ++countByKey[key]; count > 1)
             key += u'#' + QString::number(count);
         keysByElementId.append(key);
-        // A `key` attribute may contain a credential, so only a property's key is shown.
+        // An XML attribute named "key" may contain a credential, so it is displayed only for
+        // <property> elements.
         const bool isLabelShown = !displayableName(label).isEmpty() &&
                                   (element.attribute(u"key"_s) == nullptr ||
                                    element.name.compare("property"_L1, Qt::CaseInsensitive) == 0);
@@ -83,25 +86,27 @@ QList<FileSetting> propertySettings(const SourceText &source, const LineTable &l
 {
     QList<FileSetting> settings;
     for (const Property &property : parseProperties(source)) {
-        // A word on a line of its own is a key too, but may be a password that somebody has noted.
-        const bool isNamed = property.key.contains(u'.') && !property.value.isEmpty();
+        // Display only keys that contain a dot and have a value. A single word on a line also
+        // parses as a key, but may be a password that somebody has noted there.
+        const bool isNameDisplayable = property.key.contains(u'.') && !property.value.isEmpty();
         settings.append({property.key,
                          {},
-                         isNamed ? displayableName(property.key) : QString(),
+                         isNameDisplayable ? displayableName(property.key) : QString(),
                          property.value.trimmed(),
                          lines.at(property.begin)});
     }
     return settings;
 }
 
-/// Returns the options in the continued lines of a start script, which form its java command.
+/// Returns the Java options of a start script. They are taken from the lines that end with a
+/// backslash, which form the java command.
 QList<FileSetting> javaOptionSettings(const SourceText &source, const LineTable &lines)
 {
-    static const QRegularExpression option(
+    static const QRegularExpression javaOptionPattern(
         uR"((?<!\S)(-[DX][^\s=]+|__kept_\w+)(?:=(\S*))?(?=[^\n]*\\\r?\n))"_s);
     const QString text = source.text().toString();
     QList<FileSetting> settings;
-    for (const QRegularExpressionMatch &match : option.globalMatch(text)) {
+    for (const QRegularExpressionMatch &match : javaOptionPattern.globalMatch(text)) {
         const qsizetype offset = match.capturedStart();
         if (!QStringView(text).first(offset).sliced(lineBegin(text, offset)).contains(u'#'))
             settings.append({match.captured(1),
@@ -117,18 +122,18 @@ QList<FileSetting> javaOptionSettings(const SourceText &source, const LineTable 
 
 std::optional<QList<FileSetting>> parseFileSettings(const QString &path, const QByteArray &bytes)
 {
-    const auto parse = [&](DocumentKind kind, auto listSettings) {
+    const auto parseAs = [&](DocumentKind kind, auto listSettings) {
         const Result<SourceText> source = decodeDocument(kind, bytes, path);
         return source ? std::optional(listSettings(*source, LineTable(source->text())))
                       : std::nullopt;
     };
     if (path.endsWith(".xml"_L1))
-        return parse(DocumentKind::Xml, xmlSettings);
+        return parseAs(DocumentKind::Xml, xmlSettings);
     if (path.endsWith(".json"_L1))
-        return parse(DocumentKind::Json, jsonSettings);
+        return parseAs(DocumentKind::Json, jsonSettings);
     if (path.endsWith(".sh"_L1))
-        return parse(DocumentKind::Shell, javaOptionSettings);
-    return parse(DocumentKind::Properties, propertySettings);
+        return parseAs(DocumentKind::Shell, javaOptionSettings);
+    return parseAs(DocumentKind::Properties, propertySettings);
 }
 
 } // namespace das

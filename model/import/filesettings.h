@@ -1,21 +1,22 @@
 #pragma once
 
-/// \file
-/// Lists all settings of a configuration file, whatever they mean, so that the import can compare
-/// the files of two nodes. Comments, whitespace and the order of named entries do not count.
+/// \file Parses a configuration file into a flat list of settings, so that the import can compare
+/// the files of two nodes. Comments, whitespace and the order of named entries are ignored.
 #include "pack/packsource.h"
 
 #include <QList>
 
 namespace das {
 
-/// One element, attribute, property or Java option.
+/// One setting in a configuration file: an XML element or attribute, a JSON value, a property or a
+/// Java option.
 struct FileSetting {
     /// Identifies the setting in its file, such as "/Server/Ports/Offset". The key of a child
     /// element or attribute starts with the key of its parent and a slash. It may contain secrets.
     QString key;
     QString parentKey; ///< The key of the enclosing XML element. Empty if there is none.
-    /// A name that can be shown, such as "Offset". Empty if the name is masked or may be secret.
+    /// The name of the setting for messages, such as "Offset". Empty if the name is masked or may
+    /// be secret.
     QString name;
     QString value;
     int line = 0;

@@ -10,8 +10,9 @@ namespace das {
 
 namespace {
 
-/// Returns the host name that all dashboard nodes have, if it is that of a load balancer: nodes at
-/// different addresses share it, or Tomcat has a proxy port. Otherwise returns an empty value.
+/// Returns the host name of the load balancer in front of the dashboard nodes, or an empty value if
+/// there is none. All dashboard nodes must have this name. In addition, nodes with different
+/// addresses must share it, or Tomcat must have a proxy port.
 ConfigValue findPublicName(const ImportState &state)
 {
     NodeValues hostNames = state.collectNodeValues(u"server.hostName"_s);
@@ -28,12 +29,13 @@ ConfigValue findPublicName(const ImportState &state)
     return isBalancerName && isValid ? name : ConfigValue();
 }
 
-/// Reports a node whose links have another port than the one that DAS Setup shows to the user.
+/// Reports a dashboard node whose Tomcat proxyPort is not 443, the load balancer port that DAS
+/// Setup uses in its links.
 void checkProxyPort(ImportState &state, const HomeReading &home)
 {
     const ConfigValue proxyPort = home.settingValue(u"balancer.port"_s);
-    const QString usualPort = QString::number(kPublicHttpsPort);
-    if (proxyPort.place.line == 0 || proxyPort.text == usualPort)
+    const QString expectedPort = QString::number(kPublicHttpsPort);
+    if (proxyPort.place.line == 0 || proxyPort.text == expectedPort)
         return;
     state.addIssue(
         home, proxyPort.place,
@@ -45,14 +47,14 @@ void checkProxyPort(ImportState &state, const HomeReading &home)
          Severity::Hint});
 }
 
-/// Reports a portal that calls its own host at the port of the load balancer, where nothing listens
-/// (facts: clients, public name).
+/// Reports a dashboard portal that is configured with its own host but the load balancer's port, on
+/// which nothing listens there (facts: clients, public name).
 void checkPortalAddress(ImportState &state, const HomeReading &home)
 {
     const ConfigValue host = home.settingValue(u"portal.hostName"_s);
     const ConfigValue port = home.settingValue(u"portal.port"_s);
-    const bool isOwnHost = isLoopback(host.text) || host.text == home.names.address;
-    if (home.names.proxyPort.isEmpty() || !isOwnHost || !port.text.isEmpty())
+    const bool isNodeHost = isLoopback(host.text) || host.text == home.names.address;
+    if (home.names.proxyPort.isEmpty() || !isNodeHost || !port.text.isEmpty())
         return;
     state.addIssue(home, host.place,
                    {u"import.balancer.portal"_s,
@@ -79,7 +81,8 @@ void importPublicName(ImportState &state)
             checkProxyPort(state, home);
     }
     NodeValues publicNames = state.collectNodeValues(u"server.hostName"_s);
-    publicNames.removeIf([&name](const NodeValue &own) { return own.value.text != name.text; });
+    publicNames.removeIf(
+        [&name](const NodeValue &nodeHostName) { return nodeHostName.value.text != name.text; });
     state.addImportSummaryRows(Text::tr("the public name"), publicNames, true);
     state.addImportSummaryRows(Text::tr("the port of the load balancer"),
                                state.collectNodeValues(u"balancer.port"_s), false);

@@ -18,11 +18,11 @@ void checkConfigurationFiles(ImportState &state, const HomeReading &home)
                        {u"import.file.missing"_s, Text::tr("%1 has no %2").arg(home.id, path),
                         Text::tr("Every pack of %1 contains it.").arg(state.profile.title),
                         Text::tr("Copy it from the pack")});
-    for (const auto &[ignored, effectiveLineNumber] : home.duplicateElements) {
-        if (!state.hasIssueAt(ignored.place))
-            state.addIssue(home, ignored.place,
+    for (const auto &[ignoredElement, effectiveLineNumber] : home.duplicateElements) {
+        if (!state.hasIssueAt(ignoredElement.place))
+            state.addIssue(home, ignoredElement.place,
                            {u"import.value.twice"_s,
-                            Text::tr("%1: %2 exists twice").arg(home.id, ignored.text),
+                            Text::tr("%1: %2 exists twice").arg(home.id, ignoredElement.text),
                             Text::tr("The product uses line %1.").arg(effectiveLineNumber),
                             Text::tr("Remove the other one"), Severity::Warning});
     }
@@ -34,17 +34,18 @@ void checkConfigurationFiles(ImportState &state, const HomeReading &home)
                         Text::tr("%1: %2 is not separated from its value").arg(home.id, key.text),
                         Text::tr("The server ignores the line."),
                         Text::tr("Add a space after %1").arg(key.text)});
-    for (const DataSource &source : home.sources) {
-        const DataSource *firstMountPlace = home.findDatasource(&DatasourceInfo::name, source.name);
-        if (firstMountPlace != &source && firstMountPlace != nullptr)
+    for (const InstalledDatasource &source : home.datasources) {
+        const InstalledDatasource *firstDefinition =
+            home.findDatasource(&DatasourceInfo::name, source.name);
+        if (firstDefinition != &source && firstDefinition != nullptr)
             state.addIssue(
                 home, source.place,
                 {u"import.datasource.twice"_s,
                  Text::tr("%1 defines the datasource %2 twice").arg(home.id, source.name),
                  Text::tr(
                      "The first is in %1, line %2. The server then loads no further datasource.")
-                     .arg(firstMountPlace->place.file,
-                          QString::number(firstMountPlace->place.line)),
+                     .arg(firstDefinition->place.file,
+                          QString::number(firstDefinition->place.line)),
                  Text::tr("Remove one of them")});
     }
 }
@@ -70,23 +71,25 @@ void reportMissingDatasource(ImportState &state, const HomeReading &home,
 
 QString sharedDatasourceAdvice(const HomeReading &home, const QString &databaseKey)
 {
-    const DataSource *unused = databaseKey == "users"_L1 ? home.unusedUserDatasource() : nullptr;
-    if (unused == nullptr)
+    const InstalledDatasource *unusedDatasource =
+        databaseKey == "users"_L1 ? home.unusedUserDatasource() : nullptr;
+    if (unusedDatasource == nullptr)
         return Text::tr("Enter the datasource that all nodes share");
     return Text::tr("Enter %1 there. The datasource %2 is defined but not used. Users who exist "
                     "only in the node's own database must be created again")
-        .arg(unused->jndiName, unused->name);
+        .arg(unusedDatasource->jndiName, unusedDatasource->name);
 }
 
 void checkDatasourceReferences(ImportState &state, const HomeReading &home)
 {
-    const DataSource *localRegistryDatasource = home.datasourceForDatabase(kLocalRegistryJsonKey);
+    const InstalledDatasource *localRegistryDatasource =
+        home.datasourceForDatabase(kLocalRegistryJsonKey);
     if (localRegistryDatasource == nullptr)
         reportMissingDatasource(state, home, Text::tr("its own registry"),
                                 home.datasourceNamesByDatabase[kLocalRegistryJsonKey]);
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         const ConfigValue name = home.datasourceNamesByDatabase.value(sharedDatabase.key);
-        const DataSource *source = home.datasourceForDatabase(sharedDatabase.key);
+        const InstalledDatasource *source = home.datasourceForDatabase(sharedDatabase.key);
         if (source == nullptr && home.datasourceNamesByDatabase.contains(sharedDatabase.key))
             reportMissingDatasource(state, home, Text::tr(sharedDatabase.nameInMessages), name);
         else if (source != nullptr && source == localRegistryDatasource)
@@ -104,7 +107,8 @@ void checkDatasourceReferences(ImportState &state, const HomeReading &home)
 void checkRecordStores(ImportState &state, const HomeReading &home)
 {
     for (const auto &[store, reference] : home.datasourceNamesByStore.asKeyValueRange()) {
-        const DataSource *source = home.findDatasource(&DatasourceInfo::name, reference.text);
+        const InstalledDatasource *source =
+            home.findDatasource(&DatasourceInfo::name, reference.text);
         if (source == nullptr && !state.hasIssueAt(reference.place))
             reportMissingDatasource(state, home, store, reference);
         else if (source != nullptr && isEmbeddedUrl(source->url) &&
@@ -112,7 +116,7 @@ void checkRecordStores(ImportState &state, const HomeReading &home)
             state.addIssue(home, source->urlValue.place,
                            embeddedDatabaseIssue(home, source->name, true));
     }
-    for (const DataSource &source : home.sources) {
+    for (const InstalledDatasource &source : home.datasources) {
         if (source.type == "HBASE"_L1 &&
             std::ranges::count(home.datasourceNamesByStore, source.name, &ConfigValue::text) == 0)
             state.addIssue(
@@ -165,7 +169,7 @@ void checkMounts(ImportState &state, const HomeReading &home)
     // Report a wrong <cacheId> in registry.xml only as a hint, because the server ignores that
     // element if <dbConfig> is set (facts: registry, cacheid).
     const Mount mount = home.mounts.value(0);
-    const DataSource *source =
+    const InstalledDatasource *source =
         home.findDatasource(&DatasourceInfo::jndiName, mount.dataSource.text);
     if (source != nullptr && mount.cacheId.exists && !mount.cacheIdMatchesDatasource &&
         !source->url.isEmpty() && source->userValue.alias.isEmpty() &&

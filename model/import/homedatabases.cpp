@@ -42,34 +42,34 @@ constexpr DatasourceField kDatasourceFields[]{
 ///
 /// If the JDBC URL cannot be parsed, the field "url" holds it with the database name replaced by
 /// "{database}". If the URL has no recognizable database name, "ownUrl" holds it unchanged.
-TextMap datasourceFields(const DataSource &source)
+TextMap datasourceFields(const InstalledDatasource &source)
 {
     const QString url = withoutUrlPassword(source.url);
     const DatabaseType &type =
         databaseTypeOfUrl(url) == nullptr ? defaultDatabaseType() : *databaseTypeOfUrl(url);
-    const DatabaseUrl parts = readJdbcUrl(url).value_or(DatabaseUrl());
-    const bool isUrlParsed = parts.type != nullptr;
-    const UrlTemplate urlTemplate = isUrlParsed ? UrlTemplate{{}, parts.database}
+    const DatabaseUrl urlComponents = readJdbcUrl(url).value_or(DatabaseUrl());
+    const bool isUrlParsed = urlComponents.type != nullptr;
+    const UrlTemplate urlTemplate = isUrlParsed ? UrlTemplate{{}, urlComponents.database}
                                                 : readUrlTemplate(url).value_or(UrlTemplate());
     const QString databaseUser = effectiveUser(url, source.user);
     return {{u"type"_s, type.name},
-            {u"host"_s, parts.host},
-            {u"port"_s, isUrlParsed ? parts.port : QString::number(type.port)},
-            {u"service"_s, parts.service},
-            {u"sid"_s, parts.sid},
-            {u"instance"_s, parts.instance},
-            {u"urlOptions"_s, parts.options},
+            {u"host"_s, urlComponents.host},
+            {u"port"_s, isUrlParsed ? urlComponents.port : QString::number(type.port)},
+            {u"service"_s, urlComponents.service},
+            {u"sid"_s, urlComponents.sid},
+            {u"instance"_s, urlComponents.instance},
+            {u"urlOptions"_s, urlComponents.options},
             {u"driverClass"_s, source.driver.text},
             {u"url"_s, urlTemplate.url},
             {u"user"_s, databaseUser},
-            {u"schema"_s, parts.schema},
+            {u"schema"_s, urlComponents.schema},
             {u"name"_s, type.usesUserAsDatabase ? databaseUser : urlTemplate.database},
             {u"ownUrl"_s, isUrlParsed || !urlTemplate.url.isEmpty() ? QString() : url}};
 }
 
 /// Reports problems with the datasource's URL and user, and returns true if the URL can be
 /// imported.
-bool checkUrlAndUser(ImportState &state, const HomeReading &home, const DataSource &source)
+bool checkUrlAndUser(ImportState &state, const HomeReading &home, const InstalledDatasource &source)
 {
     for (const ConfigValue &value : {source.urlValue, source.userValue}) {
         if (!value.alias.isEmpty())
@@ -129,10 +129,11 @@ void collectDatasourceFields(ImportState &state, ImportedDatabase &importedDatab
 {
     NodeValues embeddedDatasources;
     for (const HomeReading &home : std::as_const(state.homes)) {
-        const DataSource *unused =
+        const InstalledDatasource *unusedDatasource =
             importedDatabase.key == "users"_L1 ? home.unusedUserDatasource() : nullptr;
-        const DataSource *source =
-            unused != nullptr ? unused : home.datasourceForDatabase(importedDatabase.key);
+        const InstalledDatasource *source = unusedDatasource != nullptr
+                                                ? unusedDatasource
+                                                : home.datasourceForDatabase(importedDatabase.key);
         if (source == nullptr || (importedDatabase.key != kLocalRegistryJsonKey &&
                                   source == home.datasourceForDatabase(kLocalRegistryJsonKey)))
             continue;
@@ -230,7 +231,7 @@ void chooseLocalRegistryConnection(ClusterPlan &plan, const ImportedDatabase &lo
     const NodeValues driverClassNames = localRegistry.nodeValues.value(u"driverClass"_s);
     if (!localRegistry.serverValuesByField.isEmpty() || !isUnanimous(driverClassNames))
         return;
-    const DataSource &source =
+    const InstalledDatasource &source =
         *driverClassNames.first().home->datasourceForDatabase(kLocalRegistryJsonKey);
     auto matchingConnection =
         std::ranges::find_if(plan.connections, [&source](const DatabaseConnection &connection) {
@@ -253,12 +254,13 @@ void importLocalRegistry(ImportState &state, const NodeValue &name)
 {
     ClusterPlan &plan = state.plan;
     NodePlan &node = plan.nodes[name.home->nodeIndex];
-    const DataSource &source = *name.home->datasourceForDatabase(kLocalRegistryJsonKey);
+    const InstalledDatasource &source = *name.home->datasourceForDatabase(kLocalRegistryJsonKey);
     const QString url = withoutUrlPassword(source.url);
     node.database = name.value.text;
-    state.sourcePlacesByPlanKey.insert(name.home->nodeKey() + u"/database"_s, name.value.place);
-    if (const auto parts = readJdbcUrl(url); parts && parts->schema != plan.databases.local.schema)
-        node.databaseSchema = parts->schema;
+    state.sourcePlacesByPlanKey.insert(name.home->nodePlanKey() + u"/database"_s, name.value.place);
+    if (const auto urlComponents = readJdbcUrl(url);
+        urlComponents && urlComponents->schema != plan.databases.local.schema)
+        node.databaseSchema = urlComponents->schema;
     if (!isSameUrl(jdbcUrl(plan, node), url)) {
         node.databaseSchema.clear();
         node.databaseUrl = url;

@@ -23,8 +23,9 @@ bool isWellKnownMemberRole(Role role, const ImportState &state)
     const auto hasRole = [role](const HomeReading &home) { return home.roles.testFlag(role); };
     const auto memberListMatchesRole = [&](const HomeReading &home) {
         return usesStaticMemberList(home) &&
-               std::ranges::all_of(state.homes, [&](const HomeReading &other) {
-                   return &other == &home || home.listsMember(other.endpoint) == hasRole(other);
+               std::ranges::all_of(state.homes, [&](const HomeReading &otherHome) {
+                   return &otherHome == &home ||
+                          home.listsMember(otherHome.endpoint) == hasRole(otherHome);
                });
     };
     const auto nodeCountWithRole = std::ranges::count_if(state.homes, hasRole);
@@ -110,19 +111,20 @@ void checkMemberList(ImportState &state, const HomeReading &home,
     const std::optional<Role> wellKnownMemberRole = state.plan.cluster.wellKnownMembers;
     QList<const HomeReading *> nodesAbsentFromMemberList;
     bool listsAnyOtherNode = false;
-    for (const HomeReading &other : std::as_const(state.homes)) {
-        if (&other == &home || (wellKnownMemberRole && !other.roles.testFlag(*wellKnownMemberRole)))
+    for (const HomeReading &otherHome : std::as_const(state.homes)) {
+        if (&otherHome == &home ||
+            (wellKnownMemberRole && !otherHome.roles.testFlag(*wellKnownMemberRole)))
             continue;
-        if (home.listsMember(other.endpoint))
+        if (home.listsMember(otherHome.endpoint))
             listsAnyOtherNode = true;
         else
-            nodesAbsentFromMemberList.append(&other);
+            nodesAbsentFromMemberList.append(&otherHome);
     }
-    for (const HomeReading *other : std::as_const(nodesAbsentFromMemberList))
+    for (const HomeReading *otherHome : std::as_const(nodesAbsentFromMemberList))
         state.addIssue(home, memberListPlace,
                        {u"import.member.missing"_s,
                         Text::tr("%1 does not list %2 (%3) as a member")
-                            .arg(home.id, other->id, other->endpoint),
+                            .arg(home.id, otherHome->id, otherHome->endpoint),
                         listsAnyOtherNode ? Text::tr("It finds that node only through others.")
                                           : Text::tr("It lists no other node at all."),
                         Text::tr("Add the member"),

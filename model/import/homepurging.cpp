@@ -20,7 +20,8 @@ NodeValues valuesOfPurgingNodes(const ImportState &state, const QString &setting
     return values;
 }
 
-/// Reports a node that purges no table, or that also purges the summaries of its product.
+/// Reports a node on which purging is enabled but lists no table, or also deletes the product's
+/// summary tables.
 void checkPurgedTables(ImportState &state, const HomeReading &home)
 {
     const QStringList &tables = home.names.purgedTables;
@@ -50,26 +51,28 @@ void checkPurgedTables(ImportState &state, const HomeReading &home)
 void importPurging(ImportState &state)
 {
     const QString issueId = u"import.purging.differs"_s;
-    const NodeValues switches = valuesOfPurgingNodes(state, u"purging.enabled"_s);
-    state.resolveByMajority(switches, issueId, Text::tr("the use of purging"));
-    NodeValues days = valuesOfPurgingNodes(state, u"purging.days"_s);
-    days.removeIf([](const NodeValue &value) { return !value.home->names.isPurgingOn; });
-    const QString daysName = Text::tr("the number of days to keep events");
-    const ConfigValue usualDays = state.resolveByMajority(days, issueId, daysName);
-    for (const NodeValue &value : std::as_const(days))
+    const NodeValues purgingEnabledValues = valuesOfPurgingNodes(state, u"purging.enabled"_s);
+    state.resolveByMajority(purgingEnabledValues, issueId, Text::tr("the use of purging"));
+    NodeValues retentionDays = valuesOfPurgingNodes(state, u"purging.days"_s);
+    retentionDays.removeIf([](const NodeValue &value) { return !value.home->names.isPurgingOn; });
+    const QString daysSettingName = Text::tr("the number of days to keep events");
+    const ConfigValue majorityDays =
+        state.resolveByMajority(retentionDays, issueId, daysSettingName);
+    for (const NodeValue &value : std::as_const(retentionDays))
         checkPurgedTables(state, *value.home);
-    // Any other purging stays out of the plan, because deploying it would delete more records.
+    // Import the purging period only if all nodes purge exactly as a deployment would configure it.
+    // Otherwise deploying the plan could delete more records than the nodes do now.
     const QStringList plannedTables = purgedTablesOf(state.profile);
     const auto purgesAsPlanned = [&](const HomeReading &home) {
         return home.names.isPurgingOn && home.names.purgedTables == plannedTables &&
-               home.settingValue(u"purging.days"_s).text == usualDays.text &&
+               home.settingValue(u"purging.days"_s).text == majorityDays.text &&
                home.settingValue(u"purging.schedule"_s).exists;
     };
-    if (usualDays.text.toInt() > 0 && std::ranges::all_of(state.homes, purgesAsPlanned)) {
-        state.plan.eventStore.keepDays = usualDays.text.toInt();
-        state.sourcePlacesByPlanKey.insert(u"eventStore/keepDays"_s, usualDays.place);
+    if (majorityDays.text.toInt() > 0 && std::ranges::all_of(state.homes, purgesAsPlanned)) {
+        state.plan.eventStore.keepDays = majorityDays.text.toInt();
+        state.sourcePlacesByPlanKey.insert(u"eventStore/keepDays"_s, majorityDays.place);
     }
-    state.addImportSummaryRows(daysName, days, state.plan.eventStore.keepDays > 0);
+    state.addImportSummaryRows(daysSettingName, retentionDays, state.plan.eventStore.keepDays > 0);
 }
 
 } // namespace das

@@ -16,10 +16,10 @@ namespace {
 void findDuplicateElements(PackFiles &files, const EditTemplate &editRule, HomeReading &home)
 {
     const XmlPath path = parseXmlPath(editRule.op.location).value_or(XmlPath());
-    const PackElement documentRoot{&files.document(editRule.path, editRule.kind)};
+    const ConfigElement documentRoot{&files.document(editRule.path, editRule.kind)};
     for (qsizetype depth = 2; depth <= path.steps.size(); ++depth) {
         const QString partialPath = XmlPath{path.steps.first(depth), {}}.text();
-        const QList<PackElement> matchingElements = documentRoot.all(partialPath);
+        const QList<ConfigElement> matchingElements = documentRoot.findAll(partialPath);
         if (matchingElements.size() < 2)
             continue;
         const XmlStep &step = path.steps[depth - 1];
@@ -41,7 +41,7 @@ void findDuplicateElements(PackFiles &files, const EditTemplate &editRule, HomeR
 void findSparkKeysWithoutSeparator(PackFiles &files, const EditTemplate &editRule,
                                    HomeReading &home)
 {
-    const PackDocument &file = files.document(editRule.path, editRule.kind);
+    const ConfigDocument &file = files.document(editRule.path, editRule.kind);
     const QString &key = editRule.op.location;
     for (const Property &property : parseProperties(file.source)) {
         if (property.key.size() > key.size() && property.key.startsWith(key) &&
@@ -69,15 +69,16 @@ bool HomeReading::isSettingUnused(const QString &settingId) const
            (settingIdPrefix == "spark"_L1 && !roles.testFlag(Role::Analyzer));
 }
 
-const DataSource *HomeReading::unusedUserDatasource() const
+const InstalledDatasource *HomeReading::unusedUserDatasource() const
 {
-    const DataSource *current = datasourceForDatabase(u"users"_s);
-    if (current == nullptr || current != datasourceForDatabase(kLocalRegistryJsonKey))
+    const InstalledDatasource *currentDatasource = datasourceForDatabase(u"users"_s);
+    if (currentDatasource == nullptr ||
+        currentDatasource != datasourceForDatabase(kLocalRegistryJsonKey))
         return nullptr;
     // Matches the names in WSO2's guides and Puppet modules, such as WSO2_DAS_UM and WSO2UM_DB.
     static const QRegularExpression namePattern(u"(?i)user|(?<![a-z])um(?:db)?(?![a-z])"_s);
-    QList<const DataSource *> candidates;
-    for (const DataSource &source : sources) {
+    QList<const InstalledDatasource *> candidates;
+    for (const InstalledDatasource &source : datasources) {
         const auto usesSource = [&](const QString &key) {
             return datasourceForDatabase(key) == &source;
         };
@@ -96,7 +97,8 @@ Result<HomeReading> readHomeForImport(const OpenedHome &opened, const ProductPro
     home.pack = opened.pack.get();
     home.snapshot = dynamic_cast<const Snapshot *>(opened.pack.get());
     home.path = home.snapshot == nullptr ? opened.path : home.snapshot->home;
-    const Facts templateVariables = NodeFactsBuilder(profile, {}, {}, home.names).forNode({});
+    const TemplateVariables templateVariables =
+        TemplateVariableBuilder(profile, {}, {}, home.names).forNode({});
     for (const EditTemplate &editRule : profile.settingRules) {
         if (editRule.op.secret || editRule.op.location.contains("${item."_L1))
             continue;

@@ -33,15 +33,17 @@ struct HomeReading : Home {
     Roles roles = {};
     bool rolesAreKnown = true; ///< False if `roles` was guessed from the configuration.
     PackSurvey survey = {};
-    std::optional<Applications> applications = {}; ///< Not set if they are unknown.
+    /// The node's deployed artifacts, or nullopt if they could not be listed.
+    std::optional<Applications> applications = {};
 
     /// Returns the node's value for the setting with the ID `settingId`, such as "clustering.port".
     ConfigValue settingValue(const QString &settingId) const { return values.value(settingId); }
-    QString nodeKey() const { return u"nodes/%1"_s.arg(nodeIndex); }
+    QString nodePlanKey() const { return u"nodes/%1"_s.arg(nodeIndex); }
     bool listsMember(const QString &member) const { return names.members.contains(member); }
-    /// Returns the datasource that was evidently defined for a shared user store although
-    /// user-mgt.xml uses the node's own database, or nullptr if there is not exactly one.
-    const DataSource *unusedUserDatasource() const;
+    /// Returns the datasource that was apparently meant for the shared user store, if user-mgt.xml
+    /// uses the local registry's database instead. Returns nullptr unless there is exactly one such
+    /// datasource.
+    const InstalledDatasource *unusedUserDatasource() const;
     /// Returns true if the node ignores this setting because its feature is disabled or missing.
     bool isSettingUnused(const QString &settingId) const;
 };
@@ -122,11 +124,11 @@ void assignNodeIds(QList<HomeReading> &homes);
 Pattern assignRoles(QList<HomeReading> &homes, const ProductProfile &profile);
 /// Fills the plan's settings, such as the cluster domain, from the nodes' configuration files.
 void importSettings(ImportState &state);
-/// Sets the plan's public name if the nodes are behind a load balancer, and reports the settings
-/// that do not fit one. Deploying that name changes no file of these nodes.
+/// Sets the plan's public name if the nodes are behind a load balancer, and reports settings that
+/// do not work with one. Deploying the imported name changes no file on these nodes.
 void importPublicName(ImportState &state);
-/// Sets the plan's `keepDays` if the nodes purge exactly as a deployment would make them. Reports
-/// nodes that disagree, and purging that deletes nothing or too much.
+/// Sets EventStorePlan::keepDays if the nodes' purging settings match those that a deployment would
+/// write. Reports nodes that disagree, and purging that deletes nothing or too much.
 void importPurging(ImportState &state);
 /// Fills the plan's connections and databases from the datasources that most nodes use.
 void importDatabases(ImportState &state);
@@ -134,8 +136,8 @@ void importDatabases(ImportState &state);
 void importMembers(ImportState &state);
 /// Reports configuration errors of individual nodes, such as broken mounts or missing datasources.
 void checkHomes(ImportState &state);
-/// Reports the applications that some nodes lack or have in another version, unless a synchronizer
-/// distributes them.
+/// Reports deployed artifacts that are missing or different on some nodes. Reports nothing if
+/// Subversion synchronizes the artifacts.
 void compareApplications(ImportState &state);
 /// Reports each configuration value that deploying the imported plan would change. Skips values
 /// that already have an issue.
@@ -143,8 +145,9 @@ void compareApplications(ImportState &state);
 /// The issue is an error if the product profile defines an issue ID for the setting, and a hint
 /// otherwise.
 void reportPlannedChanges(ImportState &state);
-/// Reports each setting that differs between nodes of one role, unless it is the node's own or
-/// already has an issue. It shows only values that cannot be secret.
+/// Reports settings that differ between nodes with the same role. Skips settings that are specific
+/// to a node, such as its host name, and those that already have an issue. The messages never
+/// contain values that could be secret.
 void reportDifferingSettings(ImportState &state);
 /// Computes the changes as `das-setup diff` does, and adds a hint for each file with changes that
 /// no issue mentions. This step must be the last one, because it needs the final plan.

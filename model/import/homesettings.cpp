@@ -43,7 +43,7 @@ void importMajorityValue(ImportState &state, const QString &planKey, const NodeV
 void importSettingForEachNode(ImportState &state, const QString &key, const QString &settingId)
 {
     for (const NodeValue &nodeValue : state.collectNodeValues(settingId)) {
-        const QString planKey = nodeValue.home->nodeKey() + u'/' + key;
+        const QString planKey = nodeValue.home->nodePlanKey() + u'/' + key;
         const std::optional<PlanValue> planValue = valueAt(state.plan, planKey);
         if (planValue && !state.sourcePlacesByPlanKey.contains(planKey)) {
             importValue(state, planKey, nodeValue.value);
@@ -113,11 +113,12 @@ bool usesInnoDbInAllStores(const ImportState &state)
 {
     ClusterPlan plan = state.plan;
     plan.eventStore.innoDb = true;
-    const HomeNames names = state.homes.value(0).names;
-    const Facts facts = NodeFactsBuilder(state.profile, plan, {}, names).forNode({});
+    const InstalledSettings names = state.homes.value(0).names;
+    const TemplateVariables variables =
+        TemplateVariableBuilder(state.profile, plan, {}, names).forNode({});
     bool hasEffect = false;
     for (const EditTemplate &editRule : state.profile.settingRules) {
-        if (!editRule.op.id.endsWith(".innoDb"_L1) || !facts.satisfies(editRule.condition))
+        if (!editRule.op.id.endsWith(".innoDb"_L1) || !variables.satisfies(editRule.condition))
             continue;
         const NodeValues categories = state.collectNodeValues(editRule.op.id);
         if (!isUnanimous(categories) || categories.first().value.text != editRule.op.value)
@@ -134,8 +135,8 @@ void importDatasourceSettings(ImportState &state)
     NodeValues vaultSettingOfEachNode;
     QMap<QString, NodeValues> poolSizesByDatasource;
     for (const HomeReading &home : std::as_const(state.homes)) {
-        ConfigValue vaultSetting{valueToText(false), home.sources.value(0).place};
-        for (const DataSource &source : home.sources) {
+        ConfigValue vaultSetting{valueToText(false), home.datasources.value(0).place};
+        for (const InstalledDatasource &source : home.datasources) {
             poolSizesByDatasource[source.name].append(
                 {&home, {source.maxPoolSize.text.trimmed(), source.maxPoolSize.place}});
             if (!source.alias.isEmpty())
@@ -156,16 +157,17 @@ void importSvnCommitterNode(ImportState &state)
 {
     QString &committerNodeId = state.plan.deploymentSync.autoCommitNode;
     const QString key = u"deploymentSync/autoCommitNode"_s;
-    for (const auto &[home, commits] : state.collectNodeValues(u"sync.autoCommit"_s)) {
-        if (commits.text == "true"_L1 && !committerNodeId.isEmpty())
-            state.addIssue(*home, commits.place,
+    for (const auto &[home, autoCommitValue] : state.collectNodeValues(u"sync.autoCommit"_s)) {
+        if (autoCommitValue.text == "true"_L1 && !committerNodeId.isEmpty())
+            state.addIssue(*home, autoCommitValue.place,
                            {u"import.sync.commit"_s,
                             Text::tr("%1 and %2 both commit").arg(home->id, committerNodeId),
                             Text::tr("Two nodes that commit overwrite each other's artifacts."),
                             Text::tr("Set AutoCommit to false on all but one")});
-        else if (commits.text == "true"_L1 || !state.sourcePlacesByPlanKey.contains(key))
-            importValue(state, key,
-                        {commits.text == "true"_L1 ? home->id : QString(), commits.place});
+        else if (autoCommitValue.text == "true"_L1 || !state.sourcePlacesByPlanKey.contains(key))
+            importValue(
+                state, key,
+                {autoCommitValue.text == "true"_L1 ? home->id : QString(), autoCommitValue.place});
     }
 }
 
@@ -173,7 +175,7 @@ void importSvnCommitterNode(ImportState &state)
 
 void importSettings(ImportState &state)
 {
-    const Facts productConditionFlags = conditionFlagsFor(state.profile, {}, {});
+    const TemplateVariables productConditionFlags = conditionFlagsFor(state.profile, {}, {});
     for (const EditTemplate &editRule : state.profile.settingRules) {
         if (productConditionFlags.satisfies(
                 editRule.condition.split(u' ').filter(u"product."_s).join(u' ')))

@@ -36,7 +36,7 @@ struct DeployedPlanCache {
 void readDeployedRoles(HomeReading &home, DeployedPlanCache &planCache)
 {
     QList<BackupSet> backups = listBackups(home.survey.path).value_or(QList<BackupSet>());
-    backups.removeIf([](const BackupSet &set) { return set.state != BackupState::Applied; });
+    backups.removeIf([](const BackupSet &backup) { return backup.state != BackupState::Applied; });
     if (backups.isEmpty())
         return;
     const QByteArray planJson =
@@ -56,7 +56,7 @@ void omitTieBreakerServer(ImportState &state)
 {
     const auto tieBreaker = std::ranges::find_if(state.homes, [](const HomeReading &home) {
         return home.isClustered &&
-               std::ranges::all_of(home.sources, isEmbeddedUrl, &DataSource::url);
+               std::ranges::all_of(home.datasources, isEmbeddedUrl, &InstalledDatasource::url);
     });
     if (tieBreaker == state.homes.end() || state.homes.size() < 3 ||
         !(state.homes[0].survey.isQuorumEnabled || state.homes[1].survey.isQuorumEnabled))
@@ -89,7 +89,7 @@ PackSurveys addNodes(ImportState &state)
         node.snapshot = home.snapshot == nullptr ? QString() : home.survey.path;
         home.survey.path = home.path;
         folderSurveys.homes.insert(node.snapshotOrHomePath(), home.survey);
-        state.sourcePlacesByPlanKey.insert(home.nodeKey() + u"/home"_s, {home.path});
+        state.sourcePlacesByPlanKey.insert(home.nodePlanKey() + u"/home"_s, {home.path});
         if (home.survey.editedFiles.isEmpty())
             state.addIssue(home, {home.path},
                            {u"import.home.stock"_s,
@@ -108,10 +108,10 @@ void addValidationIssues(ImportState &state, const PackSurveys &folderSurveys)
     const QList<Issue> alreadyReportedIssues = state.issues;
     for (Issue &issue : validate(state.plan, &state.profile, folderSurveys)) {
         const QString node = issue.where.section(u'/', 0, 1);
-        const auto isSameIssue = [&](const Issue &other) {
-            return (other.id == "import.home.stock"_L1 && other.where == node) ||
-                   (other.id == "import.value"_L1 && other.where == issue.where) ||
-                   (other.id == "import.member.quorum"_L1 && issue.id == "pack.quorum"_L1);
+        const auto isSameIssue = [&](const Issue &reportedIssue) {
+            return (reportedIssue.id == "import.home.stock"_L1 && reportedIssue.where == node) ||
+                   (reportedIssue.id == "import.value"_L1 && reportedIssue.where == issue.where) ||
+                   (reportedIssue.id == "import.member.quorum"_L1 && issue.id == "pack.quorum"_L1);
         };
         issue.place = state.sourcePlacesByPlanKey.value(
             issue.where, state.sourcePlacesByPlanKey.value(node + u"/home"_s));
@@ -125,7 +125,8 @@ void addValidationIssues(ImportState &state, const PackSurveys &folderSurveys)
                 Text::tr("If these are copies, enter the installation folders in the plan. "
                          "Otherwise use a symbolic link")};
         }
-        // `check` gives the advice about purging, which is no fault of the imported nodes.
+        // Skip two validation rules. The import reports datasource files itself, and purging that
+        // is turned off is no defect of the imported nodes; `das-setup check` mentions it.
         if (issue.id != "pack.datasources"_L1 && issue.id != "pack.purging"_L1 &&
             std::ranges::none_of(alreadyReportedIssues, isSameIssue))
             state.issues.append(issue);
@@ -181,24 +182,25 @@ tl::expected<OpenedHomes, UnsupportedHome> openHomes(const QStringList &paths,
         Result<std::unique_ptr<PackSource>> pack = openPack(QDir(path).absolutePath());
         if (!pack)
             return unsupportedHomeError(pack.error());
-        const Result<RecognisedPack> found = recognisePack(**pack, product);
-        if (!found)
-            return tl::unexpected(UnsupportedHome{found.error(), false, {}});
-        if (found->profile == nullptr)
-            return unsupportedHomeError({found->errorMessage, path}, found->candidateProductIds);
-        if (!product.isEmpty() && found->profile->id != product)
+        const Result<RecognisedPack> recognisedPack = recognisePack(**pack, product);
+        if (!recognisedPack)
+            return tl::unexpected(UnsupportedHome{recognisedPack.error(), false, {}});
+        if (recognisedPack->profile == nullptr)
+            return unsupportedHomeError({recognisedPack->errorMessage, path},
+                                        recognisedPack->candidateProductIds);
+        if (!product.isEmpty() && recognisedPack->profile->id != product)
             return unsupportedHomeError(
-                {Text::tr("is %1, not %2").arg(found->profile->id, product), path});
-        if (opened.profile != nullptr && found->profile != opened.profile)
+                {Text::tr("is %1, not %2").arg(recognisedPack->profile->id, product), path});
+        if (opened.profile != nullptr && recognisedPack->profile != opened.profile)
             return unsupportedHomeError(
                 {Text::tr("is %1, but the folders before it are %2. A cluster has one product")
-                     .arg(found->profile->title, opened.profile->title),
+                     .arg(recognisedPack->profile->title, opened.profile->title),
                  path});
         const QFileInfo root(isSnapshot ? path : QFileInfo((*pack)->describe(u"bin"_s)).path());
         if (seenPaths.contains(root.canonicalFilePath()))
             return unsupportedHomeError({Text::tr("is a duplicate"), path});
         seenPaths.insert(root.canonicalFilePath());
-        opened.profile = found->profile;
+        opened.profile = recognisedPack->profile;
         opened.homes.push_back({QDir::cleanPath(root.absoluteFilePath()), *std::move(pack)});
     }
     return opened;

@@ -14,44 +14,47 @@ namespace das {
 
 namespace {
 
-/// Limits the issues for one file of one node, which may have been rewritten completely.
+/// The maximum number of differences to report for one file of one node. The limit matters if a
+/// file was rewritten completely.
 constexpr int kMaxDifferencesPerFile = 5;
 
-/// Stands for a value that is the node's own. `secrets.sh` writes the same placeholder.
-const QString kOwnValue = u"__kept_0_0__"_s;
+/// The placeholder for a node-specific value, such as the node's address. secrets.sh writes the
+/// same placeholder.
+const QString kNodeSpecificValuePlaceholder = u"__kept_0_0__"_s;
 
-/// What the import can see of a node's files. Only copies of the same kind can be compared.
-enum class CopyKind : quint8 {
-    Complete,     ///< An installation folder, or a snapshot with secrets.
-    Checksummed,  ///< Masked text in which equal values have equal placeholders.
-    PartlyHidden, ///< A snapshot file. Its masked values cannot be compared.
+/// Describes how the secrets in a node's files are masked. Only files that are masked in the same
+/// way can be compared.
+enum class SecretMasking : quint8 {
+    Unmasked, ///< Nothing is masked: an installation folder, or a snapshot with secrets.
+    ChecksumPlaceholders, ///< Secrets are masked, and equal secrets have equal placeholders.
+    NumberedPlaceholders, ///< Secrets have numbered placeholders, which cannot be compared.
 };
 
-CopyKind copyKindOf(const HomeReading &home)
+SecretMasking secretMaskingOf(const HomeReading &home)
 {
     if (home.snapshot == nullptr || home.snapshot->hasSecrets)
-        return CopyKind::Complete;
-    return home.snapshot->comparableFiles.isEmpty() ? CopyKind::PartlyHidden
-                                                    : CopyKind::Checksummed;
+        return SecretMasking::Unmasked;
+    return home.snapshot->comparableFiles.isEmpty() ? SecretMasking::NumberedPlaceholders
+                                                    : SecretMasking::ChecksumPlaceholders;
 }
 
-using Peers = QList<const HomeReading *>;
+using PeerNodes = QList<const HomeReading *>;
 
 /// Returns the groups of nodes whose files must agree: the nodes with each role or, if
 /// `needsEqualRoles` is true, the nodes with exactly the same roles.
-QList<Peers> peerGroups(const QList<HomeReading> &homes, bool needsEqualRoles)
+QList<PeerNodes> groupNodesByRoles(const QList<HomeReading> &homes, bool needsEqualRoles)
 {
-    QMap<std::pair<Roles::Int, CopyKind>, Peers> peersByRoles;
+    QMap<std::pair<Roles::Int, SecretMasking>, PeerNodes> peersByRoles;
     for (const HomeReading &home : homes) {
         for (const Role role : rolesAsList(home.roles)) {
-            Peers &peers = peersByRoles[{(needsEqualRoles ? home.roles : Roles(role)).toInt(),
-                                         copyKindOf(home)}];
+            PeerNodes &peers = peersByRoles[{(needsEqualRoles ? home.roles : Roles(role)).toInt(),
+                                             secretMaskingOf(home)}];
             if (!peers.endsWith(&home))
                 peers.append(&home);
         }
     }
-    QList<Peers> groups;
-    for (const Peers &peers : std::as_const(peersByRoles)) {
+    QList<PeerNodes> groups;
+    for (const PeerNodes &peers : std::as_const(peersByRoles)) {
         if (peers.size() > 1 && !groups.contains(peers))
             groups.append(peers);
     }
@@ -66,10 +69,10 @@ bool dependsOnRoles(const QString &path)
     return path.contains(pattern);
 }
 
-/// Returns the paths of the files to compare that the node has.
-QStringList comparedFilesOf(const HomeReading &home, const ProductProfile &profile)
+/// Returns the paths of the node's configuration files that are compared with other nodes.
+QStringList comparedFilePaths(const HomeReading &home, const ProductProfile &profile)
 {
-    if (copyKindOf(home) == CopyKind::Checksummed)
+    if (secretMaskingOf(home) == SecretMasking::ChecksumPlaceholders)
         return home.snapshot->comparableFiles.keys();
     QStringList paths;
     for (const QString &pattern : comparedFilePatterns(profile)) {
@@ -87,15 +90,15 @@ QStringList comparedFilesOf(const HomeReading &home, const ProductProfile &profi
 
 std::optional<QByteArray> readComparedFile(const HomeReading &home, const QString &path)
 {
-    if (copyKindOf(home) == CopyKind::Checksummed)
+    if (secretMaskingOf(home) == SecretMasking::ChecksumPlaceholders)
         return home.snapshot->comparableFiles.value(path);
     const Result<std::optional<PackFile>> file = home.pack->read(path);
     return file && *file ? std::optional((*file)->bytes) : std::nullopt;
 }
 
-/// Returns true for a setting that differs between the nodes of a correct cluster
-/// (facts: files, own settings of a node).
-bool isOwnSetting(const QString &key)
+/// Returns true if the setting `key`, such as the host name, is expected to differ between the
+/// nodes of a correct cluster (facts: files, own settings of a node).
+bool isNodeSpecificSetting(const QString &key)
 {
     static const QRegularExpression pattern(
         uR"(\A/Server/(HostName|MgtHostName|Ports/Offset|DeploymentSynchronizer/AutoCommit)(#|\z))"
@@ -107,8 +110,8 @@ bool isOwnSetting(const QString &key)
     return key.contains(pattern);
 }
 
-/// The settings in one file of one node.
-struct PeerFile {
+/// The settings in one configuration file of one node, for comparison with other nodes.
+struct ComparedNodeFile {
     const HomeReading *home = nullptr;
     FileLocation file;
     QHash<QString, FileSetting> settingsByKey = {};
@@ -121,8 +124,9 @@ struct PeerFile {
     }
 };
 
-/// Returns a regular expression for the address, host names and installation folder of the node.
-QRegularExpression ownNamesPattern(const ImportState &state, const HomeReading &home)
+/// Returns a regular expression that matches the node's address, host names and installation
+/// folder.
+QRegularExpression nodeIdentifiersPattern(const ImportState &state, const HomeReading &home)
 {
     const NodePlan &node = state.plan.nodes[home.nodeIndex];
     QStringList patterns{addressPattern(home.path)};
@@ -133,34 +137,38 @@ QRegularExpression ownNamesPattern(const ImportState &state, const HomeReading &
     return QRegularExpression(patterns.join(u'|'));
 }
 
-/// Compares one file of a group of nodes.
-class PeerFileComparison {
+/// Compares the settings in one configuration file across a group of nodes, and reports the
+/// differences as issues.
+class NodeFileComparison {
 public:
-    PeerFileComparison(ImportState &state, QString path) : m_state(state), m_path(std::move(path))
+    NodeFileComparison(ImportState &state, QString path) : m_state(state), m_path(std::move(path))
     {
     }
 
-    /// Adds the file of a node. A malformed file is left out.
-    void add(const HomeReading &home, const QByteArray &bytes)
+    /// Adds one node's version of the file to the comparison. A malformed file is ignored.
+    void addNodeFile(const HomeReading &home, const QByteArray &bytes)
     {
         std::optional<QList<FileSetting>> settings = parseFileSettings(m_path, bytes);
         if (!settings)
             return;
-        const QRegularExpression ownNames = ownNamesPattern(m_state, home);
+        const QRegularExpression nodeIdentifiers = nodeIdentifiersPattern(m_state, home);
         // The datasource of the local registry may have another name on each node.
-        const DataSource *local = home.datasourceForDatabase(kLocalRegistryJsonKey);
-        const QString localStep = u"/datasource[%1]"_s.arg(local ? local->name : QString());
-        PeerFile &file = m_files.emplaceBack(PeerFile{&home, {home.pack->describe(m_path)}});
+        const InstalledDatasource *localRegistryDatasource =
+            home.datasourceForDatabase(kLocalRegistryJsonKey);
+        const QString localDatasourceKeySegment = u"/datasource[%1]"_s.arg(
+            localRegistryDatasource ? localRegistryDatasource->name : QString());
+        ComparedNodeFile &file =
+            m_files.emplaceBack(ComparedNodeFile{&home, {home.pack->describe(m_path)}});
         for (FileSetting &setting : *settings) {
-            setting.key.replace(localStep, u"/datasource[]"_s);
-            setting.parentKey.replace(localStep, u"/datasource[]"_s);
-            if (isOwnSetting(setting.key) || isHidden(setting.key) ||
-                setting.key.contains(kOwnValue))
+            setting.key.replace(localDatasourceKeySegment, u"/datasource[]"_s);
+            setting.parentKey.replace(localDatasourceKeySegment, u"/datasource[]"_s);
+            if (isNodeSpecificSetting(setting.key) || hasNumberedPlaceholder(setting.key) ||
+                setting.key.contains(kNodeSpecificValuePlaceholder))
                 continue;
-            if (setting.value.contains(ownNames))
-                setting.value = kOwnValue;
-            if (std::ranges::none_of(m_files, [&setting](const PeerFile &other) {
-                    return other.settingsByKey.contains(setting.key);
+            if (setting.value.contains(nodeIdentifiers))
+                setting.value = kNodeSpecificValuePlaceholder;
+            if (std::ranges::none_of(m_files, [&setting](const ComparedNodeFile &otherFile) {
+                    return otherFile.settingsByKey.contains(setting.key);
                 }))
                 m_allSettings.append(setting);
             file.settingsByKey.insert(setting.key, setting);
@@ -170,112 +178,124 @@ public:
     void reportDifferences()
     {
         for (const FileSetting &setting : std::as_const(m_allSettings)) {
-            // The children of a missing element are not reported again.
-            QList<const PeerFile *> files;
-            for (const PeerFile &file : std::as_const(m_files)) {
+            // Compare a setting only on the nodes that have its parent element, so that a missing
+            // element is reported once and not for each of its children.
+            QList<const ComparedNodeFile *> files;
+            for (const ComparedNodeFile &file : std::as_const(m_files)) {
                 if (setting.parentKey.isEmpty() || file.settingsByKey.contains(setting.parentKey))
                     files.append(&file);
             }
-            compare(setting, files);
+            compareSetting(setting, files);
         }
     }
 
 private:
-    /// Returns true if `text` has a placeholder without a checksum.
-    static bool isHidden(const QString &text)
+    /// Returns true if `text` contains a numbered placeholder, whose masked value cannot be
+    /// compared.
+    static bool hasNumberedPlaceholder(const QString &text)
     {
         static const QRegularExpression numberedPlaceholder(u"__kept_[1-9]"_s);
         return text.contains(numberedPlaceholder);
     }
 
-    /// Returns the value for the comparison, or std::nullopt if the node lacks the setting.
-    static std::optional<QString> valueIn(const PeerFile &file, const FileSetting &setting)
+    /// Returns the value of `setting` in one node's file, or nullopt if the file lacks the setting.
+    /// All numbered placeholders give the same value.
+    static std::optional<QString> comparableValueIn(const ComparedNodeFile &file,
+                                                    const FileSetting &setting)
     {
-        const auto found = file.settingsByKey.constFind(setting.key);
-        if (found == file.settingsByKey.cend())
+        const auto matchingSetting = file.settingsByKey.constFind(setting.key);
+        if (matchingSetting == file.settingsByKey.cend())
             return std::nullopt;
-        return isHidden(found->value) ? u"__kept_"_s : found->value;
+        return hasNumberedPlaceholder(matchingSetting->value) ? u"__kept_"_s
+                                                              : matchingSetting->value;
     }
 
-    void compare(const FileSetting &setting, const QList<const PeerFile *> &files)
+    void compareSetting(const FileSetting &setting, const QList<const ComparedNodeFile *> &files)
     {
         QMap<std::optional<QString>, int> countByValue;
-        for (const PeerFile *file : files) {
-            const std::optional<QString> value = valueIn(*file, setting);
-            if (value && value->contains(kOwnValue))
+        for (const ComparedNodeFile *file : files) {
+            const std::optional<QString> value = comparableValueIn(*file, setting);
+            if (value && value->contains(kNodeSpecificValuePlaceholder))
                 return;
             ++countByValue[value];
         }
-        const auto hasIssue = [&](const PeerFile *file) {
+        const auto hasIssue = [&](const ComparedNodeFile *file) {
             return m_state.hasIssueAt(file->placeOf(setting));
         };
         if (countByValue.size() < 2 || std::ranges::any_of(files, hasIssue))
             return;
-        const PeerFile *usual = *std::ranges::max_element(files, {}, [&](const PeerFile *file) {
-            return countByValue.value(valueIn(*file, setting));
-        });
-        for (const PeerFile *file : files) {
-            if (valueIn(*file, setting) != valueIn(*usual, setting))
-                report(setting, *file, *usual);
+        const ComparedNodeFile *majorityFile =
+            *std::ranges::max_element(files, {}, [&](const ComparedNodeFile *file) {
+                return countByValue.value(comparableValueIn(*file, setting));
+            });
+        for (const ComparedNodeFile *file : files) {
+            if (comparableValueIn(*file, setting) != comparableValueIn(*majorityFile, setting))
+                reportDifference(setting, *file, *majorityFile);
         }
     }
 
-    void report(const FileSetting &setting, const PeerFile &file, const PeerFile &usual)
+    void reportDifference(const FileSetting &setting, const ComparedNodeFile &file,
+                          const ComparedNodeFile &majorityFile)
     {
-        const int count = ++m_differenceCounts[file.home];
+        const int count = ++m_differenceCountByNode[file.home];
         if (count == kMaxDifferencesPerFile + 1)
             m_state.addIssue(*file.home, file.file,
                              {u"import.setting.differs"_s,
                               Text::tr("%1: more settings differ from those of %2")
-                                  .arg(file.home->id, usual.home->id),
+                                  .arg(file.home->id, majorityFile.home->id),
                               {},
-                              Text::tr("Compare the file with %1").arg(usual.file.text()),
+                              Text::tr("Compare the file with %1").arg(majorityFile.file.text()),
                               Severity::Warning});
         if (count > kMaxDifferencesPerFile)
             return;
         m_state.addIssue(*file.home, file.placeOf(setting),
-                         {u"import.setting.differs"_s, describe(setting, file, usual),
+                         {u"import.setting.differs"_s, describe(setting, file, majorityFile),
                           Text::tr("Nodes with the same role usually need the same settings."),
                           Text::tr("Unless this is intended, make it the same as in %1")
-                              .arg(usual.placeOf(setting).text()),
+                              .arg(majorityFile.placeOf(setting).text()),
                           Severity::Warning});
     }
 
-    /// Returns true if the value is a number, a boolean or a log level, and its place does not
-    /// suggest a secret.
-    static bool canShow(const FileSetting &setting, const QString &value)
+    /// Returns true if `value` is safe to display: it is a number, a boolean or a log level, and
+    /// the setting's key does not suggest a secret.
+    static bool isSafeToDisplay(const FileSetting &setting, const QString &value)
     {
-        static const QRegularExpression harmlessValue(
+        static const QRegularExpression harmlessValuePattern(
             uR"(\A(true|false|-?\d{1,10}(\.\d+)?([kKmMgG][bB]?|m?s)?|OFF|FATAL|ERROR|WARN|INFO|DEBUG|TRACE)\z)"_s);
-        static const QRegularExpression secretPlace(
+        static const QRegularExpression secretKeyPattern(
             u"pass|pwd|secret|key|token|credential|auth|pin|code|__kept_"_s,
             QRegularExpression::CaseInsensitiveOption);
-        return value.contains(harmlessValue) && !setting.key.contains(secretPlace);
+        return value.contains(harmlessValuePattern) && !setting.key.contains(secretKeyPattern);
     }
 
-    static QString describe(const FileSetting &setting, const PeerFile &file, const PeerFile &usual)
+    static QString describe(const FileSetting &setting, const ComparedNodeFile &file,
+                            const ComparedNodeFile &majorityFile)
     {
-        const std::optional<QString> value = valueIn(file, setting);
-        const std::optional<QString> usualValue = valueIn(usual, setting);
+        const std::optional<QString> value = comparableValueIn(file, setting);
+        const std::optional<QString> majorityValue = comparableValueIn(majorityFile, setting);
         const QString &id = file.home->id;
-        const QString &usualId = usual.home->id;
+        const QString &majorityNodeId = majorityFile.home->id;
         if (setting.name.isEmpty())
-            return Text::tr("%1: a setting differs from that of %2").arg(id, usualId);
+            return Text::tr("%1: a setting differs from that of %2").arg(id, majorityNodeId);
         if (!value)
-            return Text::tr("%1: %2 is missing, but %3 has it").arg(id, setting.name, usualId);
-        if (!usualValue)
-            return Text::tr("%1: %2 is set, but is missing on %3").arg(id, setting.name, usualId);
-        if (canShow(setting, *value) && canShow(setting, *usualValue))
+            return Text::tr("%1: %2 is missing, but %3 has it")
+                .arg(id, setting.name, majorityNodeId);
+        if (!majorityValue)
+            return Text::tr("%1: %2 is set, but is missing on %3")
+                .arg(id, setting.name, majorityNodeId);
+        if (isSafeToDisplay(setting, *value) && isSafeToDisplay(setting, *majorityValue))
             return Text::tr(R"(%1: %2 is "%3", but "%4" on %5)")
-                .arg(id, setting.name, *value, *usualValue, usualId);
-        return Text::tr("%1: %2 has another value than on %3").arg(id, setting.name, usualId);
+                .arg(id, setting.name, *value, *majorityValue, majorityNodeId);
+        return Text::tr("%1: %2 has another value than on %3")
+            .arg(id, setting.name, majorityNodeId);
     }
 
     ImportState &m_state;
     QString m_path;
-    QList<PeerFile> m_files;
-    QList<FileSetting> m_allSettings; ///< The first occurrence of each key, in file order.
-    QHash<const HomeReading *, int> m_differenceCounts;
+    QList<ComparedNodeFile> m_files;
+    /// Every setting that any node has, in the order in which it was first found.
+    QList<FileSetting> m_allSettings;
+    QHash<const HomeReading *, int> m_differenceCountByNode;
 };
 
 void reportMissingFile(ImportState &state, const HomeReading &home, const HomeReading &peer,
@@ -291,15 +311,16 @@ void reportMissingFile(ImportState &state, const HomeReading &home, const HomeRe
                         Severity::Warning});
 }
 
-/// Compares the file at `path`. `owners` are those of `peers` that have the file.
-void compareFileOfPeers(ImportState &state, const QString &path, const Peers &peers,
-                        const QSet<const HomeReading *> &owners)
+/// Compares the file at `path` across `peers` and reports the differences. `nodesWithFile` contains
+/// the nodes that have this file.
+void compareFileAcrossNodes(ImportState &state, const QString &path, const PeerNodes &peers,
+                            const QSet<const HomeReading *> &nodesWithFile)
 {
-    Peers readablePeers;
+    PeerNodes readablePeers;
     QList<QByteArray> contents;
     for (const HomeReading *home : peers) {
         if (const auto bytes =
-                owners.contains(home) ? readComparedFile(*home, path) : std::nullopt) {
+                nodesWithFile.contains(home) ? readComparedFile(*home, path) : std::nullopt) {
             readablePeers.append(home);
             contents.append(*bytes == contents.value(0) ? contents.value(0) : *bytes);
         }
@@ -307,14 +328,14 @@ void compareFileOfPeers(ImportState &state, const QString &path, const Peers &pe
     if (contents.isEmpty())
         return;
     for (const HomeReading *home : peers) {
-        if (!owners.contains(home) && !state.hasIssueAt({home->pack->describe(path)}))
+        if (!nodesWithFile.contains(home) && !state.hasIssueAt({home->pack->describe(path)}))
             reportMissingFile(state, *home, *readablePeers.first(), path);
     }
     if (contents.count(contents.first()) == contents.size())
         return;
-    PeerFileComparison comparison(state, path);
+    NodeFileComparison comparison(state, path);
     for (qsizetype i = 0; i < contents.size(); ++i)
-        comparison.add(*readablePeers[i], contents[i]);
+        comparison.addNodeFile(*readablePeers[i], contents[i]);
     comparison.reportDifferences();
 }
 
@@ -322,16 +343,17 @@ void compareFileOfPeers(ImportState &state, const QString &path, const Peers &pe
 
 void reportDifferingSettings(ImportState &state)
 {
-    QMap<QString, QSet<const HomeReading *>> ownersByPath;
+    QMap<QString, QSet<const HomeReading *>> nodesByFilePath;
     for (const HomeReading &home : std::as_const(state.homes)) {
-        for (const QString &path : comparedFilesOf(home, state.profile))
-            ownersByPath[path].insert(&home);
+        for (const QString &path : comparedFilePaths(home, state.profile))
+            nodesByFilePath[path].insert(&home);
     }
-    const QList<Peers> groupsWithEqualRoles = peerGroups(state.homes, true);
-    const QList<Peers> groupsWithOneRole = peerGroups(state.homes, false);
-    for (const auto &[path, owners] : ownersByPath.asKeyValueRange()) {
-        for (const Peers &peers : dependsOnRoles(path) ? groupsWithEqualRoles : groupsWithOneRole)
-            compareFileOfPeers(state, path, peers, owners);
+    const QList<PeerNodes> groupsWithEqualRoles = groupNodesByRoles(state.homes, true);
+    const QList<PeerNodes> groupsWithOneRole = groupNodesByRoles(state.homes, false);
+    for (const auto &[path, nodesWithFile] : nodesByFilePath.asKeyValueRange()) {
+        for (const PeerNodes &peers :
+             dependsOnRoles(path) ? groupsWithEqualRoles : groupsWithOneRole)
+            compareFileAcrossNodes(state, path, peers, nodesWithFile);
     }
 }
 

@@ -24,24 +24,25 @@ void reportFileChange(ImportState &state, const HomeReading &home, const FileCha
 {
     const QString path = home.snapshot == nullptr ? home.path + u'/' + file.path
                                                   : home.snapshot->describe(file.path);
-    // An error or warning already sends the user to this file, and its correction takes further
-    // edits.
+    // Skip a file that already has an error or warning, because correcting that issue accounts for
+    // further changes.
     const auto isAboutFile = [&path](const Issue &issue) {
         return issue.place.file == path && issue.severity != Severity::Hint;
     };
     if (std::ranges::any_of(state.issues, isAboutFile) ||
         std::ranges::count(state.secondaryIssuePlaces, path, &FileLocation::file) > 0)
         return;
-    // After a deployment, the edits lead from the original file instead of from the current one.
+    // If the folder was deployed to before, the listed edits are relative to the original file, so
+    // they do not describe the pending change.
     const bool areEditsCurrent =
         home.snapshot != nullptr || !QFileInfo::exists(backupFolder(home.path));
-    const auto isMentioned = [&](const Change &change) {
+    const auto isAlreadyReported = [&](const Change &change) {
         const FileLocation place = home.settingValue(change.editId).place;
         return change.secret || (place.line > 0 && state.hasIssueAt(place));
     };
     QStringList reasons;
     for (const Change &change : file.changes) {
-        if (areEditsCurrent && !isMentioned(change))
+        if (areEditsCurrent && !isAlreadyReported(change))
             reasons.append(change.reason);
     }
     reasons.removeDuplicates();
@@ -62,15 +63,16 @@ void reportFileChange(ImportState &state, const HomeReading &home, const FileCha
 
 void reportRemainingChanges(ImportState &state)
 {
-    ClusterWork work{state.plan, {}, {}, &state.profile};
-    work.isPreview = true;
-    const QList<NodeStart> sources = startsAsTheyAre(work);
-    work.secrets = choosePasswords(work, sources, {}).secrets;
-    WorkChanges changesOfNodes(work);
+    ClusterWork input{state.plan, {}, {}, &state.profile};
+    input.isPreview = true;
+    const QList<NodeStart> sources = startsAsTheyAre(input);
+    input.secrets = choosePasswords(input, sources, {}).secrets;
+    WorkChanges changeCalculator(input);
     for (const HomeReading &home : std::as_const(state.homes)) {
-        // If the changes cannot be computed, `das-setup diff` fails too and changes nothing.
+        // Ignore a node whose changes cannot be computed, because a deployment would fail too and
+        // change nothing.
         const NodeChanges changes =
-            changesOfNodes.of(sources[home.nodeIndex]).value_or(NodeChanges());
+            changeCalculator.of(sources[home.nodeIndex]).value_or(NodeChanges());
         for (const FileChange &file : changes.files) {
             if (changesMoreThanPasswords(file))
                 reportFileChange(state, home, file);
