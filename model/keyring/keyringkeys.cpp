@@ -49,7 +49,7 @@ QString svnKeyringKey(const DeploymentSyncPlan &sync)
 
 /// Lists all hosts of the plan. As part of a keyring key, the list ensures that a saved password is
 /// never sent to a host for which it was not saved.
-QString hostListOf(const ClusterPlan &plan)
+QString joinedNodeAddresses(const ClusterPlan &plan)
 {
     QStringList hosts;
     for (const NodePlan &node : plan.nodes)
@@ -64,7 +64,7 @@ QString sshKeyringKey(const ClusterPlan &plan)
     if (plan.ssh.user.isEmpty() || plan.nodes.isEmpty())
         return {};
     const QString key =
-        u"ssh %1 %2 %3 %4"_s.arg(percentEncodedUser(plan.ssh.user), hostListOf(plan),
+        u"ssh %1 %2 %3 %4"_s.arg(percentEncodedUser(plan.ssh.user), joinedNodeAddresses(plan),
                                  QString::number(plan.ssh.port), plan.ssh.jumpHost);
     return key.trimmed();
 }

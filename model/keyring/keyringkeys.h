@@ -11,9 +11,10 @@ namespace das {
 /// accident. Returns an empty string if the plan lacks the server or the user.
 QString keyringKey(const ClusterPlan &plan, const QString &name);
 
-/// Returns the key for one of generatedPasswordNames(), such as
-/// "admin.password /home/ann/orders.dasplan". It names the plan file, because such a password stays
-/// the same when hosts change. Returns an empty string if the plan file does not exist.
+/// Returns the keyring key for a password that DAS Setup has generated, such as "admin.password
+/// /home/ann/orders.dasplan". The key contains the plan file's path instead of a host, because the
+/// password stays the same when hosts change. Returns an empty string if the plan file does not
+/// exist.
 QString generatedPasswordKey(const QString &planFile, const QString &name);
 
 /// Returns the names of all passwords that the plan may need from the keyring.
