@@ -26,7 +26,7 @@ namespace das {
 
 namespace {
 
-QMap<QString, QByteArray> filesBelow(const QString &folder)
+QMap<QString, QByteArray> readAllFiles(const QString &folder)
 {
     QMap<QString, QByteArray> files;
     QDirIterator iterator(folder, QDir::Files | QDir::Hidden, QDirIterator::Subdirectories);
@@ -37,20 +37,20 @@ QMap<QString, QByteArray> filesBelow(const QString &folder)
     return files;
 }
 
-QString textOf(const YAML::Node &node)
+QString yamlString(const YAML::Node &node)
 {
     return QString::fromStdString(node.as<std::string>());
 }
 
-QStringList hostsOf(const YAML::Node &inventory, const char *group)
+QStringList hostsInGroup(const YAML::Node &inventory, const char *group)
 {
     QStringList hosts;
     for (const auto &host : inventory["all"]["children"][group]["hosts"])
-        hosts.append(textOf(host.first));
+        hosts.append(yamlString(host.first));
     return hosts;
 }
 
-QStringList idsOf(const ClusterPlan &plan)
+QStringList nodeIds(const ClusterPlan &plan)
 {
     QStringList ids;
     for (const NodePlan &node : plan.nodes)
@@ -67,55 +67,57 @@ class TestAnsibleExport : public QObject {
     ClusterPlan m_plan;
 
     static const ProductProfile &profile() { return *profileById(kSamplePackProductId); }
-    QString out() const { return m_folder.filePath(u"out"_s); }
+    QString outputFolder() const { return m_folder.filePath(u"out"_s); }
 
-    Result<WrittenExport> write(const Progress &progress = {}) const
+    Result<WrittenExport> writeExport(const Progress &progress = {}) const
     {
         return writeAnsible(
-            {m_plan, {}, test::projectRootFolder() + u"/resources/samplepack"_s, &profile()}, out(),
-            progress);
+            {m_plan, {}, test::projectRootFolder() + u"/resources/samplepack"_s, &profile()},
+            outputFolder(), progress);
     }
 
-    YAML::Node yaml(const QString &name) const
+    YAML::Node loadYaml(const QString &name) const
     {
-        return YAML::Load(readFile(out() + u'/' + name).value().toStdString());
+        return YAML::Load(readFile(outputFolder() + u'/' + name).value().toStdString());
     }
 
 private slots:
     void init()
     {
-        QVERIFY(QDir(out()).removeRecursively());
+        QVERIFY(QDir(outputFolder()).removeRecursively());
         m_plan = samplePlan(Pattern::FullyDistributed, kSamplePackProductId);
     }
 
     void result_lists_exactly_the_written_files()
     {
-        const Result<WrittenExport> written = write();
+        const Result<WrittenExport> written = writeExport();
         QVERIFY_OK(written);
         QStringList expected;
-        for (const QString &name : filesBelow(out()).keys()) {
+        for (const QString &name : readAllFiles(outputFolder()).keys()) {
             if (name != u".das-setup-files"_s)
-                expected.append(out() + u'/' + name);
+                expected.append(outputFolder() + u'/' + name);
         }
-        QStringList named = written->paths;
-        named.sort();
-        QCOMPARE(named, expected);
-        QVERIFY(named.contains(out() + u"/action_plugins/das_node.py"_s));
+        QStringList reportedPaths = written->paths;
+        reportedPaths.sort();
+        QCOMPARE(reportedPaths, expected);
+        QVERIFY(reportedPaths.contains(outputFolder() + u"/action_plugins/das_node.py"_s));
     }
 
     void inventory_has_role_groups_in_start_order()
     {
         m_plan.deploymentSync.autoCommitNode = u"receiver2"_s;
         m_plan.nodes[2].roles = Role::Analyzer | Role::Indexer;
-        QVERIFY_OK(write());
-        const YAML::Node inventory = yaml(u"inventory.yml"_s);
-        QCOMPARE(hostsOf(inventory, "das_first"), QStringList{u"receiver2"_s});
-        QCOMPARE(hostsOf(inventory, "das_receiver"), (QStringList{u"receiver2"_s, u"receiver1"_s}));
-        QCOMPARE(hostsOf(inventory, "das_indexer"),
+        QVERIFY_OK(writeExport());
+        const YAML::Node inventory = loadYaml(u"inventory.yml"_s);
+        QCOMPARE(hostsInGroup(inventory, "das_first"), QStringList{u"receiver2"_s});
+        QCOMPARE(hostsInGroup(inventory, "das_receiver"),
+                 (QStringList{u"receiver2"_s, u"receiver1"_s}));
+        QCOMPARE(hostsInGroup(inventory, "das_indexer"),
                  (QStringList{u"analyzer1"_s, u"indexer1"_s, u"indexer2"_s}));
-        QCOMPARE(hostsOf(inventory, "das").size(), m_plan.nodes.size());
-        QCOMPARE(textOf(inventory["all"]["children"]["das"]["hosts"]["indexer1"]["ansible_host"]),
-                 m_plan.node(u"indexer1"_s)->ip);
+        QCOMPARE(hostsInGroup(inventory, "das").size(), m_plan.nodes.size());
+        QCOMPARE(
+            yamlString(inventory["all"]["children"]["das"]["hosts"]["indexer1"]["ansible_host"]),
+            m_plan.node(u"indexer1"_s)->ip);
     }
 
     void inventory_has_the_ssh_settings_of_the_plan()
@@ -125,22 +127,22 @@ private slots:
         m_plan.ssh.keyFile = u"/keys/das"_s;
         m_plan.ssh.jumpHost = u"gateway"_s;
         m_plan.ssh.owner = u"wso2"_s;
-        QVERIFY_OK(write());
-        const YAML::Node variables = yaml(u"inventory.yml"_s)["all"]["children"]["das"]["vars"];
-        QCOMPARE(textOf(variables["ansible_user"]), u"admin"_s);
-        QCOMPARE(textOf(variables["ansible_port"]), u"2222"_s);
-        QCOMPARE(textOf(variables["ansible_ssh_private_key_file"]), u"/keys/das"_s);
-        QCOMPARE(textOf(variables["ansible_ssh_common_args"]).remove(u'\''), u"-J gateway"_s);
-        QCOMPARE(textOf(yaml(u"group_vars/all/plan.yml"_s)["das_owner"]), u"wso2"_s);
+        QVERIFY_OK(writeExport());
+        const YAML::Node variables = loadYaml(u"inventory.yml"_s)["all"]["children"]["das"]["vars"];
+        QCOMPARE(yamlString(variables["ansible_user"]), u"admin"_s);
+        QCOMPARE(yamlString(variables["ansible_port"]), u"2222"_s);
+        QCOMPARE(yamlString(variables["ansible_ssh_private_key_file"]), u"/keys/das"_s);
+        QCOMPARE(yamlString(variables["ansible_ssh_common_args"]).remove(u'\''), u"-J gateway"_s);
+        QCOMPARE(yamlString(loadYaml(u"group_vars/all/plan.yml"_s)["das_owner"]), u"wso2"_s);
     }
 
-    void engine_consists_of_four_files()
+    void ansible_engine_consists_of_four_files()
     {
-        QVERIFY_OK(writeAnsibleEngine(out()));
-        QCOMPARE(filesBelow(out()).keys(),
+        QVERIFY_OK(writeAnsibleEngine(outputFolder()));
+        QCOMPARE(readAllFiles(outputFolder()).keys(),
                  (QStringList{u"action_plugins/das_node.py"_s, u"ansible.cfg"_s,
                               u"callback_plugins/das_progress.py"_s, u"step.yml"_s}));
-        QVERIFY(!filesBelow(out()).values().contains(QByteArray()));
+        QVERIFY(!readAllFiles(outputFolder()).values().contains(QByteArray()));
     }
 
     void any_node_id_becomes_a_valid_host_name_data()
@@ -181,11 +183,12 @@ private slots:
     {
         QFETCH(QString, home);
         m_plan.nodes.first().home = home;
-        QVERIFY_OK(write());
-        const YAML::Node variable = yaml(u"host_vars/receiver1/plan.yml"_s)["das_home"];
-        QCOMPARE(textOf(variable), home);
+        QVERIFY_OK(writeExport());
+        const YAML::Node variable = loadYaml(u"host_vars/receiver1/plan.yml"_s)["das_home"];
+        QCOMPARE(yamlString(variable), home);
         const bool isTemplate = home.contains(u'{');
-        QCOMPARE(variable.Tag() == "!unsafe", isTemplate); // Other quoted texts have the tag "!".
+        // YAML gives every other quoted string the tag "!".
+        QCOMPARE(variable.Tag() == "!unsafe", isTemplate);
     }
 
     /// The hostile values are spread over the installation folders of the nodes.
@@ -193,25 +196,25 @@ private slots:
     {
         DAS_NEEDS_PROGRAM("ansible");
         QHash<QString, QString> homes;
-        qsizetype next = 0;
+        qsizetype valueIndex = 0;
         for (const test::HostileValue &value : test::hostileValues()) {
             if (!value.value.isValidUtf16() || value.value.contains(QChar(0xffff)))
                 continue; // Validation refuses these values.
-            NodePlan &node = m_plan.nodes[next++ % m_plan.nodes.size()];
+            NodePlan &node = m_plan.nodes[valueIndex++ % m_plan.nodes.size()];
             node.home = homes.value(node.id, u"/home"_s) + u'/' + value.value;
             homes.insert(node.id, node.home);
         }
-        QVERIFY_OK(write());
-        const QTemporaryDir place;
+        QVERIFY_OK(writeExport());
+        const QTemporaryDir userHome;
         QProcess ansible;
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-        environment.insert(u"HOME"_s, place.path());
+        environment.insert(u"HOME"_s, userHome.path());
         environment.insert(u"ANSIBLE_NOCOLOR"_s, u"1"_s);
         environment.insert(u"ANSIBLE_DEPRECATION_WARNINGS"_s, u"0"_s);
         ansible.setProcessEnvironment(environment);
-        ansible.setWorkingDirectory(out());
-        ansible.start(u"ansible"_s, {u"das"_s, u"--playbook-dir"_s, out(), u"-o"_s, u"-m"_s,
-                                     u"debug"_s, u"-a"_s, u"var=das_home"_s});
+        ansible.setWorkingDirectory(outputFolder());
+        ansible.start(u"ansible"_s, {u"das"_s, u"--playbook-dir"_s, outputFolder(), u"-o"_s,
+                                     u"-m"_s, u"debug"_s, u"-a"_s, u"var=das_home"_s});
         QVERIFY(ansible.waitForFinished(120'000));
         const QByteArrayList lines = ansible.readAllStandardOutput().trimmed().split('\n');
         QCOMPARE(lines.size(), m_plan.nodes.size());
@@ -220,26 +223,26 @@ private slots:
             QCOMPARE(QJsonDocument::fromJson(json)[u"das_home"_s].toString(),
                      homes[QString::fromUtf8(line.first(line.indexOf(' ')))]);
         }
-        QVERIFY(!QFileInfo::exists(out() + u"/PWNED"_s));
+        QVERIFY(!QFileInfo::exists(outputFolder() + u"/PWNED"_s));
     }
 
     void bundles_are_readable_by_their_owner_only()
     {
-        QVERIFY_OK(write()); // A pack that was configured before may contain passwords.
+        QVERIFY_OK(writeExport()); // A pack that was configured before may contain passwords.
         for (const QString &host : ansibleHosts(m_plan))
-            QCOMPARE(QFileInfo(out() + u"/bundles/"_s + host + u".zip"_s).permissions() &
+            QCOMPARE(QFileInfo(outputFolder() + u"/bundles/"_s + host + u".zip"_s).permissions() &
                          (QFile::ReadGroup | QFile::ReadOther),
                      QFile::Permissions());
     }
 
-    void vault_asks_only_for_what_the_plan_needs()
+    void vault_lists_only_the_passwords_that_the_plan_needs()
     {
         m_plan.deploymentSync = {};
-        QVERIFY_OK(write());
-        const YAML::Node vault = yaml(u"group_vars/all/vault.yml"_s);
+        QVERIFY_OK(writeExport());
+        const YAML::Node vault = loadYaml(u"group_vars/all/vault.yml"_s);
         QCOMPARE(vault.size(), 1U);
-        QCOMPARE(textOf(vault["vault_mysql_password"]), QString());
-        QCOMPARE(QFileInfo(out() + u"/group_vars/all/vault.yml"_s).permissions() &
+        QCOMPARE(yamlString(vault["vault_mysql_password"]), QString());
+        QCOMPARE(QFileInfo(outputFolder() + u"/group_vars/all/vault.yml"_s).permissions() &
                      (QFile::ReadGroup | QFile::ReadOther),
                  QFile::Permissions());
     }
@@ -252,12 +255,13 @@ private slots:
         m_plan.connections.append(reports);
         m_plan.databases.processedData.connection = reports.name;
         m_plan.databases.processedData.user = u"results"_s;
-        QVERIFY_OK(write());
-        const YAML::Node vault = yaml(u"group_vars/all/vault.yml"_s)["vault_further_passwords"];
+        QVERIFY_OK(writeExport());
+        const YAML::Node vault = loadYaml(u"group_vars/all/vault.yml"_s)["vault_further_passwords"];
         QCOMPARE(vault.size(), 2U);
-        QCOMPARE(textOf(vault["connections.reports.password"]), QString());
-        const YAML::Node used = yaml(u"group_vars/all/plan.yml"_s)["das_further_passwords"];
-        const QString text = textOf(used["databases.processedData.password"]);
+        QCOMPARE(yamlString(vault["connections.reports.password"]), QString());
+        const YAML::Node passwordVariables =
+            loadYaml(u"group_vars/all/plan.yml"_s)["das_further_passwords"];
+        const QString text = yamlString(passwordVariables["databases.processedData.password"]);
         QVERIFY2(text.contains(u"['databases.processedData.password'] | default((vault"_s) &&
                      text.contains(u"['connections.reports.password']"_s),
                  qPrintable(text));
@@ -265,45 +269,50 @@ private slots:
 
     void edited_vault_and_settings_files_are_kept()
     {
-        QVERIFY_OK(write());
-        const QByteArray own = "vault_mysql_password: x\n";
+        QVERIFY_OK(writeExport());
+        const QByteArray editedContent = "vault_mysql_password: x\n";
         for (const QString &name : {u"vault.yml"_s, u"settings.yml"_s})
-            QVERIFY_OK(writeFile(out() + u"/group_vars/all/"_s + name, own, kPublicFileMode));
-        QVERIFY_OK(writeFile(out() + u"/inventory.yml"_s, own, kPublicFileMode));
-        QVERIFY_OK(write());
-        QCOMPARE(readFile(out() + u"/group_vars/all/vault.yml"_s).value(), own);
-        QCOMPARE(readFile(out() + u"/group_vars/all/settings.yml"_s).value(), own);
-        QVERIFY(readFile(out() + u"/inventory.yml"_s).value() != own);
-        QCOMPARE(readFile(out() + u"/inventory.yml~"_s).value(), own);
+            QVERIFY_OK(writeFile(outputFolder() + u"/group_vars/all/"_s + name, editedContent,
+                                 kPublicFileMode));
+        QVERIFY_OK(writeFile(outputFolder() + u"/inventory.yml"_s, editedContent, kPublicFileMode));
+        QVERIFY_OK(writeExport());
+        QCOMPARE(readFile(outputFolder() + u"/group_vars/all/vault.yml"_s).value(), editedContent);
+        QCOMPARE(readFile(outputFolder() + u"/group_vars/all/settings.yml"_s).value(),
+                 editedContent);
+        QVERIFY(readFile(outputFolder() + u"/inventory.yml"_s).value() != editedContent);
+        QCOMPARE(readFile(outputFolder() + u"/inventory.yml~"_s).value(), editedContent);
     }
 
     void cancel_or_failure_leaves_the_output_folder_unchanged()
     {
-        QVERIFY_ERROR(write([](int done) { return done < 3; }), u"stopped; nothing was changed"_s);
-        QVERIFY(!QFileInfo::exists(out()));
-        QVERIFY(QDir().mkpath(out()));
-        QVERIFY_OK(writeFile(out() + u"/host_vars"_s, "mine", kPublicFileMode));
-        QVERIFY_ERROR(write(), u"is not a folder"_s);
-        QCOMPARE(filesBelow(out()), (QMap<QString, QByteArray>{{u"host_vars"_s, "mine"}}));
-        QVERIFY(QDir(out()).isEmpty(QDir::Dirs | QDir::NoDotAndDotDot | QDir::Hidden));
+        QVERIFY_ERROR(writeExport([](int done) { return done < 3; }),
+                      u"stopped; nothing was changed"_s);
+        QVERIFY(!QFileInfo::exists(outputFolder()));
+        QVERIFY(QDir().mkpath(outputFolder()));
+        QVERIFY_OK(writeFile(outputFolder() + u"/host_vars"_s, "mine", kPublicFileMode));
+        QVERIFY_ERROR(writeExport(), u"is not a folder"_s);
+        QCOMPARE(readAllFiles(outputFolder()),
+                 (QMap<QString, QByteArray>{{u"host_vars"_s, "mine"}}));
+        QVERIFY(QDir(outputFolder()).isEmpty(QDir::Dirs | QDir::NoDotAndDotDot | QDir::Hidden));
     }
 
     void node_script_refuses_password_placeholders()
     {
         test::samplePlanWithHomes(m_folder.path());
-        QVERIFY_OK(write());
+        QVERIFY_OK(writeExport());
         const QString bundle = m_folder.filePath(u"unpacked"_s);
-        QCOMPARE(
-            QProcess::execute(u"unzip"_s, {u"-q"_s, u"-o"_s, out() + u"/bundles/receiver1.zip"_s,
-                                           u"-d"_s, bundle}),
-            0);
-        QProcess apply;
-        apply.setProcessChannelMode(QProcess::MergedChannels);
-        apply.start(u"sh"_s, {bundle + u"/das-setup/node.sh"_s, u"install"_s, u"--no-host-check"_s,
+        QCOMPARE(QProcess::execute(u"unzip"_s,
+                                   {u"-q"_s, u"-o"_s, outputFolder() + u"/bundles/receiver1.zip"_s,
+                                    u"-d"_s, bundle}),
+                 0);
+        QProcess installProcess;
+        installProcess.setProcessChannelMode(QProcess::MergedChannels);
+        installProcess.start(u"sh"_s,
+                             {bundle + u"/das-setup/node.sh"_s, u"install"_s, u"--no-host-check"_s,
                               m_folder.filePath(u"homes/receiver1"_s)});
-        QVERIFY(apply.waitForFinished());
-        QCOMPARE(apply.exitCode(), 2);
-        QVERIFY(apply.readAll().contains("carbon.xml waits for its passwords"));
+        QVERIFY(installProcess.waitForFinished());
+        QCOMPARE(installProcess.exitCode(), 2);
+        QVERIFY(installProcess.readAll().contains("carbon.xml still lacks its passwords"));
     }
 
     void large_cluster_is_exported_with_grouped_port_rows()
@@ -316,9 +325,9 @@ private slots:
             copy.ip = u"10.0.0.%1"_s.arg(i + 1);
             m_plan.nodes.append(copy);
         }
-        QVERIFY_OK(write());
-        QCOMPARE(hostsOf(yaml(u"inventory.yml"_s), "das"), idsOf(m_plan));
-        const QByteArray ports = readFile(out() + u"/cluster/ports.csv"_s).value();
+        QVERIFY_OK(writeExport());
+        QCOMPARE(hostsInGroup(loadYaml(u"inventory.yml"_s), "das"), nodeIds(m_plan));
+        const QByteArray ports = readFile(outputFolder() + u"/cluster/ports.csv"_s).value();
         QCOMPARE(ports.count("\"4000\""), 1);
     }
 };

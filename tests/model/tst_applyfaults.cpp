@@ -21,31 +21,32 @@ namespace {
 const QStringList kShell{u"dash"_s};
 constexpr int kKiB = 1024;
 
-/// An ext4 file system in a file, mounted in a folder.
-class Image {
+/// An ext4 file system in an image file, which is mounted on a folder while the object exists.
+class DiskImage {
 public:
-    explicit Image(const QString &folder, const QString &copied = {})
+    explicit DiskImage(const QString &folder, const QString &sourceImage = {})
         : m_file(folder + u".img"_s),
-          m_mounted(folder)
+          m_mountPoint(folder)
     {
         QFile::remove(m_file);
-        QDir().mkpath(m_mounted);
-        m_isMounted = (copied.isEmpty() ? make() : QFile::copy(copied, m_file)) &&
-                      QProcess::execute(u"mount"_s, {u"-o"_s, u"loop"_s, m_file, m_mounted}) == 0;
+        QDir().mkpath(m_mountPoint);
+        m_isMounted =
+            (sourceImage.isEmpty() ? createFileSystem() : QFile::copy(sourceImage, m_file)) &&
+            QProcess::execute(u"mount"_s, {u"-o"_s, u"loop"_s, m_file, m_mountPoint}) == 0;
     }
-    ~Image()
+    ~DiskImage()
     {
-        ::umount2(qPrintable(m_mounted), MNT_DETACH);
+        ::umount2(qPrintable(m_mountPoint), MNT_DETACH);
         QFile::remove(m_file);
     }
-    Q_DISABLE_COPY_MOVE(Image)
+    Q_DISABLE_COPY_MOVE(DiskImage)
 
     bool isMounted() const { return m_isMounted; }
     QString file() const { return m_file; }
-    QString folder() const { return m_mounted; }
+    QString folder() const { return m_mountPoint; }
 
 private:
-    bool make() const
+    bool createFileSystem() const
     {
         QFile file(m_file);
         return file.open(QIODevice::WriteOnly) && file.resize(8 * kKiB * kKiB) &&
@@ -53,7 +54,7 @@ private:
     }
 
     QString m_file;
-    QString m_mounted;
+    QString m_mountPoint;
     bool m_isMounted = false;
 };
 
@@ -67,220 +68,238 @@ class TestApplyFaults : public QObject {
 private slots:
     void initTestCase()
     {
-        // Mounts of this process only.
+        // A private mount namespace hides the mounts of this test from other processes.
         if (::unshare(CLONE_NEWNS) != 0 ||
             ::mount("none", "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0 ||
-            !Image(m_folder.filePath(u"try"_s)).isMounted())
+            !DiskImage(m_folder.filePath(u"try"_s)).isMounted())
             DAS_SKIP_UNPRIVILEGED("no right to mount a file");
     }
 
     void apply_completes_or_rolls_back_with_any_amount_of_free_space()
     {
-        const Image disk(m_folder.filePath(u"full"_s));
-        use(disk.folder());
-        int applied = 0;
-        for (int room = 0; room <= 200; room += 4) {
+        const DiskImage disk(m_folder.filePath(u"full"_s));
+        setUpInstallationFolder(disk.folder());
+        int successCount = 0;
+        for (int freeKiB = 0; freeKiB <= 200; freeKiB += 4) {
             const QStorageInfo storage(disk.folder());
             QFile filler(disk.folder() + u"/filler"_s);
             QVERIFY(filler.open(QIODevice::WriteOnly | QIODevice::Unbuffered));
             const QByteArray block(4 * kKiB, 'x');
-            for (qint64 left = storage.bytesAvailable() - room * kKiB; left > 0; left -= 4 * kKiB)
+            for (qint64 bytesToFill = storage.bytesAvailable() - freeKiB * kKiB; bytesToFill > 0;
+                 bytesToFill -= 4 * kKiB)
                 filler.write(block);
             filler.close();
-            const ScriptRun run = m->run(kShell, u"install"_s);
-            check(run, m_new, m_old);
+            const ScriptRun run = m_fixture->run(kShell, u"install"_s);
+            verifyOutcome(run, m_installedFiles, m_originalFiles);
             if (run.exitCode == 0) {
-                ++applied;
-                check(m->run(kShell, u"undo"_s), m_old, m_new);
+                ++successCount;
+                verifyOutcome(m_fixture->run(kShell, u"undo"_s), m_originalFiles, m_installedFiles);
             }
             QVERIFY(filler.remove());
-            if (!isAs(m_old))
-                check(m->run(kShell, u"undo"_s), m_old, m_new);
-            QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"%1 KiB free"_s.arg(room)));
-            forgetBackups();
+            if (!filesMatch(m_originalFiles))
+                verifyOutcome(m_fixture->run(kShell, u"undo"_s), m_originalFiles, m_installedFiles);
+            QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"%1 KiB free"_s.arg(freeKiB)));
+            removeBackups();
         }
-        QVERIFY2(applied > 5 && applied < 45, qPrintable(QString::number(applied)));
+        QVERIFY2(successCount > 5 && successCount < 45, qPrintable(QString::number(successCount)));
     }
 
     void scripts_recover_from_a_kill_before_any_command()
     {
-        use(QFileInfo(u"/dev/shm"_s).isWritable() ? u"/dev/shm"_s : QDir::tempPath());
-        const auto kill = u"kill -9 0"_s; // the whole group
-        for (int point = 1; isCut(u"install"_s, point, kill); ++point) {
-            check(m->run(kShell, u"undo"_s), m_old, m_old);
-            forgetBackups(); // the same commands again
-            if (!isCut(u"install"_s, point, kill))
-                break; // this run had fewer commands, and came to its end
-            check(m->run(kShell, u"install"_s), m_new, m_new);
-            check(m->run(kShell, u"undo"_s), m_old, m_old);
-            QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"install, %1"_s.arg(point)));
-            forgetBackups();
+        setUpInstallationFolder(QFileInfo(u"/dev/shm"_s).isWritable() ? u"/dev/shm"_s
+                                                                      : QDir::tempPath());
+        const auto killCommand = u"kill -9 0"_s; // This kills the script's whole process group.
+        for (int faultPoint = 1; runUntilKilled(u"install"_s, faultPoint, killCommand);
+             ++faultPoint) {
+            verifyOutcome(m_fixture->run(kShell, u"undo"_s), m_originalFiles, m_originalFiles);
+            removeBackups(); // Without backups, the next run executes the same commands.
+            if (!runUntilKilled(u"install"_s, faultPoint, killCommand))
+                break; // This run needed fewer commands and finished.
+            verifyOutcome(m_fixture->run(kShell, u"install"_s), m_installedFiles, m_installedFiles);
+            verifyOutcome(m_fixture->run(kShell, u"undo"_s), m_originalFiles, m_originalFiles);
+            QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"install, %1"_s.arg(faultPoint)));
+            removeBackups();
         }
-        QVERIFY(isAs(m_new));
-        int point = 1;
-        for (; isCut(u"undo"_s, point, kill); ++point) {
-            check(m->run(kShell, u"undo"_s), m_old, m_old);
-            forgetBackups();
-            check(m->run(kShell, u"install"_s), m_new, m_new);
-            QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"undo, %1"_s.arg(point)));
+        QVERIFY(filesMatch(m_installedFiles));
+        int faultPoint = 1;
+        for (; runUntilKilled(u"undo"_s, faultPoint, killCommand); ++faultPoint) {
+            verifyOutcome(m_fixture->run(kShell, u"undo"_s), m_originalFiles, m_originalFiles);
+            removeBackups();
+            verifyOutcome(m_fixture->run(kShell, u"install"_s), m_installedFiles, m_installedFiles);
+            QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"undo, %1"_s.arg(faultPoint)));
         }
-        QVERIFY(isAs(m_old));
-        QVERIFY2(point > 15, qPrintable(u"only %1 commands were counted"_s.arg(point)));
+        QVERIFY(filesMatch(m_originalFiles));
+        QVERIFY2(faultPoint > 15, qPrintable(u"only %1 commands were counted"_s.arg(faultPoint)));
     }
 
     void scripts_recover_from_a_power_cut_before_any_command()
     {
-        const Image disk(m_folder.filePath(u"cut"_s));
-        use(disk.folder());
+        const DiskImage disk(m_folder.filePath(u"cut"_s));
+        setUpInstallationFolder(disk.folder());
         const QString copy = m_folder.filePath(u"copy.cut"_s);
-        const QString cut = copyOf(disk.file(), copy) + u"; kill -9 0"_s;
-        for (int point = 1; isCut(u"install"_s, point, cut); point += 3) {
-            checkCopy(copy, m_old);
-            QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"install, %1"_s.arg(point)));
-            check(m->run(kShell, u"undo"_s), m_old, m_old);
-            forgetBackups();
+        const QString powerCutCommand = imageCopyCommand(disk.file(), copy) + u"; kill -9 0"_s;
+        for (int faultPoint = 1; runUntilKilled(u"install"_s, faultPoint, powerCutCommand);
+             faultPoint += 3) {
+            verifyImageCopy(copy, m_originalFiles);
+            QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"install, %1"_s.arg(faultPoint)));
+            verifyOutcome(m_fixture->run(kShell, u"undo"_s), m_originalFiles, m_originalFiles);
+            removeBackups();
         }
     }
 
     void applied_files_survive_a_power_cut_up_to_forty_seconds_later()
     {
-        const Image disk(m_folder.filePath(u"later"_s));
-        use(disk.folder());
-        check(m->run(kShell, u"install"_s), m_new, m_new);
+        const DiskImage disk(m_folder.filePath(u"later"_s));
+        setUpInstallationFolder(disk.folder());
+        verifyOutcome(m_fixture->run(kShell, u"install"_s), m_installedFiles, m_installedFiles);
         const QString copy = m_folder.filePath(u"copy.later"_s);
         for (int seconds = 0; seconds <= 40; seconds += 8) {
-            QCOMPARE(QProcess::execute(u"sh"_s, {u"-c"_s, copyOf(disk.file(), copy)}), 0);
-            checkCopy(copy, m_new);
+            QCOMPARE(QProcess::execute(u"sh"_s, {u"-c"_s, imageCopyCommand(disk.file(), copy)}), 0);
+            verifyImageCopy(copy, m_installedFiles);
             QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"%1 s"_s.arg(seconds)));
             if (seconds < 40)
-                QTest::qWait(8000); // the kernel writes by the clock: that is what is tested
+                // The wait is real, because the kernel flushes its cache on a timer.
+                QTest::qWait(8000);
         }
     }
 
     void concurrent_runs_complete_or_are_refused()
     {
-        use(QFileInfo(u"/dev/shm"_s).isWritable() ? u"/dev/shm"_s : QDir::tempPath());
-        const QString both = u"dash \"$1\" install --no-host-check \"$2\" >\"$3/1\" 2>&1 & dash "
-                             u"\"$1\" install --no-host-check \"$2\" >\"$3/2\" "
-                             "2>&1; a=$?; wait $!; echo $a $?"_s;
-        for (int pair = 0; pair < 50; ++pair) {
-            const QList<QByteArray> codes =
-                test::runProgram(u"dash"_s,
-                                 {u"-c"_s, both, u"-"_s, m->script(), m->home, m_folder.path()})
+        setUpInstallationFolder(QFileInfo(u"/dev/shm"_s).isWritable() ? u"/dev/shm"_s
+                                                                      : QDir::tempPath());
+        const QString twoInstallsCommand =
+            u"dash \"$1\" install --no-host-check \"$2\" >\"$3/1\" 2>&1 & dash "
+            u"\"$1\" install --no-host-check \"$2\" >\"$3/2\" "
+            "2>&1; a=$?; wait $!; echo $a $?"_s;
+        for (int attempt = 0; attempt < 50; ++attempt) {
+            const QList<QByteArray> exitCodes =
+                test::runProgram(u"dash"_s, {u"-c"_s, twoInstallsCommand, u"-"_s,
+                                             m_fixture->script(), m_fixture->home, m_folder.path()})
                     .simplified()
                     .split(' ');
-            QCOMPARE(codes.size(), 2);
-            // Who is refused says so; who is not has done it all.
-            for (const QByteArray &code : codes)
+            QCOMPARE(exitCodes.size(), 2);
+            // Each run either completes (exit code 0) or is refused (exit code 2).
+            for (const QByteArray &code : exitCodes)
                 QVERIFY2(code == "0" || code == "2", code.constData());
-            QVERIFY(isAs(codes.contains("0") ? m_new : m_old));
-            check(m->run(kShell, u"undo"_s), m_old, m_old);
-            QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"pair %1"_s.arg(pair)));
-            forgetBackups();
+            QVERIFY(filesMatch(exitCodes.contains("0") ? m_installedFiles : m_originalFiles));
+            verifyOutcome(m_fixture->run(kShell, u"undo"_s), m_originalFiles, m_originalFiles);
+            QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"pair %1"_s.arg(attempt)));
+            removeBackups();
         }
     }
 
-    void cleanup() { m.reset(); }
+    void cleanup() { m_fixture.reset(); }
 
 private:
-    /// Copies the disk as it is at one moment: the kernel may write to it meanwhile.
-    static QString copyOf(const QString &disk, const QString &copy)
+    /// Returns a shell command that copies a disk image. It repeats the copy until both files are
+    /// equal, because the kernel may write to the image meanwhile.
+    static QString imageCopyCommand(const QString &disk, const QString &copy)
     {
         return u"until %3 --sparse=always '%1' '%2' && %4 -s '%1' '%2'; do :; done"_s.arg(
             disk, copy, test::findProgram(u"cp"_s), test::findProgram(u"cmp"_s));
     }
 
-    /// A home at `place`, and what it is before and after.
-    void use(const QString &place)
+    /// Creates an installation folder below `parentFolder`, and takes snapshots of its files before
+    /// and after "node.sh install".
+    void setUpInstallationFolder(const QString &parentFolder)
     {
-        m = std::make_unique<BundleScriptFixture>(place, 0); // whose scripts run in one process
-        m_old = tree(m->home);
-        QCOMPARE(m->run(kShell, u"install"_s).exitCode, 0);
-        m_new = tree(m->home);
-        QVERIFY(!isAs(m_old));
-        check(m->run(kShell, u"undo"_s), m_old, {});
-        forgetBackups();
-        makeTools();
+        // Root owns the folder, so the script does not switch users.
+        m_fixture = std::make_unique<BundleScriptFixture>(parentFolder, 0);
+        m_originalFiles = productFiles(m_fixture->home);
+        QCOMPARE(m_fixture->run(kShell, u"install"_s).exitCode, 0);
+        m_installedFiles = productFiles(m_fixture->home);
+        QVERIFY(!filesMatch(m_originalFiles));
+        verifyOutcome(m_fixture->run(kShell, u"undo"_s), m_originalFiles, {});
+        removeBackups();
+        createCountingWrappers();
     }
 
-    static FolderSnapshot tree(const QString &home)
+    static FolderSnapshot productFiles(const QString &home)
     {
         return BundleScriptFixture::productFilesIn(home);
     }
-    bool isAs(const FolderSnapshot &expected) const
+    bool filesMatch(const FolderSnapshot &expected) const
     {
-        return test::firstDifference(tree(m->home), expected).isEmpty();
+        return test::firstDifference(productFiles(m_fixture->home), expected).isEmpty();
     }
-    void forgetBackups() const
+    void removeBackups() const
     {
-        QDir(m->home + u"/das-setup-backup"_s).removeRecursively();
-        QDir(m->home + u"/das-setup"_s).removeRecursively();
+        QDir(m_fixture->home + u"/das-setup-backup"_s).removeRecursively();
+        QDir(m_fixture->home + u"/das-setup"_s).removeRecursively();
     }
 
-    /// A run that succeeded left `done`; another one said so and left `before`.
-    void check(const ScriptRun &run, const FolderSnapshot &done, const FolderSnapshot &before) const
+    /// Verifies that a successful run left `filesOnSuccess`, or that a failed run reported its
+    /// failure and left `filesOnFailure`.
+    void verifyOutcome(const ScriptRun &run, const FolderSnapshot &filesOnSuccess,
+                       const FolderSnapshot &filesOnFailure) const
     {
-        const bool isDone = run.exitCode == 0;
-        const bool saysSo = run.output.contains(u"nothing was changed"_s) ||
-                            run.output.contains(u"were restored"_s);
-        QVERIFY2(isDone || saysSo, qPrintable(run.output));
-        const QString difference = test::firstDifference(tree(m->home), isDone ? done : before);
+        const bool hasSucceeded = run.exitCode == 0;
+        const bool reportsFailure = run.output.contains(u"nothing was changed"_s) ||
+                                    run.output.contains(u"were restored"_s);
+        QVERIFY2(hasSucceeded || reportsFailure, qPrintable(run.output));
+        const QString difference = test::firstDifference(
+            productFiles(m_fixture->home), hasSucceeded ? filesOnSuccess : filesOnFailure);
         QVERIFY2(difference.isEmpty(), qPrintable(difference + u'\n' + run.output));
     }
 
-    /// What a machine finds that starts from a copy of the disk.
-    void checkCopy(const QString &copy, const FolderSnapshot &expected) const
+    /// Mounts a copy of the disk image, as a host would after a power cut, and verifies that
+    /// "node.sh undo" restores the original files.
+    void verifyImageCopy(const QString &copy, const FolderSnapshot &expected) const
     {
-        const Image disk(m_folder.filePath(u"found"_s), copy);
+        const DiskImage disk(m_folder.filePath(u"found"_s), copy);
         QVERIFY(disk.isMounted());
-        const QString home = disk.folder() + m->home.mid(QFileInfo(m->folder.path()).path().size());
+        const QString home =
+            disk.folder() + m_fixture->home.mid(QFileInfo(m_fixture->folder.path()).path().size());
         const auto run = [&](const QString &command) {
             QProcess process;
             process.setProcessChannelMode(QProcess::MergedChannels);
-            process.start(kShell.first(), {m->script(), command, home});
+            process.start(kShell.first(), {m_fixture->script(), command, home});
             process.waitForFinished();
             QVERIFY2(process.exitCode() == 0, process.readAll().constData());
         };
-        if (expected == m_new)
-            QCOMPARE(test::firstDifference(tree(home), m_new), QString());
+        if (expected == m_installedFiles)
+            QCOMPARE(test::firstDifference(productFiles(home), m_installedFiles), QString());
         run(u"undo"_s);
-        QCOMPARE(test::firstDifference(tree(home), m_old), QString());
+        QCOMPARE(test::firstDifference(productFiles(home), m_originalFiles), QString());
     }
 
-    /// Whether the script was ended by `deed` before its command number `point`; `m` is then as it
-    /// was left.
-    bool isCut(const QString &command, int point, const QString &action) const
+    /// Runs node.sh, and executes the shell command `action` before the script's external command
+    /// number `faultPoint`. Returns true if that killed the script.
+    bool runUntilKilled(const QString &command, int faultPoint, const QString &action) const
     {
-        BundleScriptFixture::createFile(m->folder.filePath(u"count"_s),
-                                        QByteArray::number(point) + '\n');
-        BundleScriptFixture::createFile(m->folder.filePath(u"deed"_s), action.toUtf8() + '\n');
-        const ScriptRun run =
-            m->run(kShell, command, {}, m->folder.filePath(u"tools"_s), [] { ::setpgid(0, 0); });
+        BundleScriptFixture::createFile(m_fixture->folder.filePath(u"count"_s),
+                                        QByteArray::number(faultPoint) + '\n');
+        BundleScriptFixture::createFile(m_fixture->folder.filePath(u"deed"_s),
+                                        action.toUtf8() + '\n');
+        const ScriptRun run = m_fixture->run(
+            kShell, command, {}, m_fixture->folder.filePath(u"tools"_s), [] { ::setpgid(0, 0); });
         return run.exitCode == -1;
     }
 
-    /// Every program that the scripts may call, behind a script that counts.
-    void makeTools() const
+    /// Wraps every program that node.sh may call in a script that counts the calls, and that
+    /// injects the fault at the chosen call.
+    void createCountingWrappers() const
     {
-        const QString text = QString::fromUtf8(readFile(m->script()).value_or(QByteArray()));
+        const QString text =
+            QString::fromUtf8(readFile(m_fixture->script()).value_or(QByteArray()));
         static const QRegularExpression word(u"\\b[a-z][a-z0-9]+\\b"_s);
-        const QString counting =
+        const QString wrapperScript =
             u"#!/bin/dash\nread -r n <'%1/count'\necho $((n - 1)) >'%1/count'\n"
             "[ $n != 1 ] || . '%1/deed'\nexec %2 \"$@\"\n"_s;
         for (auto match = word.globalMatch(text); match.hasNext();) {
             const QString name = match.next().captured();
-            const QString tool = m->folder.filePath(u"tools/"_s + name);
+            const QString tool = m_fixture->folder.filePath(u"tools/"_s + name);
             const QString program = QFileInfo::exists(tool) ? QString() : test::findProgram(name);
             if (!program.isEmpty())
                 BundleScriptFixture::createFile(
-                    tool, counting.arg(m->folder.path(), program).toUtf8(), 0755);
+                    tool, wrapperScript.arg(m_fixture->folder.path(), program).toUtf8(), 0755);
         }
     }
 
     QTemporaryDir m_folder;
-    std::unique_ptr<BundleScriptFixture> m;
-    FolderSnapshot m_old;
-    FolderSnapshot m_new;
+    std::unique_ptr<BundleScriptFixture> m_fixture;
+    FolderSnapshot m_originalFiles;
+    FolderSnapshot m_installedFiles;
 };
 
 } // namespace das

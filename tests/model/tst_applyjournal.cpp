@@ -13,7 +13,7 @@ using test::ScriptRun;
 
 namespace {
 
-constexpr unsigned kSomebodyElse = 4321;
+constexpr unsigned kOtherUid = 4321;
 
 std::function<void()> asUser(unsigned user)
 {
@@ -25,7 +25,7 @@ std::function<void()> asUser(unsigned user)
 
 } // namespace
 
-/// What node.sh leaves in das-setup-backup, and what the next run makes of it.
+/// Tests the backups that node.sh writes to das-setup-backup, and how later runs use them.
 class TestApplyJournal : public QObject {
     Q_OBJECT
 
@@ -40,86 +40,89 @@ private slots:
 
     void init()
     {
-        m = std::make_unique<BundleScriptFixture>();
-        m_stock = tree();
+        m_fixture = std::make_unique<BundleScriptFixture>();
+        m_originalFiles = productFiles();
     }
 
     void second_bundle_applies_over_the_first_and_each_can_be_rolled_back()
     {
         QCOMPARE(install().exitCode, 0);
-        const FolderSnapshot first = tree();
+        const FolderSnapshot afterFirstInstall = productFiles();
         changePlan();
-        const ScriptRun second = install();
-        QVERIFY2(second.exitCode == 0, qPrintable(second.output));
-        // The launcher, which the second bundle does not speak of, is stock again; the jar stays.
-        FolderSnapshot expected = first;
-        expected[m->config].content = "changed again\n";
-        expected[m->launcher] = m_stock[m->launcher];
-        QCOMPARE(test::firstDifference(tree(), expected), QString());
+        const ScriptRun secondRun = install();
+        QVERIFY2(secondRun.exitCode == 0, qPrintable(secondRun.output));
+        // The second bundle does not change the launcher, so the original launcher is restored. The
+        // jar stays.
+        FolderSnapshot expected = afterFirstInstall;
+        expected[m_fixture->config].content = "changed again\n";
+        expected[m_fixture->launcher] = m_originalFiles[m_fixture->launcher];
+        QCOMPARE(test::firstDifference(productFiles(), expected), QString());
         QVERIFY(install().output.contains(u"is up to date"_s));
         QCOMPARE(undo().exitCode, 0);
-        QCOMPARE(test::firstDifference(tree(), first), QString());
+        QCOMPARE(test::firstDifference(productFiles(), afterFirstInstall), QString());
         QCOMPARE(undo().exitCode, 0);
-        QCOMPARE(test::firstDifference(tree(), m_stock), QString());
+        QCOMPARE(test::firstDifference(productFiles(), m_originalFiles), QString());
         QVERIFY(undo().output.contains(u"no backup to restore"_s));
     }
 
     void second_bundle_refuses_to_overwrite_edited_files()
     {
         QCOMPARE(install().exitCode, 0);
-        for (const QString &path : {m->config, m->launcher}) {
+        for (const QString &path : {m_fixture->config, m_fixture->launcher}) {
             changePlan();
-            const QByteArray written = readFile(m->home + u'/' + path).value();
-            BundleScriptFixture::createFile(m->home + u'/' + path, "by hand");
-            const FolderSnapshot before = tree();
-            const ScriptRun refused = install();
-            QCOMPARE(refused.exitCode, 2);
-            QVERIFY2(refused.output.contains(path + u" is neither"_s), qPrintable(refused.output));
-            QCOMPARE(test::firstDifference(tree(), before), QString());
-            BundleScriptFixture::createFile(m->home + u'/' + path, written);
+            const QByteArray installedContent = readFile(m_fixture->home + u'/' + path).value();
+            BundleScriptFixture::createFile(m_fixture->home + u'/' + path, "by hand");
+            const FolderSnapshot before = productFiles();
+            const ScriptRun refusedRun = install();
+            QCOMPARE(refusedRun.exitCode, 2);
+            QVERIFY2(refusedRun.output.contains(path + u" is neither"_s),
+                     qPrintable(refusedRun.output));
+            QCOMPARE(test::firstDifference(productFiles(), before), QString());
+            BundleScriptFixture::createFile(m_fixture->home + u'/' + path, installedContent);
         }
     }
 
     void damaged_backup_copy_is_not_restored()
     {
         QCOMPARE(install().exitCode, 0);
-        const FolderSnapshot before = tree();
-        BundleScriptFixture::createFile(newestWrite() + u"/files/"_s + m->launcher, {});
-        const ScriptRun refused = undo();
-        QCOMPARE(refused.exitCode, 3);
-        QVERIFY2(refused.output.contains(m->launcher + u" is damaged"_s) &&
-                     refused.output.contains(u"were restored"_s),
-                 qPrintable(refused.output));
-        QCOMPARE(test::firstDifference(tree(), before), QString());
-        BundleScriptFixture::createFile(newestWrite() + u"/list"_s, {});
+        const FolderSnapshot before = productFiles();
+        BundleScriptFixture::createFile(newestBackupPath() + u"/files/"_s + m_fixture->launcher,
+                                        {});
+        const ScriptRun refusedRun = undo();
+        QCOMPARE(refusedRun.exitCode, 3);
+        QVERIFY2(refusedRun.output.contains(m_fixture->launcher + u" is damaged"_s) &&
+                     refusedRun.output.contains(u"were restored"_s),
+                 qPrintable(refusedRun.output));
+        QCOMPARE(test::firstDifference(productFiles(), before), QString());
+        BundleScriptFixture::createFile(newestBackupPath() + u"/list"_s, {});
         QVERIFY(undo().output.contains(u"its list is empty"_s));
     }
 
     void lock_refuses_a_second_run_unless_its_owner_has_exited()
     {
         QCOMPARE(install().exitCode, 0);
-        const FolderSnapshot before = tree();
+        const FolderSnapshot before = productFiles();
         changePlan();
-        const QString lock = m->home + u"/das-setup-backup/lock/"_s;
+        const QString lock = m_fixture->home + u"/das-setup-backup/lock/"_s;
         const QString host = u'@' + QSysInfo::machineHostName();
         BundleScriptFixture::createFile(lock + QString::number(::getpid()) + host, {});
-        m->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
+        m_fixture->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
         for (const QString &command : {u"install"_s, u"undo"_s}) {
-            const ScriptRun refused = run(command);
-            QCOMPARE(refused.exitCode, 2);
-            QVERIFY2(refused.output.contains(u"process %1 on"_s.arg(::getpid())),
-                     qPrintable(refused.output));
+            const ScriptRun refusedRun = run(command);
+            QCOMPARE(refusedRun.exitCode, 2);
+            QVERIFY2(refusedRun.output.contains(u"process %1 on"_s.arg(::getpid())),
+                     qPrintable(refusedRun.output));
         }
-        QCOMPARE(test::firstDifference(tree(), before), QString());
+        QCOMPARE(test::firstDifference(productFiles(), before), QString());
 
-        QProcess gone;
-        gone.start(u"true"_s, QStringList());
-        QVERIFY(gone.waitForStarted());
-        const qint64 process = gone.processId();
-        QVERIFY(gone.waitForFinished());
+        QProcess exitedProcess;
+        exitedProcess.start(u"true"_s, QStringList());
+        QVERIFY(exitedProcess.waitForStarted());
+        const qint64 exitedPid = exitedProcess.processId();
+        QVERIFY(exitedProcess.waitForFinished());
         QVERIFY(QDir(lock).removeRecursively());
-        BundleScriptFixture::createFile(lock + QString::number(process) + host, {});
-        m->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
+        BundleScriptFixture::createFile(lock + QString::number(exitedPid) + host, {});
+        m_fixture->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
         QCOMPARE(install().exitCode, 0);
         QVERIFY(!QFileInfo::exists(lock));
     }
@@ -130,64 +133,67 @@ private slots:
         QProcess pipe;
         pipe.start(u"bash"_s,
                    QStringList{u"-c"_s, u"\"$@\" | true; exit ${PIPESTATUS[0]}"_s, u"-"_s} + shell +
-                       m->arguments(u"install"_s));
+                       m_fixture->arguments(u"install"_s));
         QVERIFY(pipe.waitForFinished());
         QCOMPARE(pipe.exitCode(), 0);
         QVERIFY(install().output.contains(u"is up to date"_s));
         QCOMPARE(undo().exitCode, 0);
-        QCOMPARE(test::firstDifference(tree(), m_stock), QString());
+        QCOMPARE(test::firstDifference(productFiles(), m_originalFiles), QString());
     }
 
     void owner_can_roll_back_what_root_applied()
     {
         QCOMPARE(install().exitCode, 0);
-        const ScriptRun back =
+        const ScriptRun undoRun =
             run(u"undo"_s, {}, asUser(BundleScriptFixture::kInstallationOwnerUid));
-        QVERIFY2(back.exitCode == 0, qPrintable(back.output));
-        QCOMPARE(test::firstDifference(tree(), m_stock), QString());
-        // As earlier versions left it.
+        QVERIFY2(undoRun.exitCode == 0, qPrintable(undoRun.output));
+        QCOMPARE(test::firstDifference(productFiles(), m_originalFiles), QString());
+        // Earlier versions left the backup folder owned by root.
         QCOMPARE(install().exitCode, 0);
-        QCOMPARE(::chown(qPrintable(m->home + u"/das-setup-backup"_s), 0, 0), 0);
-        const ScriptRun refused =
+        QCOMPARE(::chown(qPrintable(m_fixture->home + u"/das-setup-backup"_s), 0, 0), 0);
+        const ScriptRun refusedRun =
             run(u"undo"_s, {}, asUser(BundleScriptFixture::kInstallationOwnerUid));
-        QCOMPARE(refused.exitCode, 2);
-        QVERIFY2(refused.output.contains(u"cannot be read"_s) ||
-                     refused.output.contains(u"Check disk space"_s),
-                 qPrintable(refused.output));
+        QCOMPARE(refusedRun.exitCode, 2);
+        QVERIFY2(refusedRun.output.contains(u"cannot be read"_s) ||
+                     refusedRun.output.contains(u"Check disk space"_s),
+                 qPrintable(refusedRun.output));
     }
 
     void user_other_than_the_owner_is_refused()
     {
-        QCOMPARE(::chmod(qPrintable(m->home), 0777), 0);
+        QCOMPARE(::chmod(qPrintable(m_fixture->home), 0777), 0);
         for (const QString &command : {u"install"_s, u"undo"_s}) {
-            const ScriptRun refused = run(command, {}, asUser(kSomebodyElse));
-            QCOMPARE(refused.exitCode, 2);
-            QVERIFY2(refused.output.contains(u"belongs to 1234"_s), qPrintable(refused.output));
+            const ScriptRun refusedRun = run(command, {}, asUser(kOtherUid));
+            QCOMPARE(refusedRun.exitCode, 2);
+            QVERIFY2(refusedRun.output.contains(u"belongs to 1234"_s),
+                     qPrintable(refusedRun.output));
         }
-        QVERIFY(!QFileInfo::exists(m->home + u"/das-setup-backup"_s));
+        QVERIFY(!QFileInfo::exists(m_fixture->home + u"/das-setup-backup"_s));
     }
 
     void unzipped_file_with_a_password_is_made_private()
     {
-        m->changes.files.first().mode = 0600;
-        m->regenerateBundle();
-        BundleScriptFixture::createFile(m->home + u'/' + m->config, "changed\n", 0644);
+        m_fixture->changes.files.first().mode = 0600;
+        m_fixture->regenerateBundle();
+        BundleScriptFixture::createFile(m_fixture->home + u'/' + m_fixture->config, "changed\n",
+                                        0644);
         QCOMPARE(install().exitCode, 0);
-        QCOMPARE(tree()[m->config].mode & 0777U, 0600U);
+        QCOMPARE(productFiles()[m_fixture->config].mode & 0777U, 0600U);
     }
 
     void backup_in_the_first_format_is_restored()
     {
         QCOMPARE(install().exitCode, 0);
-        const QString made = newestWrite();
-        QVERIFY(QDir(made + u"/written"_s).removeRecursively());
-        QVERIFY(QFile::remove(made + u"/folders"_s));
-        QVERIFY(QDir().rename(made, m->home + u"/das-setup-backup/20261122T101500Z-1"_s));
-        const ScriptRun back = undo();
-        QVERIFY2(back.exitCode == 0, qPrintable(back.output));
-        FolderSnapshot expected = m_stock;
-        keepFolders(expected); // which it did not note
-        QCOMPARE(test::firstDifference(tree(), expected), QString());
+        const QString backupPath = newestBackupPath();
+        QVERIFY(QDir(backupPath + u"/written"_s).removeRecursively());
+        QVERIFY(QFile::remove(backupPath + u"/folders"_s));
+        QVERIFY(
+            QDir().rename(backupPath, m_fixture->home + u"/das-setup-backup/20261122T101500Z-1"_s));
+        const ScriptRun undoRun = undo();
+        QVERIFY2(undoRun.exitCode == 0, qPrintable(undoRun.output));
+        FolderSnapshot expected = m_originalFiles;
+        addJarFolders(expected); // The first backup format did not record created folders.
+        QCOMPARE(test::firstDifference(productFiles(), expected), QString());
     }
 
 private:
@@ -195,33 +201,37 @@ private:
                   const std::function<void()> &prepare = {}) const
     {
         QFETCH_GLOBAL(QStringList, shell);
-        return m->run(shell, command, options, {}, prepare);
+        return m_fixture->run(shell, command, options, {}, prepare);
     }
     ScriptRun install() const { return run(u"install"_s); }
     ScriptRun undo() const { return run(u"undo"_s); }
-    FolderSnapshot tree() const { return BundleScriptFixture::productFilesIn(m->home); }
+    FolderSnapshot productFiles() const
+    {
+        return BundleScriptFixture::productFilesIn(m_fixture->home);
+    }
 
     void changePlan() const
     {
-        m->changes.files = {{m->config, "stock\n", "changed again\n", 0644, false, false, {}}};
-        m->regenerateBundle();
+        m_fixture->changes.files = {
+            {m_fixture->config, "stock\n", "changed again\n", 0644, false, false, {}}};
+        m_fixture->regenerateBundle();
     }
 
-    /// The folders that were made for the jar stay.
-    void keepFolders(FolderSnapshot &expected) const
+    /// Adds the folders that were created for the jar to `expected`, because undo keeps them.
+    void addJarFolders(FolderSnapshot &expected) const
     {
         for (const QString &folder : {u"repository/components"_s, u"repository/components/lib"_s})
-            expected.insert(folder, tree()[folder]);
+            expected.insert(folder, productFiles()[folder]);
     }
 
-    QString newestWrite() const
+    QString newestBackupPath() const
     {
-        const QDir backups(m->home + u"/das-setup-backup"_s);
+        const QDir backups(m_fixture->home + u"/das-setup-backup"_s);
         return backups.filePath(backups.entryList({u"*Z-*"_s}, QDir::Dirs, QDir::Name).last());
     }
 
-    std::unique_ptr<BundleScriptFixture> m;
-    FolderSnapshot m_stock;
+    std::unique_ptr<BundleScriptFixture> m_fixture;
+    FolderSnapshot m_originalFiles;
 };
 
 } // namespace das

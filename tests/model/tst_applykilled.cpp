@@ -21,9 +21,9 @@ using test::InjectedFault;
 
 namespace {
 
-constexpr int kHomes = 7;
+constexpr int kHomeCount = 7;
 
-/// Names that a shell or a list of lines would stumble over.
+/// Returns a folder name that would break careless shell quoting or a line-based list.
 QString homeName(int number)
 {
     static const QStringList names{
@@ -32,7 +32,7 @@ QString homeName(int number)
     return names[number];
 }
 
-void write(const QString &path, const QByteArray &bytes)
+void createFile(const QString &path, const QByteArray &bytes)
 {
     QDir().mkpath(QFileInfo(path).path());
     QFile file(path);
@@ -40,27 +40,27 @@ void write(const QString &path, const QByteArray &bytes)
     QCOMPARE(file.write(bytes), bytes.size());
 }
 
-/// Seven small homes, one of them with symbolic links inside.
-void makeHomes(const QString &folder)
+/// Creates seven small installation folders. One of them contains a symbolic link.
+void createHomes(const QString &folder)
 {
-    for (int i = 0; i < kHomes; ++i) {
+    for (int i = 0; i < kHomeCount; ++i) {
         const QString home = folder + u'/' + homeName(i);
-        write(home + u"/bin/version.txt"_s, "WSO2 Data Analytics Server v3.0.0");
-        write(home + u"/conf/axis2.xml"_s, "<axis2 node='stock'/>");
-        write(home + u"/conf/carbon.xml"_s, "<carbon/>\n");
+        createFile(home + u"/bin/version.txt"_s, "WSO2 Data Analytics Server v3.0.0");
+        createFile(home + u"/conf/axis2.xml"_s, "<axis2 node='stock'/>");
+        createFile(home + u"/conf/carbon.xml"_s, "<carbon/>\n");
         QVERIFY(QFile::setPermissions(home + u"/conf/axis2.xml"_s,
                                       QFile::ReadOwner | QFile::WriteOwner | QFile::ReadGroup));
     }
-    const QString linked = folder + u'/' + homeName(1);
-    write(linked + u"/common/carbon.xml"_s, "<carbon/>\n");
-    QVERIFY(QFile::remove(linked + u"/conf/carbon.xml"_s));
-    QVERIFY(QFile::link(u"../common/carbon.xml"_s, linked + u"/conf/carbon.xml"_s));
+    const QString homeWithLink = folder + u'/' + homeName(1);
+    createFile(homeWithLink + u"/common/carbon.xml"_s, "<carbon/>\n");
+    QVERIFY(QFile::remove(homeWithLink + u"/conf/carbon.xml"_s));
+    QVERIFY(QFile::link(u"../common/carbon.xml"_s, homeWithLink + u"/conf/carbon.xml"_s));
 }
 
-QList<HomeChanges> changesOf(const QString &folder)
+QList<HomeChanges> plannedChanges(const QString &folder)
 {
     QList<HomeChanges> homes;
-    for (int i = 0; i < kHomes; ++i) {
+    for (int i = 0; i < kHomeCount; ++i) {
         const QByteArray number = QByteArray::number(i);
         homes.append({u"node"_s + QString::number(i),
                       folder + u'/' + homeName(i),
@@ -83,10 +83,11 @@ QList<HomeChanges> changesOf(const QString &folder)
     return homes;
 }
 
-/// Every call, but for a sanitizer, with which a process takes long to make.
-constexpr int kStep = DAS_HAS_SANITIZER ? 7 : 1;
+/// The distance between the system calls at which faults are injected. Builds with a sanitizer skip
+/// calls, because fork() is slow there.
+constexpr int kFaultPointStep = DAS_HAS_SANITIZER ? 7 : 1;
 
-QStringList pathsOf(const QList<HomeChanges> &homes)
+QStringList homePaths(const QList<HomeChanges> &homes)
 {
     QStringList paths;
     for (const HomeChanges &home : homes)
@@ -94,12 +95,13 @@ QStringList pathsOf(const QList<HomeChanges> &homes)
     return paths;
 }
 
-/// Runs `work` in a process of its own; true if it was killed.
-bool isKilled(InjectedFault fault, int point, const std::function<void()> &work)
+/// Runs `work` in a child process, with `fault` injected at the system call number `faultPoint`.
+/// Returns true if the child was killed.
+bool runUntilKilled(InjectedFault fault, int faultPoint, const std::function<void()> &work)
 {
     const pid_t child = ::fork();
     if (child == 0) {
-        test::injectFaultAtCall(fault, point);
+        test::injectFaultAtCall(fault, faultPoint);
         work();
         ::_exit(0);
     }
@@ -116,71 +118,76 @@ class TestApplyKilled : public QObject {
 private slots:
     void init()
     {
-        // Each round waits hundreds of times for the disk, unless it is none.
-        const QString memory = u"/dev/shm"_s;
-        const QString place = QFileInfo(memory).isWritable() ? memory : QDir::tempPath();
-        m_folder = std::make_unique<QTemporaryDir>(place + u"/tst_applykilled-XXXXXX"_s);
-        makeHomes(m_folder->path());
-        for (const QString &home : pathsOf(changes()))
-            m_oldHomes.insert(home, test::snapshotTree(home));
+        // Each round syncs files hundreds of times, which is much faster in a RAM disk.
+        const QString ramDisk = u"/dev/shm"_s;
+        const QString parentFolder = QFileInfo(ramDisk).isWritable() ? ramDisk : QDir::tempPath();
+        m_folder = std::make_unique<QTemporaryDir>(parentFolder + u"/tst_applykilled-XXXXXX"_s);
+        createHomes(m_folder->path());
+        for (const QString &home : homePaths(changes()))
+            m_originalSnapshots.insert(home, test::snapshotTree(home));
     }
 
     void cleanup()
     {
         test::injectFaultAtCall(InjectedFault::None, 0);
-        m_oldHomes.clear();
+        m_originalSnapshots.clear();
     }
 
     void restore_recovers_from_a_kill_at_any_call_of_apply()
     {
-        int point = 1;
-        for (; isKilled(InjectedFault::Kill, point,
-                        [this] { std::ignore = applyToHomes(changes(), {}); });
-             point += kStep) {
+        int faultPoint = 1;
+        for (; runUntilKilled(InjectedFault::Kill, faultPoint,
+                              [this] { std::ignore = applyToHomes(changes(), {}); });
+             faultPoint += kFaultPointStep) {
             const Result<RestoreOutcome> restored =
-                restoreHomes(pathsOf(changes()), EditedFilePolicy::Refuse);
+                restoreHomes(homePaths(changes()), EditedFilePolicy::Refuse);
             QVERIFY_OK(restored);
             QVERIFY(restored->edited.isEmpty());
-            QVERIFY2(isOld(), qPrintable(u"killed at call %1: %2"_s.arg(point).arg(m_difference)));
-            forgetBackups();
+            QVERIFY2(hasOriginalFiles(),
+                     qPrintable(u"killed at call %1: %2"_s.arg(faultPoint).arg(m_difference)));
+            removeBackups();
         }
-        QVERIFY2(point > 300, "too few calls were counted: are they still intercepted?");
-        QVERIFY(isNew());
+        QVERIFY2(faultPoint > 300, "too few calls were counted: are they still intercepted?");
+        QVERIFY(hasDeployedFiles());
     }
 
     void second_apply_completes_after_a_kill_at_any_call()
     {
-        int point = 1;
-        for (; isKilled(InjectedFault::Kill, point,
-                        [this] { std::ignore = applyToHomes(changes(), {}); });
-             point += kStep) {
-            QVERIFY_OK(recoverInterruptedDeployments(pathsOf(changes())));
-            if (!isNew()) {
-                QVERIFY2(isOld(),
-                         qPrintable(u"killed at call %1: %2"_s.arg(point).arg(m_difference)));
+        int faultPoint = 1;
+        for (; runUntilKilled(InjectedFault::Kill, faultPoint,
+                              [this] { std::ignore = applyToHomes(changes(), {}); });
+             faultPoint += kFaultPointStep) {
+            QVERIFY_OK(recoverInterruptedDeployments(homePaths(changes())));
+            if (!hasDeployedFiles()) {
+                QVERIFY2(hasOriginalFiles(),
+                         qPrintable(u"killed at call %1: %2"_s.arg(faultPoint).arg(m_difference)));
                 QVERIFY_OK(applyToHomes(changes(), {}));
             }
-            QVERIFY2(isNew(), qPrintable(u"killed at call %1: %2"_s.arg(point).arg(m_difference)));
-            QVERIFY_OK(restoreHomes(pathsOf(changes()), EditedFilePolicy::Refuse));
-            QVERIFY2(isOld(), qPrintable(u"killed at call %1: %2"_s.arg(point).arg(m_difference)));
-            forgetBackups();
+            QVERIFY2(hasDeployedFiles(),
+                     qPrintable(u"killed at call %1: %2"_s.arg(faultPoint).arg(m_difference)));
+            QVERIFY_OK(restoreHomes(homePaths(changes()), EditedFilePolicy::Refuse));
+            QVERIFY2(hasOriginalFiles(),
+                     qPrintable(u"killed at call %1: %2"_s.arg(faultPoint).arg(m_difference)));
+            removeBackups();
         }
-        QVERIFY(point > 300);
+        QVERIFY(faultPoint > 300);
     }
 
     void second_restore_completes_after_a_kill_at_any_call()
     {
         QVERIFY_OK(applyToHomes(changes(), {}));
         const auto restore = [this] {
-            std::ignore = restoreHomes(pathsOf(changes()), EditedFilePolicy::Refuse);
+            std::ignore = restoreHomes(homePaths(changes()), EditedFilePolicy::Refuse);
         };
-        for (int point = 1; isKilled(InjectedFault::Kill, point, restore); point += kStep) {
-            QVERIFY_OK(restoreHomes(pathsOf(changes()), EditedFilePolicy::Refuse));
-            QVERIFY2(isOld(), qPrintable(u"killed at call %1: %2"_s.arg(point).arg(m_difference)));
-            forgetBackups();
+        for (int faultPoint = 1; runUntilKilled(InjectedFault::Kill, faultPoint, restore);
+             faultPoint += kFaultPointStep) {
+            QVERIFY_OK(restoreHomes(homePaths(changes()), EditedFilePolicy::Refuse));
+            QVERIFY2(hasOriginalFiles(),
+                     qPrintable(u"killed at call %1: %2"_s.arg(faultPoint).arg(m_difference)));
+            removeBackups();
             QVERIFY_OK(applyToHomes(changes(), {}));
         }
-        QVERIFY(isOld());
+        QVERIFY(hasOriginalFiles());
     }
 
     void files_are_synced_before_they_are_renamed()
@@ -188,7 +195,7 @@ private slots:
         test::injectFaultAtCall(InjectedFault::None, 0);
         QVERIFY_OK(applyToHomes(changes(), {}));
         QCOMPARE(test::crashUnsafeRenameCount(), 0);
-        QVERIFY_OK(restoreHomes(pathsOf(changes()), EditedFilePolicy::Refuse));
+        QVERIFY_OK(restoreHomes(homePaths(changes()), EditedFilePolicy::Refuse));
         QCOMPARE(test::crashUnsafeRenameCount(), 0);
     }
 
@@ -201,41 +208,43 @@ private slots:
     void failure_at_any_call_restores_all_files()
     {
         QFETCH(const int, fault);
-        int failures = 0;
-        for (int point = 1;; point += kStep) {
-            test::injectFaultAtCall(InjectedFault(fault), point);
+        int failureCount = 0;
+        for (int faultPoint = 1;; faultPoint += kFaultPointStep) {
+            test::injectFaultAtCall(InjectedFault(fault), faultPoint);
             const Result<QList<AppliedHome>> applied = applyToHomes(changes(), {});
-            const bool isReached = test::fileSystemCallCount() >= point;
+            const bool wasFaultInjected = test::fileSystemCallCount() >= faultPoint;
             test::injectFaultAtCall(InjectedFault::None, 0);
-            if (!isReached)
+            if (!wasFaultInjected)
                 break;
             if (applied) {
-                // Nothing that a file system calls a success may be half done.
-                QVERIFY2(isNew(), qPrintable(QString::number(point) + m_difference));
-                QVERIFY_OK(restoreHomes(pathsOf(changes()), EditedFilePolicy::Refuse));
+                // If the deployment reports success despite the fault, all files must be new.
+                QVERIFY2(hasDeployedFiles(),
+                         qPrintable(QString::number(faultPoint) + m_difference));
+                QVERIFY_OK(restoreHomes(homePaths(changes()), EditedFilePolicy::Refuse));
             } else {
-                ++failures;
+                ++failureCount;
                 QVERIFY(!applied.error().message.isEmpty());
             }
-            QVERIFY2(isOld(), qPrintable(u"failed at call %1: %2"_s.arg(point).arg(m_difference)));
-            forgetBackups();
+            QVERIFY2(hasOriginalFiles(),
+                     qPrintable(u"failed at call %1: %2"_s.arg(faultPoint).arg(m_difference)));
+            removeBackups();
         }
-        QVERIFY(failures > 200 / kStep);
+        QVERIFY(failureCount > 200 / kFaultPointStep);
     }
 
 private:
-    QList<HomeChanges> changes() const { return changesOf(m_folder->path()); }
+    QList<HomeChanges> changes() const { return plannedChanges(m_folder->path()); }
 
-    /// Backups of earlier rounds would only cost time.
-    void forgetBackups() const
+    /// Removes the backups of earlier rounds, which would only slow the test down.
+    void removeBackups() const
     {
         for (const HomeChanges &home : changes())
             QDir(backupFolder(home.home)).removeRecursively();
     }
 
-    bool isOld()
+    bool hasOriginalFiles()
     {
-        for (auto home = m_oldHomes.cbegin(); home != m_oldHomes.cend(); ++home) {
+        for (auto home = m_originalSnapshots.cbegin(); home != m_originalSnapshots.cend(); ++home) {
             m_difference = test::firstDifference(test::snapshotTree(home.key()), *home);
             if (!m_difference.isEmpty())
                 return false;
@@ -243,10 +252,11 @@ private:
         return true;
     }
 
-    bool isNew()
+    bool hasDeployedFiles()
     {
         for (const HomeChanges &home : changes()) {
-            FolderSnapshot expected = test::withoutModificationTimes(m_oldHomes.value(home.home));
+            FolderSnapshot expected =
+                test::withoutModificationTimes(m_originalSnapshots.value(home.home));
             expected[u"conf/axis2.xml"_s].content = qUncompress(home.files[0].compressedContent);
             const QString carbon =
                 home.home.endsWith(homeName(1)) ? u"common/carbon.xml"_s : u"conf/carbon.xml"_s;
@@ -266,7 +276,7 @@ private:
     }
 
     std::unique_ptr<QTemporaryDir> m_folder;
-    QMap<QString, FolderSnapshot> m_oldHomes;
+    QMap<QString, FolderSnapshot> m_originalSnapshots;
     QString m_difference;
 };
 

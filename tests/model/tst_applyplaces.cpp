@@ -18,7 +18,7 @@ namespace das {
 
 namespace {
 
-void write(const QString &path, const QByteArray &bytes)
+void createFile(const QString &path, const QByteArray &bytes)
 {
     QDir().mkpath(QFileInfo(path).path());
     QFile file(path);
@@ -28,14 +28,15 @@ void write(const QString &path, const QByteArray &bytes)
 
 } // namespace
 
-/// Real file systems: full, read-only, and another one for one of the homes.
+/// Deploys to installation folders on real file systems that are full, read-only or separate from
+/// each other.
 class TestApplyPlaces : public QObject {
     Q_OBJECT
 
 private slots:
     void initTestCase()
     {
-        // Mounts of this process only.
+        // A private mount namespace hides the mounts of this test from other processes.
         if (::unshare(CLONE_NEWNS) != 0 ||
             ::mount("none", "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0)
             DAS_SKIP_UNPRIVILEGED("no right to mount");
@@ -58,14 +59,14 @@ private slots:
     void full_disk_leaves_every_home_unchanged()
     {
         QFETCH(const qsizetype, room);
-        mountMemory("size=512k");
-        makeHomes(u"mounted/home"_s);
-        // What is left is less than both copies of the files and their new versions need.
-        const auto free = [this] {
+        mountTmpfs("size=512k");
+        createHomes(u"mounted/home"_s);
+        // The remaining space is too small for the backups and the new versions of the files.
+        const auto freeBytes = [this] {
             const QStorageInfo storage(path(u"mounted"_s));
             return qsizetype(storage.bytesAvailable());
         };
-        write(path(u"mounted/filler"_s), QByteArray(free() - room * 1024, 'x'));
+        createFile(path(u"mounted/filler"_s), QByteArray(freeBytes() - room * 1024, 'x'));
         const test::FolderSnapshot before = snapshot();
         const Result<QList<AppliedHome>> applied = applyToHomes(changes(u"mounted/home"_s), {});
         QVERIFY_ERROR(applied, u"No space left"_s);
@@ -76,12 +77,13 @@ private slots:
                  QStringList());
     }
 
-    void a_read_only_home_is_refused_before_another_is_touched()
+    void read_only_home_is_refused_before_any_home_is_changed()
     {
-        mountMemory("size=1m");
-        makeHomes(u"mounted/home"_s);
-        const QByteArray mounted = path(u"mounted"_s).toLocal8Bit();
-        QCOMPARE(::mount("none", mounted.constData(), nullptr, MS_REMOUNT | MS_RDONLY, nullptr), 0);
+        mountTmpfs("size=1m");
+        createHomes(u"mounted/home"_s);
+        const QByteArray mountPoint = path(u"mounted"_s).toLocal8Bit();
+        QCOMPARE(::mount("none", mountPoint.constData(), nullptr, MS_REMOUNT | MS_RDONLY, nullptr),
+                 0);
         const test::FolderSnapshot before = snapshot();
         QVERIFY_ERROR(applyToHomes(changes(u"mounted/home"_s), {}), u"Read-only file system"_s);
         QCOMPARE(test::firstDifference(snapshot(), before), QString());
@@ -89,8 +91,8 @@ private slots:
 
     void a_home_on_another_file_system_is_written_and_restored()
     {
-        mountMemory("size=1m");
-        makeHomes(u"mounted/home"_s);
+        mountTmpfs("size=1m");
+        createHomes(u"mounted/home"_s);
         const test::FolderSnapshot before = snapshot();
         const QList<HomeChanges> homes = changes(u"mounted/home"_s);
         QVERIFY_OK(applyToHomes(homes, {}));
@@ -105,48 +107,53 @@ private slots:
 
     void home_subfolder_on_another_file_system_is_written_and_restored()
     {
-        makeHomes(u"other"_s);
+        createHomes(u"other"_s);
         QVERIFY(QDir().rmdir(path(u"mounted"_s)));
         QVERIFY(QDir().rename(path(u"other/conf"_s), path(u"mounted"_s)));
         QVERIFY(QDir().mkpath(path(u"other/conf"_s)));
-        const QByteArray inside = path(u"other/conf"_s).toLocal8Bit();
-        QCOMPARE(::mount("none", inside.constData(), "tmpfs", 0, "size=1m"), 0);
-        write(path(u"other/conf/carbon.xml"_s), stock());
+        const QByteArray mountPoint = path(u"other/conf"_s).toLocal8Bit();
+        QCOMPARE(::mount("none", mountPoint.constData(), "tmpfs", 0, "size=1m"), 0);
+        createFile(path(u"other/conf/carbon.xml"_s), originalContent());
         const test::FolderSnapshot before = snapshot();
         QVERIFY_OK(applyToHomes(changes(u"other"_s), {}));
         QVERIFY_OK(restoreHomes({path(u"other"_s), path(u"home"_s)}, EditedFilePolicy::Refuse));
         QCOMPARE(test::firstDifference(snapshot(), before), QString());
-        ::umount(inside.constData());
+        ::umount(mountPoint.constData());
     }
 
 private:
     QString path(const QString &name) const { return m_folder->filePath(name); }
-    static QByteArray stock() { return QByteArray(60'000, 's'); }
+    static QByteArray originalContent() { return QByteArray(60'000, 's'); }
     test::FolderSnapshot snapshot() const { return test::snapshotTree(m_folder->path()); }
 
-    void mountMemory(const char *options) const
+    void mountTmpfs(const char *options) const
     {
-        const QByteArray mounted = path(u"mounted"_s).toLocal8Bit();
-        QCOMPARE(::mount("none", mounted.constData(), "tmpfs", 0, options), 0);
+        const QByteArray mountPoint = path(u"mounted"_s).toLocal8Bit();
+        QCOMPARE(::mount("none", mountPoint.constData(), "tmpfs", 0, options), 0);
     }
 
-    /// A home on the disk, and another one.
-    void makeHomes(const QString &other) const
+    /// Creates two installation folders, "home" and `secondHome`.
+    void createHomes(const QString &secondHome) const
     {
-        for (const QString &home : {u"home"_s, other}) {
-            write(path(home + u"/bin/version.txt"_s), "WSO2 Data Analytics Server v3.0.0");
-            write(path(home + u"/conf/carbon.xml"_s), stock());
+        for (const QString &home : {u"home"_s, secondHome}) {
+            createFile(path(home + u"/bin/version.txt"_s), "WSO2 Data Analytics Server v3.0.0");
+            createFile(path(home + u"/conf/carbon.xml"_s), originalContent());
         }
     }
 
-    QList<HomeChanges> changes(const QString &other) const
+    QList<HomeChanges> changes(const QString &secondHome) const
     {
         QList<HomeChanges> homes;
-        for (const QString &home : {u"home"_s, other})
-            homes.append(
-                {home,
-                 path(home),
-                 {{u"conf/carbon.xml"_s, stock(), stock() + "new", 0644, false, false, {}}}});
+        for (const QString &home : {u"home"_s, secondHome})
+            homes.append({home,
+                          path(home),
+                          {{u"conf/carbon.xml"_s,
+                            originalContent(),
+                            originalContent() + "new",
+                            0644,
+                            false,
+                            false,
+                            {}}}});
         return homes;
     }
 

@@ -22,24 +22,24 @@ bool recordLinkAsRemoved(const QString &home, const QString &link)
     return QFile::remove(link) && backup.rename(u"link"_s, u"unlink"_s);
 }
 
-unsigned modeOf(const QString &path)
+unsigned fileMode(const QString &path)
 {
     struct stat status {};
     return ::lstat(qPrintable(path), &status) == 0 ? status.st_mode & 07777U : 0;
 }
 
-unsigned ownerOf(const QString &path)
+unsigned fileOwner(const QString &path)
 {
     struct stat status {};
     return ::lstat(qPrintable(path), &status) == 0 ? status.st_uid : ~0U;
 }
 
-QByteArray bytesOf(const QString &path)
+QByteArray fileContent(const QString &path)
 {
     return readFile(path).value_or(QByteArray("missing"));
 }
 
-/// Every file below the folder with its mode and bytes, to see that nothing changed.
+/// Lists every entry below `folder` with its mode and content, to detect any change.
 QStringList snapshot(const QString &folder)
 {
     QStringList entries;
@@ -49,8 +49,8 @@ QStringList snapshot(const QString &folder)
     while (files.hasNext()) {
         const QString path = files.next();
         const QString bytes =
-            files.fileInfo().isFile() ? QString::fromUtf8(bytesOf(path)) : QString();
-        entries.append(u"%1 %2 %3"_s.arg(path, QString::number(modeOf(path), 8), bytes));
+            files.fileInfo().isFile() ? QString::fromUtf8(fileContent(path)) : QString();
+        entries.append(u"%1 %2 %3"_s.arg(path, QString::number(fileMode(path), 8), bytes));
     }
     entries.sort();
     return entries;
@@ -61,13 +61,13 @@ QStringList snapshot(const QString &folder)
 class TestApplyScript : public QObject {
     Q_OBJECT
 
-    std::unique_ptr<BundleScriptFixture> m;
+    std::unique_ptr<BundleScriptFixture> m_fixture;
 
     ScriptRun run(const QString &command, const QStringList &options = {},
                   const QString &path = {}) const
     {
         QFETCH(QStringList, shell);
-        return m->run(shell, command, options, path);
+        return m_fixture->run(shell, command, options, path);
     }
     ScriptRun install() const { return run(u"install"_s); }
     ScriptRun undo(const QStringList &options = {}) const { return run(u"undo"_s, options); }
@@ -75,15 +75,15 @@ class TestApplyScript : public QObject {
     /// Adds an analyzer on another host to the plan, and creates the bundle again.
     void addAnalyzer(const QString &home)
     {
-        NodePlan &other = m->plan.nodes.emplaceBack();
-        other.id = u"analyzer%1"_s.arg(m->plan.nodes.size());
-        other.roles = Role::Analyzer;
-        other.ip = u"192.0.2.%1"_s.arg(m->plan.nodes.size());
-        other.home = home;
-        m->regenerateBundle();
+        NodePlan &analyzer = m_fixture->plan.nodes.emplaceBack();
+        analyzer.id = u"analyzer%1"_s.arg(m_fixture->plan.nodes.size());
+        analyzer.roles = Role::Analyzer;
+        analyzer.ip = u"192.0.2.%1"_s.arg(m_fixture->plan.nodes.size());
+        analyzer.home = home;
+        m_fixture->regenerateBundle();
     }
 
-    static void shells()
+    static void addShellRows()
     {
         QTest::addColumn<QStringList>("shell");
         QTest::newRow("dash") << QStringList{u"/bin/dash"_s};
@@ -92,76 +92,79 @@ class TestApplyScript : public QObject {
     }
 
 private slots:
-    void init() { m = std::make_unique<BundleScriptFixture>(); }
+    void init() { m_fixture = std::make_unique<BundleScriptFixture>(); }
 
-    void files_are_installed_with_their_modes_and_owner_data() { shells(); }
+    void files_are_installed_with_their_modes_and_owner_data() { addShellRows(); }
     void files_are_installed_with_their_modes_and_owner()
     {
-        const ScriptRun applied = install();
-        QVERIFY2(applied.exitCode == 0, qPrintable(applied.output));
-        QCOMPARE(bytesOf(m->home + u'/' + m->config), QByteArray("changed\n"));
-        QCOMPARE(modeOf(m->home + u'/' + m->config), 0640U);
-        QCOMPARE(ownerOf(m->home + u'/' + m->config), BundleScriptFixture::kInstallationOwnerUid);
-        QCOMPARE(modeOf(m->home + u'/' + m->launcher), 0755U);
-        QCOMPARE(bytesOf(m->home + u'/' + m->jar), QByteArray("j\0r", 3));
-        QCOMPARE(modeOf(m->home + u'/' + m->jar), 0644U);
-        QCOMPARE(ownerOf(m->home + u'/' + m->jar), BundleScriptFixture::kInstallationOwnerUid);
-        QCOMPARE(modeOf(m->home + u"/das-setup-backup"_s), 0700U);
-        QVERIFY(test::snapshotTree(m->home).keys().filter(u"das-setup-new"_s).isEmpty());
+        const ScriptRun installRun = install();
+        QVERIFY2(installRun.exitCode == 0, qPrintable(installRun.output));
+        QCOMPARE(fileContent(m_fixture->home + u'/' + m_fixture->config), QByteArray("changed\n"));
+        QCOMPARE(fileMode(m_fixture->home + u'/' + m_fixture->config), 0640U);
+        QCOMPARE(fileOwner(m_fixture->home + u'/' + m_fixture->config),
+                 BundleScriptFixture::kInstallationOwnerUid);
+        QCOMPARE(fileMode(m_fixture->home + u'/' + m_fixture->launcher), 0755U);
+        QCOMPARE(fileContent(m_fixture->home + u'/' + m_fixture->jar), QByteArray("j\0r", 3));
+        QCOMPARE(fileMode(m_fixture->home + u'/' + m_fixture->jar), 0644U);
+        QCOMPARE(fileOwner(m_fixture->home + u'/' + m_fixture->jar),
+                 BundleScriptFixture::kInstallationOwnerUid);
+        QCOMPARE(fileMode(m_fixture->home + u"/das-setup-backup"_s), 0700U);
+        QVERIFY(test::snapshotTree(m_fixture->home).keys().filter(u"das-setup-new"_s).isEmpty());
     }
 
-    void second_run_has_nothing_to_do_data() { shells(); }
-    void second_run_has_nothing_to_do()
+    void second_install_changes_nothing_data() { addShellRows(); }
+    void second_install_changes_nothing()
     {
         QCOMPARE(install().exitCode, 0);
-        const QStringList before = snapshot(m->home);
+        const QStringList before = snapshot(m_fixture->home);
         const ScriptRun second = install();
         QCOMPARE(second.exitCode, 0);
         QVERIFY2(second.output.contains(u"is up to date"_s), qPrintable(second.output));
-        QCOMPARE(snapshot(m->home), before);
+        QCOMPARE(snapshot(m_fixture->home), before);
     }
 
-    void edit_between_two_deployments_is_not_mistaken_for_the_original_data() { shells(); }
+    void edit_between_two_deployments_is_not_mistaken_for_the_original_data() { addShellRows(); }
     void edit_between_two_deployments_is_not_mistaken_for_the_original()
     {
-        const auto applied = [this](const QByteArray &before, const QByteArray &after) {
-            m->changes.files.first().before = before;
-            m->changes.files.first().after = after;
-            m->regenerateBundle();
+        const auto installChange = [this](const QByteArray &before, const QByteArray &after) {
+            m_fixture->changes.files.first().before = before;
+            m_fixture->changes.files.first().after = after;
+            m_fixture->regenerateBundle();
             return install().exitCode;
         };
         QCOMPARE(install().exitCode, 0);
-        BundleScriptFixture::createFile(m->home + u'/' + m->config, "edited\n");
-        QCOMPARE(applied("edited\n", "edited, changed\n"), 0);
-        QCOMPARE(applied("stock\n", "changed again\n"), 2);
-        QCOMPARE(bytesOf(m->home + u'/' + m->config), QByteArray("edited, changed\n"));
+        BundleScriptFixture::createFile(m_fixture->home + u'/' + m_fixture->config, "edited\n");
+        QCOMPARE(installChange("edited\n", "edited, changed\n"), 0);
+        QCOMPARE(installChange("stock\n", "changed again\n"), 2);
+        QCOMPARE(fileContent(m_fixture->home + u'/' + m_fixture->config),
+                 QByteArray("edited, changed\n"));
     }
 
-    void check_reports_pending_work_and_changes_nothing_data() { shells(); }
+    void check_reports_pending_work_and_changes_nothing_data() { addShellRows(); }
     void check_reports_pending_work_and_changes_nothing()
     {
-        const auto check = [this](const QString &command, int expected) {
-            const QStringList before = snapshot(m->home);
-            const ScriptRun checked = run(command, {u"--check"_s});
-            QVERIFY2(checked.exitCode == expected, qPrintable(checked.output));
-            QCOMPARE(snapshot(m->home), before);
+        const auto verifyCheckExitCode = [this](const QString &command, int expected) {
+            const QStringList before = snapshot(m_fixture->home);
+            const ScriptRun checkRun = run(command, {u"--check"_s});
+            QVERIFY2(checkRun.exitCode == expected, qPrintable(checkRun.output));
+            QCOMPARE(snapshot(m_fixture->home), before);
         };
-        check(u"undo"_s, 0);
-        check(u"install"_s, 1);
+        verifyCheckExitCode(u"undo"_s, 0);
+        verifyCheckExitCode(u"install"_s, 1);
         QCOMPARE(install().exitCode, 0);
-        check(u"install"_s, 0);
-        check(u"undo"_s, 1);
-        BundleScriptFixture::createFile(m->home + u'/' + m->config, "edited");
-        check(u"install"_s, 2);
-        check(u"undo"_s, 2);
+        verifyCheckExitCode(u"install"_s, 0);
+        verifyCheckExitCode(u"undo"_s, 1);
+        BundleScriptFixture::createFile(m_fixture->home + u'/' + m_fixture->config, "edited");
+        verifyCheckExitCode(u"install"_s, 2);
+        verifyCheckExitCode(u"undo"_s, 2);
     }
 
-    void undo_restores_bytes_and_modes_data() { shells(); }
+    void undo_restores_bytes_and_modes_data() { addShellRows(); }
     void undo_restores_bytes_and_modes()
     {
         const auto withoutBackups = [this] {
             QStringList files;
-            for (const QString &entry : snapshot(m->home)) {
+            for (const QString &entry : snapshot(m_fixture->home)) {
                 if (!entry.contains(u"das-setup-backup"_s))
                     files.append(entry);
             }
@@ -169,43 +172,45 @@ private slots:
         };
         const QStringList before = withoutBackups();
         QCOMPARE(install().exitCode, 0);
-        const ScriptRun back = undo();
-        QVERIFY2(back.exitCode == 0, qPrintable(back.output));
+        const ScriptRun undoRun = undo();
+        QVERIFY2(undoRun.exitCode == 0, qPrintable(undoRun.output));
         QCOMPARE(withoutBackups(), before);
-        QVERIFY(!QFileInfo::exists(m->home + u'/' + m->jar));
-        QCOMPARE(ownerOf(m->home + u'/' + m->config), BundleScriptFixture::kInstallationOwnerUid);
-        const ScriptRun again = undo();
-        QCOMPARE(again.exitCode, 0);
-        QVERIFY2(again.output.contains(u"no backup to restore"_s), qPrintable(again.output));
+        QVERIFY(!QFileInfo::exists(m_fixture->home + u'/' + m_fixture->jar));
+        QCOMPARE(fileOwner(m_fixture->home + u'/' + m_fixture->config),
+                 BundleScriptFixture::kInstallationOwnerUid);
+        const ScriptRun secondUndo = undo();
+        QCOMPARE(secondUndo.exitCode, 0);
+        QVERIFY2(secondUndo.output.contains(u"no backup to restore"_s),
+                 qPrintable(secondUndo.output));
         QCOMPARE(install().exitCode, 0);
-        QCOMPARE(bytesOf(m->home + u'/' + m->config), QByteArray("changed\n"));
+        QCOMPARE(fileContent(m_fixture->home + u'/' + m_fixture->config), QByteArray("changed\n"));
     }
 
-    void missing_folder_is_created_for_a_new_file_and_removed_on_undo_data() { shells(); }
+    void missing_folder_is_created_for_a_new_file_and_removed_on_undo_data() { addShellRows(); }
     void missing_folder_is_created_for_a_new_file_and_removed_on_undo()
     {
         QFETCH(QStringList, shell);
-        m->changes.files.append({u"lib/driver.jar"_s, {}, "jar", 0644, true, true, {}});
-        m->regenerateBundle();
-        const QStringList inTime{u"timeout"_s, u"-s"_s, u"KILL"_s, u"30"_s};
-        const ScriptRun applied = m->run(inTime + shell, u"install"_s);
-        QVERIFY2(applied.exitCode == 0, qPrintable(applied.output));
-        QCOMPARE(bytesOf(m->home + u"/lib/driver.jar"_s), QByteArray("jar"));
+        m_fixture->changes.files.append({u"lib/driver.jar"_s, {}, "jar", 0644, true, true, {}});
+        m_fixture->regenerateBundle();
+        const QStringList timeoutCommand{u"timeout"_s, u"-s"_s, u"KILL"_s, u"30"_s};
+        const ScriptRun installRun = m_fixture->run(timeoutCommand + shell, u"install"_s);
+        QVERIFY2(installRun.exitCode == 0, qPrintable(installRun.output));
+        QCOMPARE(fileContent(m_fixture->home + u"/lib/driver.jar"_s), QByteArray("jar"));
         QCOMPARE(undo().exitCode, 0);
-        QVERIFY(!QFileInfo::exists(m->home + u"/lib"_s));
+        QVERIFY(!QFileInfo::exists(m_fixture->home + u"/lib"_s));
     }
 
-    void file_with_a_password_is_made_private_data() { shells(); }
+    void file_with_a_password_is_made_private_data() { addShellRows(); }
     void file_with_a_password_is_made_private()
     {
-        m->changes.files.first().mode = 0600;
-        m->regenerateBundle();
-        QVERIFY(QFile::setPermissions(m->home + u'/' + m->config, kPublicFileMode));
+        m_fixture->changes.files.first().mode = 0600;
+        m_fixture->regenerateBundle();
+        QVERIFY(QFile::setPermissions(m_fixture->home + u'/' + m_fixture->config, kPublicFileMode));
         QCOMPARE(install().exitCode, 0);
-        QCOMPARE(modeOf(m->home + u'/' + m->config), 0600U);
-        QCOMPARE(modeOf(m->home + u'/' + m->launcher), 0755U);
+        QCOMPARE(fileMode(m_fixture->home + u'/' + m_fixture->config), 0600U);
+        QCOMPARE(fileMode(m_fixture->home + u'/' + m_fixture->launcher), 0755U);
         QCOMPARE(undo().exitCode, 0);
-        QCOMPARE(modeOf(m->home + u'/' + m->config), 0644U);
+        QCOMPARE(fileMode(m_fixture->home + u'/' + m_fixture->config), 0644U);
     }
 
     void refusal_names_the_file_and_touches_nothing_data()
@@ -219,15 +224,17 @@ private slots:
         for (const QStringList &shell : {dash, busybox}) {
             const QByteArray name = shell.first().toUtf8();
             QTest::addRow("%s: edited file", name.constData())
-                << shell << u"home/"_s + m->config << QByteArray("edited") << u"it was edited"_s;
+                << shell << u"home/"_s + m_fixture->config << QByteArray("edited")
+                << u"it was edited"_s;
             QTest::addRow("%s: other file where a new one goes", name.constData())
-                << shell << u"home/"_s + m->jar << QByteArray("other") << u"it was edited"_s;
+                << shell << u"home/"_s + m_fixture->jar << QByteArray("other")
+                << u"it was edited"_s;
             QTest::addRow("%s: other version", name.constData())
                 << shell << u"home/bin/version.txt"_s
                 << QByteArray("WSO2 Data Analytics Server v3.1.0")
                 << u"contains \"WSO2 Data Analytics Server v3.1.0\", but this bundle is for"_s;
             QTest::addRow("%s: damaged bundle", name.constData())
-                << shell << u"bundle/"_s + m->config << QByteArray("x")
+                << shell << u"bundle/"_s + m_fixture->config << QByteArray("x")
                 << u"unzip the bundle again"_s;
         }
     }
@@ -237,53 +244,53 @@ private slots:
         QFETCH(QByteArray, bytes);
         QFETCH(QString, part);
         const bool isHome = path.startsWith(u"home/"_s);
-        const QString file =
-            isHome ? m->home + path.mid(4) : m->bundle + path.mid(QStringView(u"bundle").size());
+        const QString file = isHome ? m_fixture->home + path.mid(4)
+                                    : m_fixture->bundle + path.mid(QStringView(u"bundle").size());
         BundleScriptFixture::createFile(file, bytes);
-        m->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
-        const QStringList before = snapshot(m->home);
-        const ScriptRun refused = install();
-        QCOMPARE(refused.exitCode, 2);
-        QVERIFY2(refused.output.contains(part), qPrintable(refused.output));
-        QCOMPARE(snapshot(m->home), before);
+        m_fixture->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
+        const QStringList before = snapshot(m_fixture->home);
+        const ScriptRun refusedRun = install();
+        QCOMPARE(refusedRun.exitCode, 2);
+        QVERIFY2(refusedRun.output.contains(part), qPrintable(refusedRun.output));
+        QCOMPARE(snapshot(m_fixture->home), before);
     }
 
-    void home_without_a_version_is_recognised_by_its_files_data() { shells(); }
+    void home_without_a_version_is_recognised_by_its_files_data() { addShellRows(); }
     void home_without_a_version_is_recognised_by_its_files()
     {
-        BundleScriptFixture::createFile(m->home + u"/bin/version.txt"_s,
+        BundleScriptFixture::createFile(m_fixture->home + u"/bin/version.txt"_s,
                                         "${product.name} v${product.version}\n");
-        const ScriptRun applied = install();
-        QVERIFY2(applied.exitCode == 0, qPrintable(applied.output));
+        const ScriptRun installRun = install();
+        QVERIFY2(installRun.exitCode == 0, qPrintable(installRun.output));
     }
 
-    void missing_home_is_refused_data() { shells(); }
+    void missing_home_is_refused_data() { addShellRows(); }
     void missing_home_is_refused()
     {
-        for (const QString &home : {QString(), m->home + u"/bin"_s}) {
-            m->home = home;
-            const ScriptRun refused = install();
-            QCOMPARE(refused.exitCode, 2);
-            QVERIFY2(refused.output.contains(u"enter the installation folder"_s) ||
-                         refused.output.contains(u"bin/version.txt is missing"_s),
-                     qPrintable(refused.output));
+        for (const QString &home : {QString(), m_fixture->home + u"/bin"_s}) {
+            m_fixture->home = home;
+            const ScriptRun refusedRun = install();
+            QCOMPARE(refusedRun.exitCode, 2);
+            QVERIFY2(refusedRun.output.contains(u"enter the installation folder"_s) ||
+                         refusedRun.output.contains(u"bin/version.txt is missing"_s),
+                     qPrintable(refusedRun.output));
         }
     }
 
-    void undo_of_an_edited_file_needs_force_data() { shells(); }
+    void undo_of_an_edited_file_needs_force_data() { addShellRows(); }
     void undo_of_an_edited_file_needs_force()
     {
         QCOMPARE(install().exitCode, 0);
-        BundleScriptFixture::createFile(m->home + u'/' + m->config, "edited");
-        const QStringList before = snapshot(m->home);
-        const ScriptRun refused = undo();
-        QCOMPARE(refused.exitCode, 2);
-        QVERIFY2(refused.output.contains(m->config), qPrintable(refused.output));
-        QCOMPARE(snapshot(m->home), before);
-        const ScriptRun forced = undo({u"--force"_s});
-        QVERIFY2(forced.exitCode == 0, qPrintable(forced.output));
-        QCOMPARE(bytesOf(m->home + u'/' + m->config), QByteArray("stock\n"));
-        QCOMPARE(snapshot(m->home).filter(u"carbon.xml 644 edited"_s).size(), 1);
+        BundleScriptFixture::createFile(m_fixture->home + u'/' + m_fixture->config, "edited");
+        const QStringList before = snapshot(m_fixture->home);
+        const ScriptRun refusedRun = undo();
+        QCOMPARE(refusedRun.exitCode, 2);
+        QVERIFY2(refusedRun.output.contains(m_fixture->config), qPrintable(refusedRun.output));
+        QCOMPARE(snapshot(m_fixture->home), before);
+        const ScriptRun forcedRun = undo({u"--force"_s});
+        QVERIFY2(forcedRun.exitCode == 0, qPrintable(forcedRun.output));
+        QCOMPARE(fileContent(m_fixture->home + u'/' + m_fixture->config), QByteArray("stock\n"));
+        QCOMPARE(snapshot(m_fixture->home).filter(u"carbon.xml 644 edited"_s).size(), 1);
     }
 
     void failure_half_way_restores_all_files_data()
@@ -294,95 +301,98 @@ private slots:
     void failure_half_way_restores_all_files()
     {
         // An mv that fails for the jar, the last file.
-        const QString tools = m->folder.filePath(u"tools"_s);
+        const QString tools = m_fixture->folder.filePath(u"tools"_s);
         BundleScriptFixture::createFile(
             tools + u"/mv"_s,
             "#!/bin/sh\nfor a; do case $a in *.jar) exit 1;; esac; done\nexec /bin/mv \"$@\"\n",
             0755);
-        const QStringList before = snapshot(m->home);
-        const ScriptRun failed = run(u"install"_s, {}, tools + u':' + qEnvironmentVariable("PATH"));
-        QCOMPARE(failed.exitCode, 3);
-        QVERIFY2(failed.output.contains(u"were restored"_s), qPrintable(failed.output));
-        QCOMPARE(snapshot(m->home), before);
+        const QStringList before = snapshot(m_fixture->home);
+        const ScriptRun failedRun =
+            run(u"install"_s, {}, tools + u':' + qEnvironmentVariable("PATH"));
+        QCOMPARE(failedRun.exitCode, 3);
+        QVERIFY2(failedRun.output.contains(u"were restored"_s), qPrintable(failedRun.output));
+        QCOMPARE(snapshot(m_fixture->home), before);
     }
 
-    void symbolic_link_is_created_and_removed_data() { shells(); }
+    void symbolic_link_is_created_and_removed_data() { addShellRows(); }
     void symbolic_link_is_created_and_removed()
     {
-        const QString link = m->folder.filePath(u"das's link"_s);
-        m->plan.spark.symbolicLink = link;
-        m->regenerateBundle();
-        const ScriptRun applied = install();
-        QVERIFY2(applied.exitCode == 0, qPrintable(applied.output));
-        QCOMPARE(QFileInfo(link).symLinkTarget(), QFileInfo(m->home).canonicalFilePath());
+        const QString link = m_fixture->folder.filePath(u"das's link"_s);
+        m_fixture->plan.spark.symbolicLink = link;
+        m_fixture->regenerateBundle();
+        const ScriptRun installRun = install();
+        QVERIFY2(installRun.exitCode == 0, qPrintable(installRun.output));
+        QCOMPARE(QFileInfo(link).symLinkTarget(), QFileInfo(m_fixture->home).canonicalFilePath());
         QVERIFY(install().output.contains(u"is up to date"_s));
         QCOMPARE(undo().exitCode, 0);
         QVERIFY(!QFileInfo(link).isSymLink());
         BundleScriptFixture::createFile(link, "something else");
-        const QStringList before = snapshot(m->home);
-        const ScriptRun refused = install();
-        QCOMPARE(refused.exitCode, 2);
-        QVERIFY2(refused.output.contains(link), qPrintable(refused.output));
-        QCOMPARE(snapshot(m->home), before);
+        const QStringList before = snapshot(m_fixture->home);
+        const ScriptRun refusedRun = install();
+        QCOMPARE(refusedRun.exitCode, 2);
+        QVERIFY2(refusedRun.output.contains(link), qPrintable(refusedRun.output));
+        QCOMPARE(snapshot(m_fixture->home), before);
     }
 
-    void undo_recreates_a_link_that_the_backup_removed_data() { shells(); }
+    void undo_recreates_a_link_that_the_backup_removed_data() { addShellRows(); }
     void undo_recreates_a_link_that_the_backup_removed()
     {
         QCOMPARE(install().exitCode, 0); // Without an older deployment, undo removes the link.
-        QCOMPARE(
-            ::chown(qPrintable(m->folder.path()), BundleScriptFixture::kInstallationOwnerUid, 0),
-            0);
-        const QString link = m->folder.filePath(u"link"_s);
-        m->plan.spark.symbolicLink = link;
-        m->regenerateBundle();
+        QCOMPARE(::chown(qPrintable(m_fixture->folder.path()),
+                         BundleScriptFixture::kInstallationOwnerUid, 0),
+                 0);
+        const QString link = m_fixture->folder.filePath(u"link"_s);
+        m_fixture->plan.spark.symbolicLink = link;
+        m_fixture->regenerateBundle();
         QCOMPARE(install().exitCode, 0);
-        QVERIFY(recordLinkAsRemoved(m->home, link));
+        QVERIFY(recordLinkAsRemoved(m_fixture->home, link));
         QCOMPARE(undo().exitCode, 0);
-        QCOMPARE(QFileInfo(link).symLinkTarget(), QFileInfo(m->home).canonicalFilePath());
+        QCOMPARE(QFileInfo(link).symLinkTarget(), QFileInfo(m_fixture->home).canonicalFilePath());
         QVERIFY(QFile::remove(link));
         QCOMPARE(install().exitCode, 0);
-        QVERIFY(recordLinkAsRemoved(m->home, link));
-        QVERIFY_OK(restoreHomes({m->home}, EditedFilePolicy::Refuse));
+        QVERIFY(recordLinkAsRemoved(m_fixture->home, link));
+        QVERIFY_OK(restoreHomes({m_fixture->home}, EditedFilePolicy::Refuse));
         QVERIFY(QFileInfo(link).isSymLink());
     }
 
-    void undo_does_not_write_into_a_foreign_symbolic_link_data() { shells(); }
+    void undo_does_not_write_into_a_foreign_symbolic_link_data() { addShellRows(); }
     void undo_does_not_write_into_a_foreign_symbolic_link()
     {
-        QCOMPARE(
-            ::chown(qPrintable(m->folder.path()), BundleScriptFixture::kInstallationOwnerUid, 0),
-            0);
-        const QString link = m->folder.filePath(u"link"_s);
-        const QString others = m->folder.filePath(u"others"_s);
-        m->plan.spark.symbolicLink = link;
-        m->regenerateBundle();
+        QCOMPARE(::chown(qPrintable(m_fixture->folder.path()),
+                         BundleScriptFixture::kInstallationOwnerUid, 0),
+                 0);
+        const QString link = m_fixture->folder.filePath(u"link"_s);
+        const QString foreignFolder = m_fixture->folder.filePath(u"others"_s);
+        m_fixture->plan.spark.symbolicLink = link;
+        m_fixture->regenerateBundle();
         QCOMPARE(install().exitCode, 0);
-        QVERIFY(recordLinkAsRemoved(m->home, link));
-        QVERIFY(QDir().mkpath(others) && QFile::link(others, link));
-        const ScriptRun failed = undo();
-        QCOMPARE(failed.exitCode, 3);
-        QVERIFY2(failed.output.contains(link), qPrintable(failed.output));
-        QVERIFY(QDir(others).isEmpty());
-        QVERIFY(bytesOf(m->home + u'/' + m->config) != "stock\n");
+        QVERIFY(recordLinkAsRemoved(m_fixture->home, link));
+        QVERIFY(QDir().mkpath(foreignFolder) && QFile::link(foreignFolder, link));
+        const ScriptRun failedRun = undo();
+        QCOMPARE(failedRun.exitCode, 3);
+        QVERIFY2(failedRun.output.contains(link), qPrintable(failedRun.output));
+        QVERIFY(QDir(foreignFolder).isEmpty());
+        QVERIFY(fileContent(m_fixture->home + u'/' + m_fixture->config) != "stock\n");
     }
 
     void link_without_permission_is_refused_with_the_command_for_root()
     {
-        const QString link = m->folder.filePath(u"link"_s); // in a folder of root
-        m->plan.spark.symbolicLink = link;
-        m->regenerateBundle();
+        // The link's parent folder belongs to root.
+        const QString link = m_fixture->folder.filePath(u"link"_s);
+        m_fixture->plan.spark.symbolicLink = link;
+        m_fixture->regenerateBundle();
         const QString owner = QString::number(BundleScriptFixture::kInstallationOwnerUid);
-        QCOMPARE(QProcess::execute(u"chown"_s, {u"-R"_s, owner, m->bundle}), 0);
-        const QStringList before = snapshot(m->home);
-        const ScriptRun refused =
-            m->run({u"setpriv"_s, u"--reuid="_s + owner, u"--regid="_s + owner, u"--clear-groups"_s,
-                    u"/bin/dash"_s},
-                   u"install"_s);
-        QCOMPARE(refused.exitCode, 2);
-        QVERIFY2(refused.output.contains(u"run as root first: "_s) && refused.output.contains(link),
-                 qPrintable(refused.output));
-        QCOMPARE(snapshot(m->home), before);
+        QCOMPARE(QProcess::execute(u"chown"_s, {u"-R"_s, owner, m_fixture->bundle}), 0);
+        const QStringList before = snapshot(m_fixture->home);
+        const ScriptRun refusedRun =
+            m_fixture->run({u"setpriv"_s, u"--reuid="_s + owner, u"--regid="_s + owner,
+                            u"--clear-groups"_s, u"/bin/dash"_s},
+                           u"install"_s);
+        QCOMPARE(refusedRun.exitCode, 2);
+        QVERIFY2(refusedRun.output.contains(u"run as root first: "_s) &&
+                     refusedRun.output.contains(link),
+                 qPrintable(refusedRun.output));
+        QCOMPARE(snapshot(m_fixture->home), before);
     }
 
     void folders_of_other_analyzers_are_linked_and_removed_data()
@@ -397,78 +407,83 @@ private slots:
     void folders_of_other_analyzers_are_linked_and_removed()
     {
         QFETCH(const unsigned, creator);
-        const QString place = m->folder.filePath(u"place"_s);
-        QVERIFY(QDir().mkpath(place + u"/empty"_s));
-        for (const QString &folder : {place, QString(place + u"/empty"_s)})
+        const QString parentFolder = m_fixture->folder.filePath(u"place"_s);
+        QVERIFY(QDir().mkpath(parentFolder + u"/empty"_s));
+        for (const QString &folder : {parentFolder, QString(parentFolder + u"/empty"_s)})
             QCOMPARE(::chown(qPrintable(folder), creator, 0), 0);
-        const QStringList before = snapshot(place);
+        const QStringList before = snapshot(parentFolder);
         QCOMPARE(install().exitCode, 0);
 
         // The files are up to date, so this deployment creates only the links.
-        const QStringList links{place + u"/analyzer's 2/a/das"_s, place + u"/analyzer's 2/b/das"_s,
-                                place + u"/empty/das"_s};
+        const QStringList links{parentFolder + u"/analyzer's 2/a/das"_s,
+                                parentFolder + u"/analyzer's 2/b/das"_s,
+                                parentFolder + u"/empty/das"_s};
         for (const QString &link : links)
             addAnalyzer(link + u'/');
         QCOMPARE(run(u"install"_s, {u"--check"_s}).exitCode, 1);
-        QCOMPARE(snapshot(place), before);
-        const ScriptRun applied = install();
-        QVERIFY2(applied.exitCode == 0, qPrintable(applied.output));
+        QCOMPARE(snapshot(parentFolder), before);
+        const ScriptRun installRun = install();
+        QVERIFY2(installRun.exitCode == 0, qPrintable(installRun.output));
         for (const QString &link : links) {
-            QCOMPARE(QFileInfo(link).symLinkTarget(), QFileInfo(m->home).canonicalFilePath());
-            QCOMPARE(ownerOf(link), creator);
-            QCOMPARE(modeOf(QFileInfo(link).path()), 0755U);
+            QCOMPARE(QFileInfo(link).symLinkTarget(),
+                     QFileInfo(m_fixture->home).canonicalFilePath());
+            QCOMPARE(fileOwner(link), creator);
+            QCOMPARE(fileMode(QFileInfo(link).path()), 0755U);
         }
         QCOMPARE(run(u"install"_s, {u"--check"_s}).exitCode, 0);
 
-        m->plan.nodes.clear(); // The backup lists the links, whatever the plan contains by now.
-        m->regenerateBundle();
+        m_fixture->plan.nodes
+            .clear(); // The backup lists the links, whatever the plan contains by now.
+        m_fixture->regenerateBundle();
         const ScriptRun restored = undo();
         QVERIFY2(restored.exitCode == 0, qPrintable(restored.output));
-        QCOMPARE(snapshot(place), before);
-        QCOMPARE(bytesOf(m->home + u'/' + m->config), QByteArray("changed\n"));
+        QCOMPARE(snapshot(parentFolder), before);
+        QCOMPARE(fileContent(m_fixture->home + u'/' + m_fixture->config), QByteArray("changed\n"));
     }
 
-    void restore_removes_all_links_and_their_folders_data() { shells(); }
+    void restore_removes_all_links_and_their_folders_data() { addShellRows(); }
     void restore_removes_all_links_and_their_folders()
     {
-        const QString place = m->folder.filePath(u"place"_s);
-        QVERIFY(QDir().mkpath(place));
-        QCOMPARE(::chown(qPrintable(place), BundleScriptFixture::kInstallationOwnerUid, 0), 0);
-        m->plan.spark.symbolicLink = place + u"/link"_s;
-        addAnalyzer(place + u"/analyzer2/das"_s);
+        const QString parentFolder = m_fixture->folder.filePath(u"place"_s);
+        QVERIFY(QDir().mkpath(parentFolder));
+        QCOMPARE(::chown(qPrintable(parentFolder), BundleScriptFixture::kInstallationOwnerUid, 0),
+                 0);
+        m_fixture->plan.spark.symbolicLink = parentFolder + u"/link"_s;
+        addAnalyzer(parentFolder + u"/analyzer2/das"_s);
         QCOMPARE(install().exitCode, 0);
-        QVERIFY(QFileInfo(place + u"/analyzer2/das"_s).isSymLink());
-        QVERIFY_OK(restoreHomes({m->home}, EditedFilePolicy::Refuse));
-        QCOMPARE(snapshot(place), QStringList());
+        QVERIFY(QFileInfo(parentFolder + u"/analyzer2/das"_s).isSymLink());
+        QVERIFY_OK(restoreHomes({m_fixture->home}, EditedFilePolicy::Refuse));
+        QCOMPARE(snapshot(parentFolder), QStringList());
     }
 
-    void existing_link_or_installation_is_used_and_kept_data() { shells(); }
+    void existing_link_or_installation_is_used_and_kept_data() { addShellRows(); }
     void existing_link_or_installation_is_used_and_kept()
     {
-        const QString place = m->folder.filePath(u"place"_s);
-        BundleScriptFixture::createFile(place + u"/installed/bin/version.txt"_s, "another node\n");
-        QVERIFY(QFile::link(m->home, place + u"/linked"_s));
-        m->plan.spark.symbolicLink = place + u"/linked"_s;
-        addAnalyzer(place + u"/installed"_s);
-        const QStringList before = snapshot(place);
+        const QString parentFolder = m_fixture->folder.filePath(u"place"_s);
+        BundleScriptFixture::createFile(parentFolder + u"/installed/bin/version.txt"_s,
+                                        "another node\n");
+        QVERIFY(QFile::link(m_fixture->home, parentFolder + u"/linked"_s));
+        m_fixture->plan.spark.symbolicLink = parentFolder + u"/linked"_s;
+        addAnalyzer(parentFolder + u"/installed"_s);
+        const QStringList before = snapshot(parentFolder);
         QCOMPARE(install().exitCode, 0);
-        QCOMPARE(snapshot(place), before);
+        QCOMPARE(snapshot(parentFolder), before);
         QCOMPARE(undo().exitCode, 0);
-        QCOMPARE(snapshot(place), before);
+        QCOMPARE(snapshot(parentFolder), before);
     }
 
-    void other_folder_at_the_path_of_a_link_is_refused_data() { shells(); }
+    void other_folder_at_the_path_of_a_link_is_refused_data() { addShellRows(); }
     void other_folder_at_the_path_of_a_link_is_refused()
     {
-        const QString folder = m->folder.filePath(u"analyzer2"_s);
+        const QString folder = m_fixture->folder.filePath(u"analyzer2"_s);
         BundleScriptFixture::createFile(folder + u"/notes"_s, "not an installation\n");
         addAnalyzer(folder);
-        const QStringList before = snapshot(m->home) + snapshot(folder);
-        const ScriptRun refused = install();
-        QCOMPARE(refused.exitCode, 2);
-        QVERIFY2(refused.output.contains(folder + u" exists, but Spark needs a symbolic link"_s),
-                 qPrintable(refused.output));
-        QCOMPARE(snapshot(m->home) + snapshot(folder), before);
+        const QStringList before = snapshot(m_fixture->home) + snapshot(folder);
+        const ScriptRun refusedRun = install();
+        QCOMPARE(refusedRun.exitCode, 2);
+        QVERIFY2(refusedRun.output.contains(folder + u" exists, but Spark needs a symbolic link"_s),
+                 qPrintable(refusedRun.output));
+        QCOMPARE(snapshot(m_fixture->home) + snapshot(folder), before);
     }
 
     /// The deployment may still have to unpack the other node there.
@@ -476,27 +491,29 @@ private slots:
     {
         addAnalyzer(u"/srv/second"_s);
         addAnalyzer(u"/srv/third"_s);
-        m->node.ip = m->plan.nodes.first().ip;
-        QCOMPARE(requiredSparkLinkPaths(m->plan, m->node), QStringList{u"/srv/third"_s});
-        m->plan.spark.master = u"spark://spark.example.com:7077"_s;
-        QCOMPARE(requiredSparkLinkPaths(m->plan, m->node), QStringList());
+        m_fixture->node.ip = m_fixture->plan.nodes.first().ip;
+        QCOMPARE(requiredSparkLinkPaths(m_fixture->plan, m_fixture->node),
+                 QStringList{u"/srv/third"_s});
+        m_fixture->plan.spark.master = u"spark://spark.example.com:7077"_s;
+        QCOMPARE(requiredSparkLinkPaths(m_fixture->plan, m_fixture->node), QStringList());
     }
 
     void link_is_only_for_nodes_that_run_spark()
     {
-        m->plan.spark.symbolicLink = u"/home/das_symlink"_s;
-        m->node.roles = Role::Receiver;
-        m->regenerateBundle();
-        QVERIFY(!bytesOf(m->script()).contains("das_symlink"));
+        m_fixture->plan.spark.symbolicLink = u"/home/das_symlink"_s;
+        m_fixture->node.roles = Role::Receiver;
+        m_fixture->regenerateBundle();
+        QVERIFY(!fileContent(m_fixture->script()).contains("das_symlink"));
     }
 
     void script_passes_shellcheck()
     {
-        QProcess check;
-        check.start(u"shellcheck"_s, {u"-s"_s, u"sh"_s, m->script()});
-        QVERIFY2(check.waitForStarted(), "shellcheck is missing: packaging/packages-test names it");
-        QVERIFY(check.waitForFinished(-1));
-        QVERIFY2(check.exitCode() == 0, check.readAllStandardOutput().constData());
+        QProcess shellcheck;
+        shellcheck.start(u"shellcheck"_s, {u"-s"_s, u"sh"_s, m_fixture->script()});
+        QVERIFY2(shellcheck.waitForStarted(),
+                 "shellcheck is missing: packaging/packages-test names it");
+        QVERIFY(shellcheck.waitForFinished(-1));
+        QVERIFY2(shellcheck.exitCode() == 0, shellcheck.readAllStandardOutput().constData());
     }
 };
 

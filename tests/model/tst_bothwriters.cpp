@@ -58,12 +58,12 @@ bool namesPath(const QString &message, const QString &path)
 class TestBothWriters : public QObject {
     Q_OBJECT
 
-    std::unique_ptr<BundleScriptFixture> m;
+    std::unique_ptr<BundleScriptFixture> m_fixture;
 
     /// Returns the error message, or an empty string on success.
     QString runScript(const QString &command) const
     {
-        const test::ScriptRun run = m->run({u"dash"_s}, command);
+        const test::ScriptRun run = m_fixture->run({u"dash"_s}, command);
         return run.exitCode == 0 ? QString() : u"failed: "_s + run.output;
     }
 
@@ -73,7 +73,8 @@ class TestBothWriters : public QObject {
         QFETCH_GLOBAL(const bool, scriptWrites);
         if (scriptWrites)
             return runScript(u"install"_s);
-        const auto applied = applyToHomes({{m->node.id, m->home, m->changes.files}}, "{}");
+        const auto applied =
+            applyToHomes({{m_fixture->node.id, m_fixture->home, m_fixture->changes.files}}, "{}");
         return applied ? QString() : applied.error().text();
     }
 
@@ -83,29 +84,35 @@ class TestBothWriters : public QObject {
         QFETCH_GLOBAL(const bool, scriptRestores);
         if (scriptRestores)
             return runScript(u"undo"_s);
-        const auto restored = restoreHomes({m->home}, EditedFilePolicy::Refuse);
+        const auto restored = restoreHomes({m_fixture->home}, EditedFilePolicy::Refuse);
         if (!restored)
             return restored.error().text();
         return restored->edited.isEmpty() ? QString() : restored->edited.first().path;
     }
 
-    bool prepare(const char *commands) const
+    bool runInRepositoryFolder(const char *commands) const
     {
         const QString text = u"cd \"$0\"/repository; "_s + QLatin1StringView(commands);
-        const int exitCode = QProcess::execute(u"sh"_s, {u"-ec"_s, text, m->home});
-        m->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
+        const int exitCode = QProcess::execute(u"sh"_s, {u"-ec"_s, text, m_fixture->home});
+        m_fixture->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
         return exitCode == 0;
     }
 
-    QString configuration() const { return m->home + u'/' + m->config; }
-    FolderSnapshot inside() const { return BundleScriptFixture::productFilesIn(m->home); }
-    FolderSnapshot outside() const { return test::snapshotTree(m->folder.filePath(u"outside"_s)); }
+    QString configFilePath() const { return m_fixture->home + u'/' + m_fixture->config; }
+    FolderSnapshot filesInsideHome() const
+    {
+        return BundleScriptFixture::productFilesIn(m_fixture->home);
+    }
+    FolderSnapshot filesOutsideHome() const
+    {
+        return test::snapshotTree(m_fixture->folder.filePath(u"outside"_s));
+    }
 
-    QByteArray attribute(const char *name) const
+    QByteArray extendedAttribute(const char *name) const
     {
         std::array<char, 256> value{};
         const ssize_t size =
-            ::getxattr(qPrintable(configuration()), name, value.data(), value.size());
+            ::getxattr(qPrintable(configFilePath()), name, value.data(), value.size());
         return size > 0 ? QByteArray(value.data(), size) : QByteArray();
     }
 
@@ -122,8 +129,8 @@ private slots:
 
     void init()
     {
-        m = std::make_unique<BundleScriptFixture>();
-        const QString folder = m->folder.filePath(u"outside"_s);
+        m_fixture = std::make_unique<BundleScriptFixture>();
+        const QString folder = m_fixture->folder.filePath(u"outside"_s);
         QVERIFY(QDir().mkpath(folder));
         QCOMPARE(::chown(qPrintable(folder), BundleScriptFixture::kInstallationOwnerUid, 0), 0);
     }
@@ -137,26 +144,27 @@ private slots:
     void files_are_written_and_restored_or_refused()
     {
         QFETCH(const int, index);
-        const WriterCase &row = kWriterCases.at(size_t(index));
-        QVERIFY(prepare(row.setUp));
-        const FolderSnapshot insideBefore = inside();
-        const FolderSnapshot outsideBefore = outside();
+        const WriterCase &writerCase = kWriterCases.at(size_t(index));
+        QVERIFY(runInRepositoryFolder(writerCase.setUp));
+        const FolderSnapshot insideBefore = filesInsideHome();
+        const FolderSnapshot outsideBefore = filesOutsideHome();
         // A FileChange has the mode of the file from which it was computed.
-        if (const uint mode = insideBefore.value(m->config).mode; S_ISREG(mode))
-            m->changes.files.first().mode = int(mode & 0777U);
-        m->regenerateBundle();
+        if (const uint mode = insideBefore.value(m_fixture->config).mode; S_ISREG(mode))
+            m_fixture->changes.files.first().mode = int(mode & 0777U);
+        m_fixture->regenerateBundle();
 
         const QString error = install();
-        QCOMPARE(test::firstDifference(outside(), outsideBefore), QString());
-        if (const QString path = QString::fromUtf8(row.refusedPath); !path.isEmpty()) {
+        QCOMPARE(test::firstDifference(filesOutsideHome(), outsideBefore), QString());
+        if (const QString path = QString::fromUtf8(writerCase.refusedPath); !path.isEmpty()) {
             QVERIFY2(namesPath(error, path), qPrintable(error));
         } else {
             QCOMPARE(error, QString());
-            QCOMPARE(readFile(configuration()).value_or(QByteArray()), QByteArray("changed\n"));
-            QCOMPARE(inside().value(m->config).mode, insideBefore.value(m->config).mode);
+            QCOMPARE(readFile(configFilePath()).value_or(QByteArray()), QByteArray("changed\n"));
+            QCOMPARE(filesInsideHome().value(m_fixture->config).mode,
+                     insideBefore.value(m_fixture->config).mode);
             QCOMPARE(restore(), QString());
         }
-        QCOMPARE(test::firstDifference(inside(), insideBefore), QString());
+        QCOMPARE(test::firstDifference(filesInsideHome(), insideBefore), QString());
     }
 
     void extended_attributes_and_acls_are_kept_data()
@@ -174,33 +182,34 @@ private slots:
     {
         QFETCH(const QByteArray, name);
         QFETCH(const QByteArray, value);
-        m->changes.files.first().mode = 0640;
-        if (::setxattr(qPrintable(configuration()), name.constData(), value.constData(),
+        m_fixture->changes.files.first().mode = 0640;
+        if (::setxattr(qPrintable(configFilePath()), name.constData(), value.constData(),
                        size_t(value.size()), 0) != 0)
             QSKIP("the file system does not support this attribute");
         QCOMPARE(install(), QString());
-        QCOMPARE(attribute(name.constData()), value);
+        QCOMPARE(extendedAttribute(name.constData()), value);
         QCOMPARE(restore(), QString());
-        QCOMPARE(attribute(name.constData()), value);
+        QCOMPARE(extendedAttribute(name.constData()), value);
     }
 
     void file_that_was_edited_after_the_deployment_is_not_restored()
     {
         QCOMPARE(install(), QString());
-        QVERIFY(prepare("echo edited >conf/carbon.xml"));
-        const FolderSnapshot before = inside();
-        QVERIFY(restore().contains(m->config));
-        QCOMPARE(test::firstDifference(inside(), before), QString());
+        QVERIFY(runInRepositoryFolder("echo edited >conf/carbon.xml"));
+        const FolderSnapshot before = filesInsideHome();
+        QVERIFY(restore().contains(m_fixture->config));
+        QCOMPARE(test::firstDifference(filesInsideHome(), before), QString());
     }
 
     /// The command "apply" reads the files to compute their changes before it writes them.
     void reading_through_a_linked_folder_names_that_folder()
     {
-        QVERIFY(prepare("mv conf ../../outside; ln -s ../../outside/conf ."));
-        const auto file =
-            openPack(m->home).and_then([this](const auto &pack) { return pack->read(m->config); });
+        QVERIFY(runInRepositoryFolder("mv conf ../../outside; ln -s ../../outside/conf ."));
+        const auto file = openPack(m_fixture->home).and_then([this](const auto &pack) {
+            return pack->read(m_fixture->config);
+        });
         QVERIFY(!file);
-        QCOMPARE(file.error().file, m->home + u"/repository/conf"_s);
+        QCOMPARE(file.error().file, m_fixture->home + u"/repository/conf"_s);
     }
 };
 

@@ -33,19 +33,19 @@ namespace {
 const QString kMySqlPassword = u"mysql-Passw0rd"_s;
 const QString kSvnPassword = u"svn-Passw0rd"_s;
 
-unsigned modeOf(const QString &path)
+unsigned fileMode(const QString &path)
 {
     struct stat status {};
     return ::stat(qPrintable(path), &status) == 0 ? status.st_mode & 07777U : 0;
 }
 
-QStringList entriesOf(const QString &folder)
+QStringList folderEntries(const QString &folder)
 {
     return QDir(folder).entryList(
         QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot, QDir::Name);
 }
 
-QByteArray fileOf(const QList<BundleFile> &files, const QString &path)
+QByteArray bundleFileContent(const QList<BundleFile> &files, const QString &path)
 {
     const auto found = std::ranges::find(files, path, &BundleFile::path);
     return found == files.end() ? QByteArray("missing") : found->bytes;
@@ -58,7 +58,7 @@ class TestBundle : public QObject {
 
     QTemporaryDir m_pack;
     ClusterPlan m_plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
-    ClusterWork m_work;
+    ClusterWork m_input;
     QList<NodeChanges> m_changes;
 
     static const ProductProfile &profile() { return *profileById(u"wso2das-3.0.0"); }
@@ -68,10 +68,10 @@ private slots:
     {
         const Result<QString> zip = writeSamplePack(m_pack.path());
         QVERIFY_OK(zip);
-        m_work = {m_plan,
-                  {{kDatabasePasswordName, kMySqlPassword}, {kSvnPasswordName, kSvnPassword}},
-                  *zip,
-                  &profile()};
+        m_input = {m_plan,
+                   {{kDatabasePasswordName, kMySqlPassword}, {kSvnPasswordName, kSvnPassword}},
+                   *zip,
+                   &profile()};
         const std::unique_ptr<PackSource> pack = samplePack();
         for (const NodePlan &node : m_plan.nodes) {
             const Result<NodeChanges> changes = computeChanges(
@@ -85,136 +85,139 @@ private slots:
     void writes_a_zip_per_node_and_the_cluster_folder()
     {
         const QTemporaryDir folder;
-        const QString out = folder.filePath(u"new/out"_s);
-        const Result<WrittenExport> written = writeBundles(m_work, out);
+        const QString outputFolder = folder.filePath(u"new/out"_s);
+        const Result<WrittenExport> written = writeBundles(m_input, outputFolder);
         QVERIFY_OK(written);
         QCOMPARE(written->paths.size(),
                  m_plan.nodes.size() + clusterFolder(profile(), m_plan, m_changes).size());
         for (const NodePlan &node : m_plan.nodes)
-            QCOMPARE(modeOf(out + u'/' + node.id + u".zip"_s), 0600U);
+            QCOMPARE(fileMode(outputFolder + u'/' + node.id + u".zip"_s), 0600U);
         for (const QString &path : written->paths)
             QVERIFY2(QFileInfo(path).isFile(), qPrintable(path));
-        QVERIFY(written->paths.contains(out + u"/cluster/RUNBOOK.md"_s));
-        QCOMPARE(entriesOf(out).filter(u".das-setup"_s), QStringList{u".das-setup-files"_s});
+        QVERIFY(written->paths.contains(outputFolder + u"/cluster/RUNBOOK.md"_s));
+        QCOMPARE(folderEntries(outputFolder).filter(u".das-setup"_s),
+                 QStringList{u".das-setup-files"_s});
         const Result<QByteArray> first = readFile(written->paths.first());
         QVERIFY_OK(first);
-        QVERIFY_OK(writeBundles(m_work, out));
+        QVERIFY_OK(writeBundles(m_input, outputFolder));
         QCOMPARE(*readFile(written->paths.first()), *first);
     }
 
     void edited_output_file_is_kept_with_a_tilde_suffix()
     {
         const QTemporaryDir folder;
-        QVERIFY_OK(writeBundles(m_work, folder.path()));
+        QVERIFY_OK(writeBundles(m_input, folder.path()));
         const QString runbook = folder.filePath(u"cluster/RUNBOOK.md"_s);
-        const QByteArray own = *readFile(runbook) + "Ask Ana for the keys.\n";
-        QVERIFY_OK(writeFile(runbook, own, kPublicFileMode));
-        ClusterWork changed = m_work;
-        changed.plan.cluster.domain = u"other"_s; // and with it each file of the folder but the SQL
+        const QByteArray editedRunbook = *readFile(runbook) + "Ask Ana for the keys.\n";
+        QVERIFY_OK(writeFile(runbook, editedRunbook, kPublicFileMode));
+        ClusterWork changed = m_input;
+        // The domain appears in every generated file except the SQL.
+        changed.plan.cluster.domain = u"other"_s;
         const Result<WrittenExport> written = writeBundles(changed, folder.path());
         QVERIFY_OK(written);
         QCOMPARE(written->paths.filter(u"~"_s), QStringList{runbook + u'~'});
-        QCOMPARE(*readFile(runbook + u'~'), own);
+        QCOMPARE(*readFile(runbook + u'~'), editedRunbook);
         QVERIFY(readFile(runbook)->contains("other"));
     }
 
-    /// Handed out, it would bring up a node that the others do not know.
-    void bundle_of_a_removed_node_is_set_aside()
+    /// The stale bundle would start a node that the other nodes do not list as a member.
+    void bundle_of_a_removed_node_gets_a_tilde_suffix()
     {
         const QTemporaryDir folder;
-        QVERIFY_OK(writeBundles(m_work, folder.path()));
+        QVERIFY_OK(writeBundles(m_input, folder.path()));
         const QString pack = folder.filePath(u"somebodys.zip"_s);
-        QVERIFY(QFile::copy(m_work.source, pack));
-        const QString left = folder.filePath(m_plan.nodes.last().id + u".zip"_s);
+        QVERIFY(QFile::copy(m_input.source, pack));
+        const QString staleBundle = folder.filePath(m_plan.nodes.last().id + u".zip"_s);
         const QString copy = folder.filePath(u"copy.zip"_s);
-        QVERIFY(QFile::copy(left, copy));
-        const QByteArray bytes = *readFile(left);
-        ClusterWork renamed = m_work;
+        QVERIFY(QFile::copy(staleBundle, copy));
+        const QByteArray bytes = *readFile(staleBundle);
+        ClusterWork renamed = m_input;
         renamed.plan.nodes.last().id = u"renamed"_s;
         renamed.plan.connections.append(renamed.plan.connection());
         renamed.plan.connections.last().name = u"second"_s;
         const Result<WrittenExport> written = writeBundles(renamed, folder.path());
         QVERIFY_OK(written);
         const QString sql = folder.filePath(u"cluster/create-databases.sql"_s);
-        QCOMPARE(written->paths.filter(u"~"_s), (QStringList{left + u'~', sql + u'~'}));
-        QCOMPARE(*readFile(left + u'~'), bytes);
-        QVERIFY(!QFileInfo::exists(left));
+        QCOMPARE(written->paths.filter(u"~"_s), (QStringList{staleBundle + u'~', sql + u'~'}));
+        QCOMPARE(*readFile(staleBundle + u'~'), bytes);
+        QVERIFY(!QFileInfo::exists(staleBundle));
         QVERIFY(QFileInfo::exists(pack) && QFileInfo::exists(copy));
 
-        // A failure at the last leaves what was kept.
-        const QByteArray kept = *readFile(sql + u'~');
+        // A failure in the last step restores the files that were renamed before it.
+        const QByteArray renamedContent = *readFile(sql + u'~');
         QVERIFY_OK(writeFile(sql, "edited", kPublicFileMode));
         QVERIFY(QDir().mkpath(folder.filePath(u"renamed.zip~"_s)));
-        QVERIFY_ERROR(writeBundles(m_work, folder.path()), u"cannot be replaced"_s);
+        QVERIFY_ERROR(writeBundles(m_input, folder.path()), u"cannot be replaced"_s);
         QCOMPARE(*readFile(sql), QByteArray("edited"));
-        QCOMPARE(*readFile(sql + u'~'), kept);
+        QCOMPARE(*readFile(sql + u'~'), renamedContent);
     }
 
-    void failure_leaves_older_bundles_and_nothing_new()
+    void failure_keeps_older_bundles_and_adds_no_files()
     {
         const QTemporaryDir folder;
-        const QString older = folder.filePath(m_plan.nodes.first().id + u".zip"_s);
-        QVERIFY_OK(writeFile(older, "older", kPrivateFileMode));
-        const QString inTheWay = folder.filePath(m_plan.nodes.last().id + u".zip"_s);
-        QVERIFY(QDir().mkpath(inTheWay));
-        const QStringList before = entriesOf(folder.path());
-        QVERIFY_ERROR(writeBundles(m_work, folder.path()), u"is not a file"_s);
-        QCOMPARE(*readFile(older), QByteArray("older"));
-        QCOMPARE(entriesOf(folder.path()), before);
+        const QString olderBundle = folder.filePath(m_plan.nodes.first().id + u".zip"_s);
+        QVERIFY_OK(writeFile(olderBundle, "older", kPrivateFileMode));
+        const QString blockingFolder = folder.filePath(m_plan.nodes.last().id + u".zip"_s);
+        QVERIFY(QDir().mkpath(blockingFolder));
+        const QStringList before = folderEntries(folder.path());
+        QVERIFY_ERROR(writeBundles(m_input, folder.path()), u"is not a file"_s);
+        QCOMPARE(*readFile(olderBundle), QByteArray("older"));
+        QCOMPARE(folderEntries(folder.path()), before);
     }
 
     void failure_while_moving_files_restores_older_bundles()
     {
         const QTemporaryDir folder;
-        const QString older = folder.filePath(m_plan.nodes.first().id + u".zip"_s);
-        QVERIFY_OK(writeFile(older, "older", kPrivateFileMode));
+        const QString olderBundle = folder.filePath(m_plan.nodes.first().id + u".zip"_s);
+        QVERIFY_OK(writeFile(olderBundle, "older", kPrivateFileMode));
         QVERIFY(QFile::link(u"nowhere"_s, folder.filePath(u"cluster"_s)));
-        const QStringList before = entriesOf(folder.path());
-        QVERIFY_ERROR(writeBundles(m_work, folder.path()), u"cannot be replaced"_s);
-        QCOMPARE(*readFile(older), QByteArray("older"));
-        QCOMPARE(entriesOf(folder.path()), before);
+        const QStringList before = folderEntries(folder.path());
+        QVERIFY_ERROR(writeBundles(m_input, folder.path()), u"cannot be replaced"_s);
+        QCOMPARE(*readFile(olderBundle), QByteArray("older"));
+        QCOMPARE(folderEntries(folder.path()), before);
     }
 
     void next_run_removes_the_staging_folder_of_a_killed_run()
     {
         const QTemporaryDir target;
-        const StagedFolder other(target.path(), m_work); // one that still runs
-        const pid_t killed = ::fork();
-        if (killed == 0) {
-            StagedFolder stage(target.path(), m_work);
+        // This folder belongs to a run that is still active.
+        const StagedFolder activeStage(target.path(), m_input);
+        const pid_t childPid = ::fork();
+        if (childPid == 0) {
+            StagedFolder stage(target.path(), m_input);
             stage.add(u"node.zip"_s, "password", kPrivateFileMode);
             ::_exit(0);
         }
-        QCOMPARE(::waitpid(killed, nullptr, 0), killed);
-        const auto hidden = [&target] {
+        QCOMPARE(::waitpid(childPid, nullptr, 0), childPid);
+        const auto stagingFolders = [&target] {
             return QDir(target.path()).entryList({u".das-setup-*"_s}, QDir::Dirs | QDir::Hidden);
         };
-        QCOMPARE(hidden().size(), 2);
+        QCOMPARE(stagingFolders().size(), 2);
         {
-            StagedFolder next(target.path(), m_work);
-            next.add(u"node.zip"_s, "password", kPrivateFileMode);
-            QVERIFY_OK(next.place());
+            StagedFolder nextStage(target.path(), m_input);
+            nextStage.add(u"node.zip"_s, "password", kPrivateFileMode);
+            QVERIFY_OK(nextStage.place());
         }
-        QCOMPARE(hidden().size(), 1);
-        QVERIFY_OK(other.check());
+        QCOMPARE(stagingFolders().size(), 1);
+        QVERIFY_OK(activeStage.check());
     }
 
     void duplicate_node_names_are_refused()
     {
         const QTemporaryDir folder;
-        ClusterWork work = m_work;
+        ClusterWork work = m_input;
         work.plan.nodes.append(m_plan.nodes.first());
         QVERIFY_ERROR(writeBundles(work, folder.filePath(u"out"_s)), u"duplicate node name"_s);
-        QCOMPARE(entriesOf(folder.path()), QStringList());
+        QCOMPARE(folderEntries(folder.path()), QStringList());
     }
 
     void cancel_leaves_no_output_folder()
     {
         const QTemporaryDir folder;
         const auto stopAtThird = [](int done) { return done < 2; };
-        QVERIFY_ERROR(writeBundles(m_work, folder.filePath(u"a/b"_s), stopAtThird),
+        QVERIFY_ERROR(writeBundles(m_input, folder.filePath(u"a/b"_s), stopAtThird),
                       u"stopped; nothing was changed"_s);
-        QCOMPARE(entriesOf(folder.path()), QStringList());
+        QCOMPARE(folderEntries(folder.path()), QStringList());
     }
 
     void file_as_output_folder_is_refused()
@@ -222,17 +225,17 @@ private slots:
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"file"_s);
         QVERIFY_OK(writeFile(file, "x", kPublicFileMode));
-        QVERIFY_ERROR(writeBundles(m_work, file), file);
+        QVERIFY_ERROR(writeBundles(m_input, file), file);
         QCOMPARE(*readFile(file), QByteArray("x"));
     }
 
     void node_id_cannot_escape_the_output_folder()
     {
         const QTemporaryDir folder;
-        ClusterWork work = m_work;
+        ClusterWork work = m_input;
         work.plan.nodes.first().id = u"../x"_s;
         QVERIFY_ERROR(writeBundles(work, folder.filePath(u"out"_s)), u"is not a valid node name"_s);
-        QCOMPARE(entriesOf(folder.path()), QStringList());
+        QCOMPARE(folderEntries(folder.path()), QStringList());
     }
 
     void bundle_contains_changed_files_readme_and_manifest()
@@ -241,19 +244,21 @@ private slots:
         const NodeChanges &changes = m_changes.first();
         const QList<BundleFile> files = nodeBundle(profile(), m_plan, node, changes);
         for (const FileChange &file : changes.files)
-            QCOMPARE(fileOf(files, file.path), file.after);
-        const QByteArray readme = fileOf(files, u"das-setup/README.md"_s);
+            QCOMPARE(bundleFileContent(files, file.path), file.after);
+        const QByteArray readme = bundleFileContent(files, u"das-setup/README.md"_s);
         QVERIFY(readme.contains("sh das-setup/node.sh install"));
         QVERIFY(readme.contains(node.home.toUtf8()));
-        QVERIFY(fileOf(files, u"das-setup/hosts"_s).contains("192.0.2.167 hbase1.example.com\n"));
+        QVERIFY(bundleFileContent(files, u"das-setup/hosts"_s)
+                    .contains("192.0.2.167 hbase1.example.com\n"));
         const QJsonObject manifest =
-            QJsonDocument::fromJson(fileOf(files, u"das-setup/manifest.json"_s)).object();
+            QJsonDocument::fromJson(bundleFileContent(files, u"das-setup/manifest.json"_s))
+                .object();
         QCOMPARE(manifest[u"product"_s].toString(), profile().id);
         QCOMPARE(manifest[u"node"_s].toString(), node.id);
-        const QJsonArray listed = manifest[u"files"_s].toArray();
-        QCOMPARE(listed.size(), changes.files.size());
-        QCOMPARE(listed[0][u"path"_s].toString(), changes.files.first().path);
-        QCOMPARE(listed[0][u"after"_s].toString().size(), 64);
+        const QJsonArray manifestFiles = manifest[u"files"_s].toArray();
+        QCOMPARE(manifestFiles.size(), changes.files.size());
+        QCOMPARE(manifestFiles[0][u"path"_s].toString(), changes.files.first().path);
+        QCOMPARE(manifestFiles[0][u"after"_s].toString().size(), 64);
     }
 
     void readme_fits_one_screen_and_needs_no_runbook()
@@ -262,9 +267,10 @@ private slots:
             ClusterPlan plan = m_plan;
             plan.cluster.secureVault = hasVault;
             for (const NodePlan &node : plan.nodes) {
-                for (const std::optional<QString> &top : {std::optional<QString>(), {u"das"_s}}) {
+                for (const std::optional<QString> &topFolder :
+                     {std::optional<QString>(), {u"das"_s}}) {
                     const QString readme =
-                        nodeReadme(profile(), plan, node, {}, hostsLines(plan), top);
+                        nodeReadme(profile(), plan, node, {}, hostsLines(plan), topFolder);
                     QVERIFY2(readme.count(u'\n') <= (hasVault ? 54 : 44), qPrintable(readme));
                     for (const QString &line : readme.split(u'\n'))
                         QVERIFY2(line.size() <= 100, qPrintable(line));
@@ -276,12 +282,13 @@ private slots:
 
     void readme_names_its_databases_and_the_nodes_that_start_first()
     {
-        const auto readmeOf = [this](const QString &id) {
+        const auto readmeForNode = [this](const QString &id) {
             return nodeReadme(profile(), m_plan, *m_plan.node(id), {}, {}).simplified();
         };
-        QVERIFY(readmeOf(u"receiver1"_s).contains("This node starts first. Start `receiver2`"_L1));
-        QVERIFY(readmeOf(u"receiver2"_s).contains("`receiver1` starts first."_L1));
-        const QString readme = readmeOf(u"indexer2"_s);
+        QVERIFY(
+            readmeForNode(u"receiver1"_s).contains("This node starts first. Start `receiver2`"_L1));
+        QVERIFY(readmeForNode(u"receiver2"_s).contains("`receiver1` starts first."_L1));
+        const QString readme = readmeForNode(u"indexer2"_s);
         QVERIFY(readme.contains("running first: `receiver1`, `receiver2`, `analyzer1`, "
                                 "`analyzer2`. Start this node together with `indexer1`."_L1));
         QVERIFY(readme.contains(m_plan.node(u"indexer2"_s)->database));
@@ -348,18 +355,18 @@ private slots:
         plan.databases.users.user = u"useradmin"_s;
         plan.databases.local.isEmbedded = true;
         const QString text = runbook(*profileById(plan.product), plan, {});
-        const auto line = [&text](const QString &begin) {
-            return text.section(u"\n"_s + begin, 1, 1).section(u'\n', 0, 0);
+        const auto lineStartingWith = [&text](const QString &prefix) {
+            return text.section(u"\n"_s + prefix, 1, 1).section(u'\n', 0, 0);
         };
-        QVERIFY(line(u"- MySQL on "_s).contains(u"uses 3 databases"_s));
-        QVERIFY(line(u"- Oracle on db9"_s).contains(u"uses 1 databases"_s));
-        QVERIFY(line(u"- Oracle on db9"_s).contains(u"`processes` above 350."_s));
-        QVERIFY(line(u"| `das_metrics`"_s).contains(u", on db9 |"_s));
-        QVERIFY(line(u"| `userdb`"_s).contains(u", user useradmin |"_s));
+        QVERIFY(lineStartingWith(u"- MySQL on "_s).contains(u"uses 3 databases"_s));
+        QVERIFY(lineStartingWith(u"- Oracle on db9"_s).contains(u"uses 1 databases"_s));
+        QVERIFY(lineStartingWith(u"- Oracle on db9"_s).contains(u"`processes` above 350."_s));
+        QVERIFY(lineStartingWith(u"| `das_metrics`"_s).contains(u", on db9 |"_s));
+        QVERIFY(lineStartingWith(u"| `userdb`"_s).contains(u", user useradmin |"_s));
         QVERIFY(text.contains(u"MySQL Connector/J and Oracle JDBC in "_s));
         const QByteArray readme =
-            fileOf(nodeBundle(*profileById(plan.product), plan, plan.nodes.first(), {}),
-                   u"das-setup/README.md"_s);
+            bundleFileContent(nodeBundle(*profileById(plan.product), plan, plan.nodes.first(), {}),
+                              u"das-setup/README.md"_s);
         QVERIFY(readme.contains("- Copy MySQL Connector/J to `"));
         QVERIFY(readme.contains("- Copy Oracle JDBC to `"));
     }
@@ -371,8 +378,9 @@ private slots:
         plan.connection().driverClass = u"com.ibm.db2.jcc.DB2Driver"_s;
         const QByteArray texts =
             runbook(profile(), plan, {}).toUtf8() +
-            fileOf(nodeBundle(profile(), plan, plan.nodes.first(), {}), u"das-setup/README.md"_s) +
-            fileOf(clusterFolder(profile(), plan, {}), u"ports.csv"_s);
+            bundleFileContent(nodeBundle(profile(), plan, plan.nodes.first(), {}),
+                              u"das-setup/README.md"_s) +
+            bundleFileContent(clusterFolder(profile(), plan, {}), u"ports.csv"_s);
         QVERIFY(texts.contains("- DB2 on "));
         QVERIFY(texts.contains("- Copy DB2 JDBC to "));
         for (const QByteArray &line : texts.split('\n'))
@@ -384,12 +392,12 @@ private slots:
     {
         QList<BundleFile> files = clusterFolder(profile(), m_plan, m_changes);
         for (const NodeChanges &changes : m_changes) {
-            QList<BundleFile> own =
+            QList<BundleFile> setupFiles =
                 nodeBundle(profile(), m_plan, *m_plan.node(changes.nodeId), changes);
-            own.removeIf(
+            setupFiles.removeIf(
                 [](const BundleFile &file) { return !file.path.startsWith("das-setup/"_L1); });
-            QVERIFY(!own.isEmpty());
-            files += own;
+            QVERIFY(!setupFiles.isEmpty());
+            files += setupFiles;
         }
         for (const BundleFile &file : files) {
             QVERIFY2(!file.bytes.contains(kMySqlPassword.toUtf8()), qPrintable(file.path));
@@ -400,7 +408,7 @@ private slots:
     void runbook_verifies_the_log_of_every_node()
     {
         const QByteArray runbook =
-            fileOf(clusterFolder(profile(), m_plan, m_changes), u"RUNBOOK.md"_s);
+            bundleFileContent(clusterFolder(profile(), m_plan, m_changes), u"RUNBOOK.md"_s);
         QVERIFY(
             runbook.contains("das-setup status PLAN \\\n  --logs receiver1=receiver1.log \\\n"));
         QCOMPARE(runbook.count("  --logs "), m_plan.nodes.size());
@@ -423,14 +431,14 @@ private slots:
     void runbook_starts_the_nodes_in_order()
     {
         const QByteArray runbook =
-            fileOf(clusterFolder(profile(), m_plan, m_changes), u"RUNBOOK.md"_s);
+            bundleFileContent(clusterFolder(profile(), m_plan, m_changes), u"RUNBOOK.md"_s);
         const qsizetype receivers = runbook.indexOf("### Start the receivers");
         const qsizetype analyzers = runbook.indexOf("### Start the analyzers");
         const qsizetype indexers = runbook.indexOf("### Start the indexers");
         QVERIFY2(receivers > 0 && receivers < analyzers && analyzers < indexers,
                  runbook.constData());
         const QByteArray script =
-            fileOf(clusterFolder(profile(), m_plan, m_changes), u"databases.sh"_s);
+            bundleFileContent(clusterFolder(profile(), m_plan, m_changes), u"databases.sh"_s);
         QVERIFY(script.contains("sql_mode=''"));
         QVERIFY(!script.contains("mysql5.7.sql"));
     }
@@ -439,17 +447,17 @@ private slots:
     {
         ClusterPlan plan = m_plan;
         plan.nodes[1].portOffset = 1;
-        const auto csvOf = [](const ClusterPlan &cluster) {
-            return fileOf(clusterFolder(profile(), cluster, {}), u"ports.csv"_s);
+        const auto portsCsv = [](const ClusterPlan &cluster) {
+            return bundleFileContent(clusterFolder(profile(), cluster, {}), u"ports.csv"_s);
         };
-        const QByteArray csv = csvOf(m_plan);
+        const QByteArray csv = portsCsv(m_plan);
         QVERIFY(csv.startsWith(R"("from","to","port","why",)"));
         QCOMPARE(csv.count(R"(,"4000",)"), 1);
         QVERIFY(csv.contains(R"("all nodes","all nodes","4000")"));
         QVERIFY(csv.contains(
             R"("clients","receiver nodes","7611","Thrift events","","192.0.2.205 192.0.2.21")"));
         QVERIFY(csv.contains(R"("analyzer nodes","analyzer nodes","7077")"));
-        QVERIFY(csvOf(plan).contains(R"("clients","receiver2","7612")"));
+        QVERIFY(portsCsv(plan).contains(R"("clients","receiver2","7612")"));
     }
 
     void database_names_cannot_escape_their_quotes()

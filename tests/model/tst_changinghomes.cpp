@@ -12,19 +12,20 @@ using test::InMemoryHomes;
 
 namespace {
 
-const QString kMaster = u"repository/conf/datasources/master-datasources.xml"_s;
-const QString kMetrics = u"repository/conf/datasources/metrics-datasources.xml"_s;
-const QString kUsers = u"repository/conf/user-mgt.xml"_s;
-const QString kServer = u"jdbc:mysql://192.0.2.53:3306/reports"_s;
+const QString kMasterDatasources = u"repository/conf/datasources/master-datasources.xml"_s;
+const QString kMetricsDatasources = u"repository/conf/datasources/metrics-datasources.xml"_s;
+const QString kUserMgtXml = u"repository/conf/user-mgt.xml"_s;
+const QString kOldServerUrl = u"jdbc:mysql://192.0.2.53:3306/reports"_s;
 
-InMemoryHomes pair()
+InMemoryHomes twoNodeHomes()
 {
     return InMemoryHomes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
 }
 
 } // namespace
 
-/// A change of the plan reaches what people have made of their homes, or they are told.
+/// Tests that a change of the plan is either applied to manually edited installation folders or
+/// reported in a note.
 class TestChangingHomes : public QObject {
     Q_OBJECT
 
@@ -45,7 +46,7 @@ private slots:
 
     void port_offset_in_the_launcher_is_read_and_changed_there()
     {
-        InMemoryHomes homes = pair();
+        InMemoryHomes homes = twoNodeHomes();
         const QString launcher = homes.opened.profile->launcher;
         homes.replaceOnAllNodes(launcher, u"-Xms"_s, u"-DportOffset=2 -Xms"_s);
         homes.plan = importHomes(homes.opened)->plan;
@@ -57,7 +58,7 @@ private slots:
 
     void port_offset_from_a_shell_variable_is_kept()
     {
-        InMemoryHomes homes = pair();
+        InMemoryHomes homes = twoNodeHomes();
         homes.replaceOnAllNodes(homes.opened.profile->launcher, u"-Xms"_s,
                                 u"-DportOffset=$OFFSET -Xms"_s);
         homes.plan = importHomes(homes.opened)->plan;
@@ -66,7 +67,7 @@ private slots:
 
     void heap_size_is_refused_if_the_minimum_heap_is_not_a_number()
     {
-        InMemoryHomes homes = pair();
+        InMemoryHomes homes = twoNodeHomes();
         homes.replaceOnAllNodes(homes.opened.profile->launcher, u"-Xms\\w+"_s, u"-Xms$HEAP"_s);
         homes.plan.nodes[0].heapSize = u"2g"_s;
         QVERIFY_ERROR(homes.changes(0), u"-Xms is not a number"_s);
@@ -74,12 +75,12 @@ private slots:
 
     void datasource_left_on_the_old_server_is_reported()
     {
-        InMemoryHomes homes = pair();
+        InMemoryHomes homes = twoNodeHomes();
         homes.replaceOnAllNodes(
-            kMaster, u"</datasources>"_s,
+            kMasterDatasources, u"</datasources>"_s,
             u"<datasource><name>REPORTS</name><definition><configuration><url>%1</url>"
             "<username>root</username></configuration></definition></datasource></datasources>"_s
-                .arg(kServer));
+                .arg(kOldServerUrl));
         const auto notes = [&homes] { return homes.changes(0).value().notes.filter(u"REPORTS"_s); };
         QCOMPARE(notes().size(), 0);
         homes.plan.connection().host = u"192.0.2.60"_s;
@@ -88,7 +89,7 @@ private slots:
 
     void encrypted_vault_gets_a_note_instead_of_a_plain_password()
     {
-        InMemoryHomes homes = pair();
+        InMemoryHomes homes = twoNodeHomes();
         homes.edited[0]->files.insert(u"repository/conf/security/cipher-text.properties"_s,
                                       "Carbon.Security.KeyStore.Password=Y2lwaGVy\n");
         homes.plan.cluster.secureVault = true;
@@ -102,28 +103,28 @@ private slots:
 
     void user_store_left_on_the_old_server_is_reported()
     {
-        InMemoryHomes homes = pair();
-        homes.replaceOnAllNodes(kUsers, u"</Realm>"_s,
-                                u"<Property name='url'>%1</Property></Realm>"_s.arg(kServer));
+        InMemoryHomes homes = twoNodeHomes();
+        homes.replaceOnAllNodes(kUserMgtXml, u"</Realm>"_s,
+                                u"<Property name='url'>%1</Property></Realm>"_s.arg(kOldServerUrl));
         QCOMPARE(homes.changes(0).value().notes, QStringList());
         homes.plan.connection().host = u"192.0.2.60"_s;
-        QCOMPARE(homes.changes(0).value().notes.filter(kUsers).size(), 1);
+        QCOMPARE(homes.changes(0).value().notes.filter(kUserMgtXml).size(), 1);
     }
 
     void leftover_old_address_is_reported()
     {
-        InMemoryHomes homes = pair();
+        InMemoryHomes homes = twoNodeHomes();
         const QString launcher = homes.opened.profile->launcher;
-        const QString old = std::exchange(homes.plan.nodes[0].ip, u"192.0.2.60"_s);
+        const QString oldAddress = std::exchange(homes.plan.nodes[0].ip, u"192.0.2.60"_s);
         QCOMPARE(homes.changes(0).value().notes, QStringList());
-        homes.edit(0, launcher, u"\n"_s, u"\nexport SPARK_LOCAL_IP=%1\n"_s.arg(old));
-        QCOMPARE(homes.changes(0).value().notes.filter(launcher).filter(old).size(), 1);
+        homes.edit(0, launcher, u"\n"_s, u"\nexport SPARK_LOCAL_IP=%1\n"_s.arg(oldAddress));
+        QCOMPARE(homes.changes(0).value().notes.filter(launcher).filter(oldAddress).size(), 1);
     }
 
     void password_in_a_url_is_not_lost()
     {
-        InMemoryHomes homes = pair();
-        homes.replaceOnAllNodes(kMetrics, u"</url>"_s, u"&amp;password=only</url>"_s);
+        InMemoryHomes homes = twoNodeHomes();
+        homes.replaceOnAllNodes(kMetricsDatasources, u"</url>"_s, u"&amp;password=only</url>"_s);
         QCOMPARE(homes.changes(0, {}).value().files.size(), 0);
         homes.plan.databases.metrics.name = u"other"_s;
         QVERIFY_ERROR(homes.changes(0, {}), u"databases.metrics.password is missing"_s);
@@ -131,8 +132,8 @@ private slots:
 
     void password_from_a_system_property_is_kept()
     {
-        InMemoryHomes homes = pair();
-        homes.replaceOnAllNodes(kMetrics, u"db-secret"_s, u"${db.password}"_s);
+        InMemoryHomes homes = twoNodeHomes();
+        homes.replaceOnAllNodes(kMetricsDatasources, u"db-secret"_s, u"${db.password}"_s);
         const Result<NodeChanges> changes = homes.changes(0);
         QVERIFY_OK(changes);
         QCOMPARE(changes->files.size(), 0);
@@ -141,8 +142,8 @@ private slots:
 
     void shared_datasource_cannot_get_two_databases()
     {
-        InMemoryHomes homes = pair();
-        homes.replaceOnAllNodes(kUsers, u"jdbc/WSO2_DAS_UM"_s, u"jdbc/WSO2_DAS_REG"_s);
+        InMemoryHomes homes = twoNodeHomes();
+        homes.replaceOnAllNodes(kUserMgtXml, u"jdbc/WSO2_DAS_UM"_s, u"jdbc/WSO2_DAS_REG"_s);
         QVERIFY_ERROR(homes.changes(0), u"share the datasource WSO2_DAS_REG"_s);
         homes.plan.databases.users.name = homes.plan.databases.registry.name;
         QCOMPARE(homes.changes(0).value().files.size(), 0);

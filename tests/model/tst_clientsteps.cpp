@@ -18,7 +18,7 @@ namespace das {
 
 namespace {
 
-QStringList textsFor(const ClusterPlan &plan)
+QStringList clientStepTexts(const ClusterPlan &plan)
 {
     QStringList texts;
     for (const RunbookStep &step : clientSteps(*profileById(plan.product), plan))
@@ -26,7 +26,7 @@ QStringList textsFor(const ClusterPlan &plan)
     return texts;
 }
 
-ClusterPlan pairOf(const QString &product)
+ClusterPlan twoNodePlan(const QString &product)
 {
     ClusterPlan plan = samplePlan(Pattern::MinimumHa, product);
     plan.nodes[0].ip = u"10.0.0.1"_s;
@@ -34,8 +34,9 @@ ClusterPlan pairOf(const QString &product)
     return plan;
 }
 
-/// The rest of nginx's configuration, with which it runs in FOLDER as one process of any user.
-const QString kNginxFrame =
+/// A minimal nginx configuration around %1. It runs nginx in FOLDER as a single process of any
+/// user.
+const QString kNginxTemplate =
     u"daemon off;\nmaster_process off;\nerror_log stderr;\npid FOLDER/pid;\nevents {}\n"
     "http {\naccess_log off;\nclient_body_temp_path FOLDER;\nproxy_temp_path FOLDER;\n"
     "fastcgi_temp_path FOLDER;\nuwsgi_temp_path FOLDER;\nscgi_temp_path FOLDER;\n%1}\n"_s;
@@ -53,7 +54,8 @@ int statusOfRequest(int port, const QByteArray &path, const QString &clientAddre
 
 } // namespace
 
-/// What each client has to be told (facts: clients, products).
+/// Tests the runbook steps that configure each client product to publish to the cluster
+/// (facts: clients, products).
 class TestClientSteps : public QObject {
     Q_OBJECT
 
@@ -71,12 +73,12 @@ private slots:
     void integrator_steps_contain_the_receiver_url()
     {
         const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2ei-6.1.1"_s);
-        QString all;
+        QString allText;
         for (const RunbookStep &step : clientSteps(*profileById(plan.product), plan))
-            all += step.note + step.text;
-        QVERIFY(all.contains("MessageFlowStatisticsPublisher.xml"_L1));
-        QVERIFY(all.contains(" conf/synapse.properties"_L1));
-        QVERIFY(all.contains(u"\"receiverURL\">{tcp://%1:7612|"_s.arg(plan.nodes[0].ip)));
+            allText += step.note + step.text;
+        QVERIFY(allText.contains("MessageFlowStatisticsPublisher.xml"_L1));
+        QVERIFY(allText.contains(" conf/synapse.properties"_L1));
+        QVERIFY(allText.contains(u"\"receiverURL\">{tcp://%1:7612|"_s.arg(plan.nodes[0].ip)));
     }
 
     void every_client_product_gets_its_configuration_lines_data()
@@ -120,27 +122,28 @@ private slots:
     {
         QFETCH(const QString, family);
         QFETCH(const QStringList, lines);
-        int products = 0;
+        int productCount = 0;
         for (const ProductProfile &profile : builtInProfiles()) {
             if (!profile.id.startsWith(family))
                 continue;
-            ++products;
-            const ClusterPlan plan = pairOf(profile.id);
-            const QString all = textsFor(plan).join(QString());
+            ++productCount;
+            const ClusterPlan plan = twoNodePlan(profile.id);
+            const QString allText = clientStepTexts(plan).join(QString());
             const QString notes = clientNotes(profile, plan);
             for (const QString &line : lines) {
-                QVERIFY2(all.contains(line), qPrintable(line + u" is not in\n"_s + all));
+                QVERIFY2(allText.contains(line), qPrintable(line + u" is not in\n"_s + allText));
                 QVERIFY2(notes.contains(line), qPrintable(line));
             }
-            // Two groups would count every request twice.
-            QVERIFY(!all.contains("},{"_L1) && !all.contains(u"},\n"_s));
+            // The receivers must form one URL group, because two groups would count every request
+            // twice.
+            QVERIFY(!allText.contains("},{"_L1) && !allText.contains(u"},\n"_s));
         }
-        QVERIFY(products > 0);
+        QVERIFY(productCount > 0);
     }
 
     void load_balancer_configuration_lists_the_dashboard_nodes()
     {
-        ClusterPlan plan = pairOf(u"wso2ei-6.1.1"_s);
+        ClusterPlan plan = twoNodePlan(u"wso2ei-6.1.1"_s);
         const ProductProfile &profile = *profileById(plan.product);
         QVERIFY(!clientNotes(profile, plan).contains("nginx"_L1));
         plan.cluster.publicName = u"das.example.com"_s;
@@ -162,7 +165,8 @@ private slots:
         QTest::addColumn<QString>("firstWord");
         QTest::addColumn<QString>("frame");
         QTest::addColumn<QStringList>("command");
-        QTest::newRow("nginx") << u"upstream "_s << kNginxFrame << QStringList{u"nginx"_s, u"-c"_s};
+        QTest::newRow("nginx") << u"upstream "_s << kNginxTemplate
+                               << QStringList{u"nginx"_s, u"-c"_s};
         QTest::newRow("HAProxy") << u"frontend "_s << u"%1"_s << QStringList{u"haproxy"_s, u"-f"_s};
     }
     void load_balancers_publish_only_the_dashboards()
@@ -188,7 +192,7 @@ private slots:
 
         // Another nginx stands in for both nodes, and accepts every path.
         const int nodePort = test::findFreePort();
-        node.writeFile(u"lines"_s, kNginxFrame
+        node.writeFile(u"lines"_s, kNginxTemplate
                                        .arg(u"server { listen %1 ssl; ssl_certificate %2.pem; "
                                             "ssl_certificate_key %2.key; return 200; }\n"_s.arg(
                                                 QString::number(nodePort), name))
@@ -198,7 +202,7 @@ private slots:
             node.start(test::findProgram(u"nginx"_s), {u"-c"_s, node.path(u"lines"_s)}, nodePort),
             node.output().constData());
 
-        ClusterPlan plan = pairOf(u"wso2das-3.1.0"_s);
+        ClusterPlan plan = twoNodePlan(u"wso2das-3.1.0"_s);
         plan.cluster.publicName = u"das.example.com"_s;
         plan.nodes[0].ip = u"127.0.0.2"_s;
         plan.nodes[1].ip = u"127.0.0.3"_s;
@@ -232,22 +236,25 @@ private slots:
 
     void receiver_urls_follow_each_port_offset()
     {
-        ClusterPlan plan = pairOf(u"wso2is-analytics-5.5.0"_s);
+        ClusterPlan plan = twoNodePlan(u"wso2is-analytics-5.5.0"_s);
         plan.nodes[1].portOffset = 3;
-        QVERIFY(textsFor(plan).first().contains("{tcp://10.0.0.1:7612|tcp://10.0.0.2:7614}"_L1));
+        QVERIFY(
+            clientStepTexts(plan).first().contains("{tcp://10.0.0.1:7612|tcp://10.0.0.2:7614}"_L1));
     }
 
     void client_steps_list_only_receiver_nodes()
     {
         ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2am-analytics-2.1.0"_s);
         const QString receivers = u"{tcp://%1:7612|tcp://%2:7612}"_s;
-        QVERIFY(textsFor(plan).first().contains(receivers.arg(plan.nodes[0].ip, plan.nodes[1].ip)));
-        const qsizetype steps = textsFor(plan).size();
+        QVERIFY(clientStepTexts(plan).first().contains(
+            receivers.arg(plan.nodes[0].ip, plan.nodes[1].ip)));
+        const qsizetype stepCount = clientStepTexts(plan).size();
         plan.databases.statistics = {};
-        QCOMPARE(textsFor(plan).size(), steps - 1); // there is no database to name
+        // The step for the statistics database is omitted.
+        QCOMPARE(clientStepTexts(plan).size(), stepCount - 1);
         for (NodePlan &node : plan.nodes)
             node.roles.setFlag(Role::Receiver, false);
-        QCOMPARE(textsFor(plan), QStringList());
+        QCOMPARE(clientStepTexts(plan), QStringList());
     }
 };
 

@@ -13,7 +13,7 @@ class TestClockDifference : public QObject {
 private slots:
     void status_depends_on_the_size_of_the_clock_difference_data()
     {
-        QTest::addColumn<int>("theirs");
+        QTest::addColumn<int>("theirs"); // The lead of the remote clock in milliseconds.
         QTest::addColumn<int>("resolution");
         QTest::addColumn<ProbeStatus>("status");
         QTest::addColumn<int>("difference");
@@ -38,14 +38,15 @@ private slots:
         QFETCH(const int, theirs);
         QFETCH(const int, resolution);
         QFETCH(const QString, words);
-        const QDateTime ours = QDateTime::fromMSecsSinceEpoch(1'795'000'000'000, Qt::UTC);
-        const CheckResult issue = checkClockDifference(u"db.test"_s, ours.addMSecs(theirs), ours,
-                                                       std::chrono::milliseconds(resolution));
-        QTEST(issue.status, "status");
-        QTEST(issue.facts.value("differenceMs"_L1).toInt(), "difference");
-        const QString text = issue.summary + u". "_s + issue.hint;
+        const QDateTime localTime = QDateTime::fromMSecsSinceEpoch(1'795'000'000'000, Qt::UTC);
+        const CheckResult result =
+            checkClockDifference(u"db.test"_s, localTime.addMSecs(theirs), localTime,
+                                 std::chrono::milliseconds(resolution));
+        QTEST(result.status, "status");
+        QTEST(result.facts.value("differenceMs"_L1).toInt(), "difference");
+        const QString text = result.summary + u". "_s + result.hint;
         QVERIFY2(text.contains(words), qPrintable(text));
-        QCOMPARE(issue.hint.isEmpty(), issue.status == ProbeStatus::Passed);
+        QCOMPARE(result.hint.isEmpty(), result.status == ProbeStatus::Passed);
     }
 
     void http_date_is_parsed_data()

@@ -15,54 +15,54 @@ using test::LogCluster;
 
 namespace {
 
-const QString kWka =
+const QString kWkaLogger =
     QStringLiteral("org.wso2.carbon.core.clustering.hazelcast.wka.WKABasedMembershipScheme");
-const QString kHazelcast =
+const QString kHazelcastLogger =
     QStringLiteral("org.wso2.carbon.core.clustering.hazelcast.HazelcastClusteringAgent");
 
-const QString kDrops = QStringLiteral(
+const QString kDropsEventsMessage = QStringLiteral(
     "This node will not the leader, and hence it will drop the events received by the node.");
 
 /// Changes the logs of a healthy cluster.
-using Spoil = void (*)(LogCluster &cluster);
+using LogMutation = void (*)(LogCluster &cluster);
 
-ClusterPlan sevenNodes()
+ClusterPlan sevenNodePlan()
 {
     return samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
 }
 
-QList<NodeVerdict> verdictsOf(const ClusterPlan &plan, const LogCluster &cluster)
+QList<NodeVerdict> judgeLogs(const ClusterPlan &plan, const LogCluster &cluster)
 {
     return judgeCluster(*profileById(plan.product), plan, cluster.parsedLogs());
 }
 
-NodeVerdict verdictOf(const QList<NodeVerdict> &verdicts, const QString &node)
+NodeVerdict verdictForNode(const QList<NodeVerdict> &verdicts, const QString &node)
 {
     return *std::ranges::find(verdicts, node, &NodeVerdict::node);
 }
 
 /// Returns the other nodes that are not members of one cluster with `node`.
-QStringList missingOf(const QList<NodeVerdict> &verdicts, const QString &node)
+QStringList missingMembers(const QList<NodeVerdict> &verdicts, const QString &node)
 {
     QStringList missing;
-    for (const NodeVerdict &other : verdicts) {
-        if (other.node != node && !verdictOf(verdicts, node).members.contains(other.node))
-            missing.append(other.node);
+    for (const NodeVerdict &peer : verdicts) {
+        if (peer.node != node && !verdictForNode(verdicts, node).members.contains(peer.node))
+            missing.append(peer.node);
     }
     return missing;
 }
 
 /// Returns "NODE ID" for every error and warning.
-QStringList issuesOf(const QList<NodeVerdict> &verdicts)
+QStringList errorsAndWarnings(const QList<NodeVerdict> &verdicts)
 {
-    QStringList found;
+    QStringList issueKeys;
     for (const NodeVerdict &verdict : verdicts) {
         for (const Issue &issue : verdict.issues) {
             if (issue.severity != Severity::Hint)
-                found.append(verdict.node + u' ' + issue.id);
+                issueKeys.append(verdict.node + u' ' + issue.id);
         }
     }
-    return found;
+    return issueKeys;
 }
 
 } // namespace
@@ -74,7 +74,7 @@ private slots:
     void cluster_started_node_by_node_has_no_issues_data()
     {
         QTest::addColumn<ClusterPlan>("plan");
-        QTest::newRow("seven nodes") << sevenNodes();
+        QTest::newRow("seven nodes") << sevenNodePlan();
         QTest::newRow("3.0.0") << samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
         QTest::newRow("two nodes, HA") << samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
     }
@@ -83,8 +83,8 @@ private slots:
         QFETCH(const ClusterPlan, plan);
         LogCluster cluster(plan);
         cluster.startAll();
-        const QList<NodeVerdict> verdicts = verdictsOf(plan, cluster);
-        QCOMPARE(issuesOf(verdicts), QStringList());
+        const QList<NodeVerdict> verdicts = judgeLogs(plan, cluster);
+        QCOMPARE(errorsAndWarnings(verdicts), QStringList());
         for (const NodeVerdict &verdict : verdicts) {
             QCOMPARE(verdict.members.size(), plan.nodes.size() - 1);
         }
@@ -92,23 +92,25 @@ private slots:
 
     void outdated_leader_in_one_cluster_is_not_a_split_brain()
     {
-        const ClusterPlan plan = sevenNodes();
+        const ClusterPlan plan = sevenNodePlan();
         LogCluster cluster(plan);
         cluster.startAll();
         QList<Result<LogFacts>> logs = cluster.parsedLogs();
         logs.last()->groupLeader.value = plan.nodes[1].ip + u":4000"_s;
-        QCOMPARE(issuesOf(judgeCluster(*profileById(plan.product), plan, logs)), QStringList());
+        QCOMPARE(errorsAndWarnings(judgeCluster(*profileById(plan.product), plan, logs)),
+                 QStringList());
     }
 
-    /// Each node knows those that came after it; which these are, the logs decide together.
+    /// A node logs only the members that join after it, so the membership follows from all logs
+    /// together.
     void cluster_started_in_any_order_has_no_issues()
     {
-        ClusterPlan plan = sevenNodes();
-        for (int turn = 0; turn < 7; ++turn) {
+        ClusterPlan plan = sevenNodePlan();
+        for (int rotation = 0; rotation < 7; ++rotation) {
             LogCluster cluster(plan);
             for (int i = 0; i < 7; ++i)
-                cluster.start(plan.nodes[(i * 3 + turn) % 7].id);
-            QCOMPARE(issuesOf(verdictsOf(plan, cluster)), QStringList());
+                cluster.start(plan.nodes[(i * 3 + rotation) % 7].id);
+            QCOMPARE(errorsAndWarnings(judgeLogs(plan, cluster)), QStringList());
         }
     }
 
@@ -122,25 +124,25 @@ private slots:
     void restarted_node_has_no_issues()
     {
         QFETCH(const QString, node);
-        for (const bool orderly : {true, false}) {
-            LogCluster cluster(sevenNodes());
+        for (const bool isCleanShutdown : {true, false}) {
+            LogCluster cluster(sevenNodePlan());
             cluster.startAll();
-            orderly ? cluster.stop(node) : cluster.kill(node);
+            isCleanShutdown ? cluster.stop(node) : cluster.kill(node);
             cluster.start(node);
-            QCOMPARE(issuesOf(verdictsOf(sevenNodes(), cluster)), QStringList());
+            QCOMPARE(errorsAndWarnings(judgeLogs(sevenNodePlan(), cluster)), QStringList());
         }
     }
 
-    /// The join line is of an earlier run: the other log has a newer one, which never got in.
+    /// The peers logged the dashboard's join during its earlier run. Its latest run never joined.
     void join_from_an_earlier_run_is_ignored()
     {
-        LogCluster cluster(sevenNodes());
+        LogCluster cluster(sevenNodePlan());
         cluster.startAll();
         cluster.addToNetwork(u"dashboard"_s, 1);
         cluster.start(u"dashboard"_s);
-        const QList<NodeVerdict> verdicts = verdictsOf(sevenNodes(), cluster);
-        QCOMPARE(verdictOf(verdicts, u"dashboard"_s).members, QStringList());
-        QCOMPARE(missingOf(verdicts, u"receiver1"_s), QStringList{u"dashboard"_s});
+        const QList<NodeVerdict> verdicts = judgeLogs(sevenNodePlan(), cluster);
+        QCOMPARE(verdictForNode(verdicts, u"dashboard"_s).members, QStringList());
+        QCOMPARE(missingMembers(verdicts, u"receiver1"_s), QStringList{u"dashboard"_s});
     }
 
     void same_request_in_two_logs_confirms_membership()
@@ -155,74 +157,75 @@ private slots:
         cluster.start(second);
         cluster.replaceInLog(first, "Member joined", "Nobody joined");
         cluster.add(first, u"INFO"_s, u"a.CarbonDeploymentSchedulerTask"_s, u"Sent "_s + request);
-        QCOMPARE(missingOf(verdictsOf(plan, cluster), second), QStringList{first});
+        QCOMPARE(missingMembers(judgeLogs(plan, cluster), second), QStringList{first});
         cluster.add(second, u"INFO"_s, u"a.SynchronizeRepositoryRequest"_s,
                     u"Received "_s + request);
-        QCOMPARE(missingOf(verdictsOf(plan, cluster), second), QStringList());
+        QCOMPARE(missingMembers(judgeLogs(plan, cluster), second), QStringList());
     }
 
-    /// Let in together while a third was up: neither of the two ever logs the other.
+    /// Two nodes that join a running third node at the same time never log each other.
     void nodes_started_together_are_members_through_a_third_node()
     {
-        const ClusterPlan plan = sevenNodes();
+        const ClusterPlan plan = sevenNodePlan();
         LogCluster cluster(plan);
         cluster.startAll();
         cluster.replaceInLog(u"analyzer1"_s, "Member joined [id-analyzer2", "x");
         cluster.replaceInLog(u"indexer1"_s, "Member joined [id-indexer2", "x");
-        QCOMPARE(issuesOf(verdictsOf(plan, cluster)), QStringList());
+        QCOMPARE(errorsAndWarnings(judgeLogs(plan, cluster)), QStringList());
 
         LogCluster withoutThird = cluster;
         withoutThird.kill(u"receiver1"_s);
-        const QStringList left = missingOf(verdictsOf(plan, withoutThird), u"analyzer1"_s);
-        QCOMPARE(left, QStringList{u"receiver1"_s}); // receiver2 took both in, too
+        const QStringList missing = missingMembers(judgeLogs(plan, withoutThird), u"analyzer1"_s);
+        // receiver2 also logged the joins of both analyzers.
+        QCOMPARE(missing, QStringList{u"receiver1"_s});
 
         cluster.partitionNetwork({u"analyzer2"_s, u"indexer2"_s, u"dashboard"_s});
-        const QList<NodeVerdict> verdicts = verdictsOf(plan, cluster);
-        QCOMPARE(verdictOf(verdicts, u"analyzer2"_s).members,
+        const QList<NodeVerdict> verdicts = judgeLogs(plan, cluster);
+        QCOMPARE(verdictForNode(verdicts, u"analyzer2"_s).members,
                  (QStringList{u"indexer2"_s, u"dashboard"_s}));
-        QCOMPARE(missingOf(verdicts, u"analyzer1"_s).size(), 3);
+        QCOMPARE(missingMembers(verdicts, u"analyzer1"_s).size(), 3);
     }
 
     void joins_logged_by_a_dead_node_are_ignored()
     {
-        const ClusterPlan plan = sevenNodes();
+        const ClusterPlan plan = sevenNodePlan();
         LogCluster cluster(plan);
         cluster.start(u"receiver1"_s);
         cluster.start(u"receiver2"_s);
         cluster.kill(u"receiver1"_s);
         cluster.addToNetwork(u"indexer1"_s, 1);
         cluster.start(u"indexer1"_s);
-        // The dead node saw it, as it says; those that live did not.
-        cluster.add(u"receiver1"_s, u"INFO"_s, kWka,
+        // Only the dead node has logged the join of indexer1.
+        cluster.add(u"receiver1"_s, u"INFO"_s, kWkaLogger,
                     u"Member joined [id-indexer1-3]: /%1:%2"_s.arg(plan.node(u"indexer1"_s)->ip)
                         .arg(plan.node(u"indexer1"_s)->port));
-        QVERIFY(missingOf(verdictsOf(plan, cluster), u"receiver2"_s).contains(u"indexer1"_s));
+        QVERIFY(missingMembers(judgeLogs(plan, cluster), u"receiver2"_s).contains(u"indexer1"_s));
     }
 
-    /// Hazelcast advertises 127.0.0.1 with port 0.
+    /// With a loopback address, Hazelcast advertises 127.0.0.1 and port 0.
     void loopback_address_is_reported_as_the_only_cause()
     {
-        LogCluster cluster(sevenNodes());
+        LogCluster cluster(sevenNodePlan());
         cluster.startAll();
-        const QByteArray ip = sevenNodes().node(u"indexer1"_s)->ip.toUtf8();
+        const QByteArray ip = sevenNodePlan().node(u"indexer1"_s)->ip.toUtf8();
         cluster.replaceInLog(u"indexer1"_s, "Host:" + ip + ", Remote Host:null, Port: 4000",
                              "Host:127.0.0.1, Remote Host:null, Port: 0");
-        cluster.add(u"indexer1"_s, u"WARN"_s, kHazelcast,
+        cluster.add(u"indexer1"_s, u"WARN"_s, kHazelcastLogger,
                     u"localMemberHost is configured to use the loopback address. Hazelcast "
                     "Clustering needs ip addresses for localMemberHost"_s);
-        QCOMPARE(issuesOf(verdictsOf(sevenNodes(), cluster)),
+        QCOMPARE(errorsAndWarnings(judgeLogs(sevenNodePlan(), cluster)),
                  QStringList{u"indexer1 cluster.loopback"_s});
     }
 
     void member_is_matched_when_logged_with_a_host_name()
     {
-        ClusterPlan plan = sevenNodes();
+        ClusterPlan plan = sevenNodePlan();
         LogCluster cluster(plan);
         cluster.startAll();
         const QByteArray address = "/" + plan.nodes[6].ip.toUtf8() + ":";
         for (int i = 0; i < 6; ++i)
             cluster.replaceInLog(plan.nodes[i].id, address, "das-dashboard" + address);
-        QCOMPARE(issuesOf(verdictsOf(plan, cluster)), QStringList());
+        QCOMPARE(errorsAndWarnings(judgeLogs(plan, cluster)), QStringList());
     }
 
     void two_merged_clusters_count_as_one()
@@ -232,62 +235,66 @@ private slots:
         cluster.start(plan.nodes[0].id);
         cluster.addToNetwork(plan.nodes[1].id, 1);
         cluster.start(plan.nodes[1].id);
-        QVERIFY(issuesOf(verdictsOf(plan, cluster))
+        QVERIFY(errorsAndWarnings(judgeLogs(plan, cluster))
                     .contains(plan.nodes[0].id + u" cluster.two-coordinators"_s));
         for (int i = 0; i < 2; ++i)
-            cluster.add(plan.nodes[i].id, u"INFO"_s, kWka,
+            cluster.add(plan.nodes[i].id, u"INFO"_s, kWkaLogger,
                         u"Member joined [after-the-merge]: /%1:%2"_s.arg(plan.nodes[1 - i].ip)
                             .arg(plan.nodes[1 - i].port));
-        const QList<NodeVerdict> verdicts = verdictsOf(plan, cluster);
-        QVERIFY(!issuesOf(verdicts).contains(plan.nodes[0].id + u" cluster.two-coordinators"_s));
+        const QList<NodeVerdict> verdicts = judgeLogs(plan, cluster);
+        QVERIFY(!errorsAndWarnings(verdicts).contains(plan.nodes[0].id +
+                                                      u" cluster.two-coordinators"_s));
         QCOMPARE(verdicts[0].members.size(), 1);
     }
 
     void each_problem_is_reported_on_the_affected_node_data()
     {
-        QTest::addColumn<Spoil>("spoil");
-        QTest::addColumn<QStringList>("found"); ///< "NODE ID", among others
+        QTest::addColumn<LogMutation>("spoil");
+        /// Issues that must be among those reported, as "NODE ID".
+        QTest::addColumn<QStringList>("found");
         addLogRows();
         addClusterRows();
         addRoleRows();
     }
     void each_problem_is_reported_on_the_affected_node()
     {
-        QFETCH(const Spoil, spoil);
+        QFETCH(const LogMutation, spoil);
         QFETCH(const QStringList, found);
-        LogCluster cluster(sevenNodes());
+        LogCluster cluster(sevenNodePlan());
         cluster.startAll();
         spoil(cluster);
-        const QList<NodeVerdict> verdicts = verdictsOf(sevenNodes(), cluster);
-        QStringList all;
+        const QList<NodeVerdict> verdicts = judgeLogs(sevenNodePlan(), cluster);
+        QStringList reportedIssues;
         for (const NodeVerdict &verdict : verdicts) {
             for (const Issue &issue : verdict.issues) {
-                all.append(verdict.node + u' ' + issue.id);
+                reportedIssues.append(verdict.node + u' ' + issue.id);
                 QVERIFY2(!issue.message.isEmpty() && !issue.message.contains("%1"_L1) &&
                              !issue.fix.label.isEmpty(),
-                         qPrintable(all.last()));
-                m_seen.insert(issue.id);
+                         qPrintable(reportedIssues.last()));
+                m_reportedIssueIds.insert(issue.id);
             }
         }
-        for (const QString &one : found)
-            QVERIFY2(all.contains(one), qPrintable(one + u" not in "_s + all.join(u", "_s)));
+        for (const QString &issueKey : found)
+            QVERIFY2(reportedIssues.contains(issueKey),
+                     qPrintable(issueKey + u" not in "_s + reportedIssues.join(u", "_s)));
 
-        for (const QString &one : all)
-            QVERIFY2(all.count(one) == 1, qPrintable(one));
+        for (const QString &issueKey : reportedIssues)
+            QVERIFY2(reportedIssues.count(issueKey) == 1, qPrintable(issueKey));
     }
 
     void every_issue_id_has_a_test_row()
     {
         for (const QString &id : verdictIds())
-            QVERIFY2(m_seen.contains(id), qPrintable(id));
+            QVERIFY2(m_reportedIssueIds.contains(id), qPrintable(id));
     }
 
     void issue_points_to_its_log_line()
     {
-        LogCluster cluster(sevenNodes());
+        LogCluster cluster(sevenNodePlan());
         cluster.startAll();
         cluster.replaceInLog(u"indexer1"_s, "Cluster domain: wso2", "Cluster domain: other");
-        const NodeVerdict verdict = verdictOf(verdictsOf(sevenNodes(), cluster), u"indexer1"_s);
+        const NodeVerdict verdict =
+            verdictForNode(judgeLogs(sevenNodePlan(), cluster), u"indexer1"_s);
         QCOMPARE(verdict.issues.size(), 1);
         QCOMPARE(verdict.issues[0].place.file, u"indexer1.log"_s);
         const QByteArray line =
@@ -298,27 +305,27 @@ private slots:
     void dead_node_is_reported_once_data()
     {
         QTest::addColumn<QString>("node");
-        for (const NodePlan &node : sevenNodes().nodes)
+        for (const NodePlan &node : sevenNodePlan().nodes)
             QTest::newRow(qPrintable(node.id)) << node.id;
     }
     void dead_node_is_reported_once()
     {
         QFETCH(const QString, node);
-        LogCluster cluster(sevenNodes());
+        LogCluster cluster(sevenNodePlan());
         cluster.startAll();
         cluster.kill(node);
         cluster.logShardMapping();
         cluster.add(node == "receiver1"_L1 ? u"receiver2"_s : u"receiver1"_s, u"ERROR"_s,
                     u"a.TCPEventPublisher"_s, u"Error on sending to 192.0.2.11:11224"_s);
-        const QList<NodeVerdict> verdicts = verdictsOf(sevenNodes(), cluster);
-        QCOMPARE(issuesOf(verdicts), QStringList{node + u" member.down"_s});
+        const QList<NodeVerdict> verdicts = judgeLogs(sevenNodePlan(), cluster);
+        QCOMPARE(errorsAndWarnings(verdicts), QStringList{node + u" member.down"_s});
         for (const NodeVerdict &verdict : verdicts)
             QCOMPARE(verdict.members.size(), verdict.node == node ? 0 : 5);
     }
 
     void nodes_that_only_a_dead_node_had_logged_stay_one_cluster()
     {
-        ClusterPlan plan = sevenNodes();
+        ClusterPlan plan = sevenNodePlan();
         plan.nodes.removeIf([](const NodePlan &node) {
             return !node.roles.testFlag(Role::Indexer) && !node.roles.testFlag(Role::Dashboard);
         });
@@ -328,36 +335,39 @@ private slots:
             cluster.start(node);
         cluster.replaceInLog(u"indexer1"_s, "Member joined", "x");
         cluster.kill(u"dashboard"_s);
-        QCOMPARE(issuesOf(verdictsOf(plan, cluster)), QStringList{u"dashboard member.down"_s});
+        QCOMPARE(errorsAndWarnings(judgeLogs(plan, cluster)),
+                 QStringList{u"dashboard member.down"_s});
     }
 
     void stopped_node_is_reported_once_before_its_peers_have_noticed()
     {
-        LogCluster cluster(sevenNodes());
+        LogCluster cluster(sevenNodePlan());
         cluster.start(u"dashboard"_s);
-        for (const NodePlan &node : sevenNodes().nodes.first(6))
+        for (const NodePlan &node : sevenNodePlan().nodes.first(6))
             cluster.start(node.id);
-        for (const NodePlan &node : sevenNodes().nodes.first(5)) // They have started together.
+        // These nodes start together, so they do not log each other.
+        for (const NodePlan &node : sevenNodePlan().nodes.first(5))
             cluster.replaceInLog(node.id, "Member joined", "x");
         cluster.add(u"dashboard"_s, u"INFO"_s, u"a.CarbonServerManager"_s, u"Halting JVM"_s);
-        QCOMPARE(issuesOf(verdictsOf(sevenNodes(), cluster)),
+        QCOMPARE(errorsAndWarnings(judgeLogs(sevenNodePlan(), cluster)),
                  QStringList{u"dashboard start.stopped"_s});
     }
 
     void missing_log_is_reported_only_on_its_own_node()
     {
-        const ClusterPlan plan = sevenNodes();
+        const ClusterPlan plan = sevenNodePlan();
         for (const NodePlan &node : plan.nodes) {
             LogCluster cluster(plan);
             cluster.startAll();
             cluster.removeLog(node.id);
-            QCOMPARE(issuesOf(verdictsOf(plan, cluster)), QStringList{node.id + u" log.missing"_s});
+            QCOMPARE(errorsAndWarnings(judgeLogs(plan, cluster)),
+                     QStringList{node.id + u" log.missing"_s});
         }
     }
 
     void outdated_shard_mapping_of_one_node_is_ignored()
     {
-        LogCluster cluster(sevenNodes());
+        LogCluster cluster(sevenNodePlan());
         cluster.startAll();
         cluster.add(u"dashboard"_s, u"INFO"_s, u"a.IndexNodeCoordinator"_s,
                     u"Indexing node left, current shard mapping: {0={index-indexer1=null}}"_s);
@@ -365,35 +375,35 @@ private slots:
         cluster.wait(1min);
         cluster.logShardMapping();
         cluster.replaceInLog(u"dashboard"_s, cluster.log(u"dashboard"_s), staleLog);
-        QCOMPARE(issuesOf(verdictsOf(sevenNodes(), cluster)), QStringList());
+        QCOMPARE(errorsAndWarnings(judgeLogs(sevenNodePlan(), cluster)), QStringList());
     }
 
     void dropped_indexer_is_found_in_logs_that_begin_after_the_start()
     {
-        const ClusterPlan plan = sevenNodes();
+        const ClusterPlan plan = sevenNodePlan();
         LogCluster cluster(plan);
         cluster.startAll();
         for (const NodePlan &node : plan.nodes)
             cluster.replaceInLog(node.id, cluster.log(node.id), {});
         cluster.logShardMapping({u"indexer2"_s});
-        QStringList issues = issuesOf(verdictsOf(plan, cluster));
+        QStringList issues = errorsAndWarnings(judgeLogs(plan, cluster));
         issues.removeIf([](const QString &issue) { return issue.endsWith("log.cut"_L1); });
         QCOMPARE(issues, QStringList{u"indexer2 index.dropped"_s});
     }
 
     void start_that_waits_for_the_leader_is_slow_at_first_and_then_stuck()
     {
-        LogCluster cluster(sevenNodes());
+        LogCluster cluster(sevenNodePlan());
         cluster.startAll();
         const QByteArray log = cluster.log(u"dashboard"_s);
         const qsizetype end = log.indexOf('\n', log.indexOf("Checking for leader")) + 1;
         cluster.replaceInLog(u"dashboard"_s, log.sliced(end), {});
-        QCOMPARE(issuesOf(verdictsOf(sevenNodes(), cluster)),
+        QCOMPARE(errorsAndWarnings(judgeLogs(sevenNodePlan(), cluster)),
                  QStringList{u"dashboard start.unfinished"_s});
         cluster.wait(2min);
         cluster.add(u"receiver1"_s, u"INFO"_s, u"a.DataBridge"_s, u"user admin connected"_s);
-        const QList<NodeVerdict> verdicts = verdictsOf(sevenNodes(), cluster);
-        QCOMPARE(issuesOf(verdicts), QStringList{u"dashboard start.stuck"_s});
+        const QList<NodeVerdict> verdicts = judgeLogs(sevenNodePlan(), cluster);
+        QCOMPARE(errorsAndWarnings(verdicts), QStringList{u"dashboard start.stuck"_s});
         QVERIFY(verdicts.last().issues.first().fix.label.startsWith("Stop all nodes"_L1));
     }
 
@@ -408,7 +418,7 @@ private slots:
         cluster.replaceInLog(node, "Clustering has been enabled", "Clustering has been disabled");
         cluster.replaceInLog(node, "Connected to mount", "x");
         cluster.replaceInLog(node, "Started SPARK MASTER", "Starting SPARK in the LOCAL mode");
-        QCOMPARE(issuesOf(verdictsOf(plan, cluster)), QStringList());
+        QCOMPARE(errorsAndWarnings(judgeLogs(plan, cluster)), QStringList());
     }
 
     void cluster_with_its_own_membership_scheme_is_healthy()
@@ -421,8 +431,8 @@ private slots:
             cluster.replaceInLog(node.id, "Using wka", "Using aws");
             node.ip.clear();
         }
-        const QList<NodeVerdict> verdicts = verdictsOf(plan, cluster);
-        QCOMPARE(issuesOf(verdicts), QStringList());
+        const QList<NodeVerdict> verdicts = judgeLogs(plan, cluster);
+        QCOMPARE(errorsAndWarnings(verdicts), QStringList());
         QCOMPARE(verdicts[0].members.size(), 1);
     }
 
@@ -453,22 +463,22 @@ private slots:
         QFETCH(const QString, text);
         QFETCH(const QList<int>, pauses);
         QFETCH(const Severity, severity);
-        LogCluster cluster(sevenNodes());
+        LogCluster cluster(sevenNodePlan());
         cluster.startAll();
         for (const int pause : pauses) {
             cluster.add(u"dashboard"_s, u"ERROR"_s, u"a.B"_s, text);
             cluster.wait(std::chrono::minutes(pause));
         }
         cluster.add(u"dashboard"_s, u"INFO"_s, u"a.DataBridge"_s, u"user admin connected"_s);
-        const QList<Issue> issues = verdictsOf(sevenNodes(), cluster).last().issues;
+        const QList<Issue> issues = judgeLogs(sevenNodePlan(), cluster).last().issues;
         QCOMPARE(issues.size(), 1);
         QCOMPARE(issues[0].severity, severity);
         QVERIFY2(issues[0].detail.contains("at 2016-09-21 11:"_L1), qPrintable(issues[0].detail));
     }
 
-    void lost_connection_during_the_start_stays_only_if_the_stores_are_down()
+    void lost_connection_at_startup_stays_an_error_only_if_the_stores_are_down()
     {
-        LogCluster cluster(sevenNodes());
+        LogCluster cluster(sevenNodePlan());
         cluster.startAll();
         cluster.replaceInLog(u"dashboard"_s, "WSO2 Carbon started", "x");
         cluster.add(u"dashboard"_s, u"ERROR"_s, u"a.B"_s, u"Communications link failure"_s);
@@ -476,14 +486,15 @@ private slots:
                     u"WSO2 Carbon started in 42 sec"_s);
         cluster.wait(1000h);
         cluster.add(u"receiver1"_s, u"INFO"_s, u"a.DataBridge"_s, u"user admin connected"_s);
-        QCOMPARE(verdictsOf(sevenNodes(), cluster).last().issues.at(0).severity, Severity::Warning);
+        QCOMPARE(judgeLogs(sevenNodePlan(), cluster).last().issues.at(0).severity,
+                 Severity::Warning);
         cluster.replaceInLog(u"dashboard"_s, "Current Node Data Purging", "x");
-        QCOMPARE(verdictsOf(sevenNodes(), cluster).last().issues.at(0).severity, Severity::Error);
+        QCOMPARE(judgeLogs(sevenNodePlan(), cluster).last().issues.at(0).severity, Severity::Error);
     }
 
-    void error_during_the_start_stays_unless_it_only_cost_events()
+    void startup_error_stays_an_error_unless_it_only_dropped_events()
     {
-        LogCluster cluster(sevenNodes());
+        LogCluster cluster(sevenNodePlan());
         cluster.startAll();
         cluster.replaceInLog(u"receiver2"_s, "WSO2 Carbon started", "x");
         cluster.add(u"receiver2"_s, u"ERROR"_s, u"a.B"_s,
@@ -492,7 +503,7 @@ private slots:
         cluster.add(u"receiver2"_s, u"INFO"_s, u"a.StartupFinalizerServiceComponent"_s,
                     u"WSO2 Carbon started in 42 sec"_s);
         for (int i = 0; i < 2; ++i) {
-            const QList<Issue> issues = verdictsOf(sevenNodes(), cluster)[1].issues;
+            const QList<Issue> issues = judgeLogs(sevenNodePlan(), cluster)[1].issues;
             QCOMPARE(issues.size(), 2);
             QVERIFY(issues[0].id == "port.thrift"_L1 && issues[0].severity == Severity::Error);
             QVERIFY(issues[1].id == "events.dropped"_L1 && issues[1].severity == Severity::Warning);
@@ -503,64 +514,66 @@ private slots:
 
     void truncated_log_is_reported_only_as_truncated()
     {
-        const ClusterPlan plan = sevenNodes();
+        const ClusterPlan plan = sevenNodePlan();
         LogCluster cluster(plan);
         cluster.startAll();
         for (const NodePlan &node : plan.nodes) {
             cluster.replaceInLog(node.id, "Starting WSO2 Carbon...", "Stopping");
             cluster.replaceInLog(node.id, "WSO2 Carbon started", "x");
         }
-        for (const QString &issue : issuesOf(verdictsOf(plan, cluster)))
+        for (const QString &issue : errorsAndWarnings(judgeLogs(plan, cluster)))
             QVERIFY2(issue.endsWith(" log.cut"_L1), qPrintable(issue));
     }
 
 private:
-    static void row(const char *name, const QStringList &found, Spoil spoil)
+    static void addFaultRow(const char *name, const QStringList &found, LogMutation spoil)
     {
         QTest::newRow(name) << spoil << found;
     }
 
     static void addLogRows()
     {
-        row("empty log", {u"indexer1 log.empty"_s}, [](LogCluster &cluster) {
+        addFaultRow("empty log", {u"indexer1 log.empty"_s}, [](LogCluster &cluster) {
             cluster.replaceInLog(u"indexer1"_s, cluster.log(u"indexer1"_s), "not a log\n");
         });
-        row("no log at all", {u"indexer1 log.missing"_s},
-            [](LogCluster &cluster) { cluster.removeLog(u"indexer1"_s); });
-        row("begins after the start", {u"indexer1 log.cut"_s}, [](LogCluster &cluster) {
+        addFaultRow("no log at all", {u"indexer1 log.missing"_s},
+                    [](LogCluster &cluster) { cluster.removeLog(u"indexer1"_s); });
+        addFaultRow("begins after the start", {u"indexer1 log.cut"_s}, [](LogCluster &cluster) {
             cluster.replaceInLog(u"indexer1"_s, "Starting WSO2 Carbon", "x");
         });
-        row("not started", {u"indexer1 start.unfinished"_s}, [](LogCluster &cluster) {
+        addFaultRow("not started", {u"indexer1 start.unfinished"_s}, [](LogCluster &cluster) {
             cluster.replaceInLog(u"indexer1"_s, "WSO2 Carbon started in 42 sec", "x");
         });
-        row("waits for task servers", {u"analyzer1 start.unfinished"_s}, [](LogCluster &cluster) {
-            cluster.replaceInLog(u"analyzer1"_s, "WSO2 Carbon started in 42 sec", "x");
-            cluster.add(u"analyzer1"_s, u"INFO"_s, u"a.ClusterGroupCommunicator"_s,
-                        u"Waiting for 2 [ANALYTICS_SPARK] task executor nodes..."_s);
-        });
-        row("waits for a service", {u"analyzer1 start.unfinished"_s}, [](LogCluster &cluster) {
-            cluster.replaceInLog(u"analyzer1"_s, "WSO2 Carbon started in 42 sec", "x");
-            cluster.add(u"analyzer1"_s, u"WARN"_s, u"a.StartupFinalizerServiceComponent"_s,
-                        u"Waiting for required OSGi services: a.B,"_s);
-        });
-        row("start without an end", {u"indexer1 start.stuck"_s}, [](LogCluster &cluster) {
+        addFaultRow("waits for task servers", {u"analyzer1 start.unfinished"_s},
+                    [](LogCluster &cluster) {
+                        cluster.replaceInLog(u"analyzer1"_s, "WSO2 Carbon started in 42 sec", "x");
+                        cluster.add(u"analyzer1"_s, u"INFO"_s, u"a.ClusterGroupCommunicator"_s,
+                                    u"Waiting for 2 [ANALYTICS_SPARK] task executor nodes..."_s);
+                    });
+        addFaultRow(
+            "waits for a service", {u"analyzer1 start.unfinished"_s}, [](LogCluster &cluster) {
+                cluster.replaceInLog(u"analyzer1"_s, "WSO2 Carbon started in 42 sec", "x");
+                cluster.add(u"analyzer1"_s, u"WARN"_s, u"a.StartupFinalizerServiceComponent"_s,
+                            u"Waiting for required OSGi services: a.B,"_s);
+            });
+        addFaultRow("start without an end", {u"indexer1 start.stuck"_s}, [](LogCluster &cluster) {
             cluster.replaceInLog(u"indexer1"_s, "WSO2 Carbon started in 42 sec", "x");
             cluster.wait(1h);
             cluster.add(u"indexer1"_s, u"INFO"_s, u"a.B"_s, u"x"_s);
         });
-        row("Java is too new", {u"indexer1 java.too-new"_s, u"indexer1 start.stopped"_s},
-            [](LogCluster &cluster) {
-                const QByteArray log = cluster.log(u"indexer1"_s);
-                cluster.replaceInLog(
-                    u"indexer1"_s, log,
-                    log + "-Djava.endorsed.dirs=/srv/lib/endorsed is not supported.\n");
-            });
-        row("stopped", {u"indexer1 start.stopped"_s},
-            [](LogCluster &cluster) { cluster.stop(u"indexer1"_s); });
-        row("unknown errors", {u"indexer1 log.errors"_s}, [](LogCluster &cluster) {
+        addFaultRow("Java is too new", {u"indexer1 java.too-new"_s, u"indexer1 start.stopped"_s},
+                    [](LogCluster &cluster) {
+                        const QByteArray log = cluster.log(u"indexer1"_s);
+                        cluster.replaceInLog(
+                            u"indexer1"_s, log,
+                            log + "-Djava.endorsed.dirs=/srv/lib/endorsed is not supported.\n");
+                    });
+        addFaultRow("stopped", {u"indexer1 start.stopped"_s},
+                    [](LogCluster &cluster) { cluster.stop(u"indexer1"_s); });
+        addFaultRow("unknown errors", {u"indexer1 log.errors"_s}, [](LogCluster &cluster) {
             cluster.add(u"indexer1"_s, u"ERROR"_s, u"a.B"_s, u"unheard of"_s);
         });
-        row("known error", {u"indexer1 store.failed"_s}, [](LogCluster &cluster) {
+        addFaultRow("known error", {u"indexer1 store.failed"_s}, [](LogCluster &cluster) {
             cluster.add(u"indexer1"_s, u"ERROR"_s, u"a.B"_s,
                         u"Error in activating analytics data service: x"_s);
         });
@@ -568,134 +581,145 @@ private:
 
     static void addClusterRows()
     {
-        row("clustering off", {u"indexer1 cluster.off"_s}, [](LogCluster &cluster) {
+        addFaultRow("clustering off", {u"indexer1 cluster.off"_s}, [](LogCluster &cluster) {
             cluster.replaceInLog(u"indexer1"_s, "Clustering has been enabled",
                                  "Clustering has been disabled");
         });
-        row("hazelcast.xml", {u"indexer1 cluster.configuration"_s}, [](LogCluster &cluster) {
-            cluster.add(u"indexer1"_s, u"INFO"_s, kHazelcast,
-                        u"Loading hazelcast configuration from default path: /a/hazelcast.xml"_s);
-        });
-        row("multicast", {u"indexer1 cluster.not-wka"_s}, [](LogCluster &cluster) {
+        addFaultRow(
+            "hazelcast.xml", {u"indexer1 cluster.configuration"_s}, [](LogCluster &cluster) {
+                cluster.add(
+                    u"indexer1"_s, u"INFO"_s, kHazelcastLogger,
+                    u"Loading hazelcast configuration from default path: /a/hazelcast.xml"_s);
+            });
+        addFaultRow("multicast", {u"indexer1 cluster.not-wka"_s}, [](LogCluster &cluster) {
             cluster.replaceInLog(u"indexer1"_s, "Using wka", "Using multicast");
         });
-        row("domain", {u"indexer1 cluster.domain"_s}, [](LogCluster &cluster) {
+        addFaultRow("domain", {u"indexer1 cluster.domain"_s}, [](LogCluster &cluster) {
             cluster.replaceInLog(u"indexer1"_s, "Cluster domain: ", "Cluster domain: x");
         });
-        row("wrong port", {u"indexer1 cluster.port"_s}, [](LogCluster &cluster) {
+        addFaultRow("wrong port", {u"indexer1 cluster.port"_s}, [](LogCluster &cluster) {
             cluster.replaceInLog(u"indexer1"_s, "Remote Host:null, Port: 4",
                                  "Remote Host:null, Port: 5");
         });
-        row("wrong host", {u"indexer1 cluster.host"_s}, [](LogCluster &cluster) {
+        addFaultRow("wrong host", {u"indexer1 cluster.host"_s}, [](LogCluster &cluster) {
             cluster.replaceInLog(u"indexer1"_s, "- Host:", "- Host:1");
         });
-        row("started apart",
-            {u"dashboard cluster.two-coordinators"_s, u"receiver1 cluster.two-coordinators"_s,
-             u"dashboard cluster.two-leaders"_s, u"receiver1 cluster.two-leaders"_s,
-             u"dashboard member.missing"_s, u"indexer1 member.missing"_s},
-            [](LogCluster &cluster) {
-                cluster.kill(u"dashboard"_s);
-                cluster.addToNetwork(u"dashboard"_s, 1);
-                cluster.start(u"dashboard"_s);
-            });
-        row("split",
-            {u"receiver2 cluster.two-coordinators"_s, u"receiver2 member.left"_s,
-             u"dashboard member.left"_s},
-            [](LogCluster &cluster) {
-                cluster.partitionNetwork({u"receiver2"_s, u"indexer1"_s});
-            });
-        row("died", {u"indexer1 member.down"_s},
-            [](LogCluster &cluster) { cluster.kill(u"indexer1"_s); });
-        row("stranger", {u"indexer1 member.stranger"_s}, [](LogCluster &cluster) {
-            cluster.add(u"indexer1"_s, u"INFO"_s, kWka, u"Member joined [x]: /10.9.9.9:4000"_s);
+        addFaultRow("started apart",
+                    {u"dashboard cluster.two-coordinators"_s,
+                     u"receiver1 cluster.two-coordinators"_s, u"dashboard cluster.two-leaders"_s,
+                     u"receiver1 cluster.two-leaders"_s, u"dashboard member.missing"_s,
+                     u"indexer1 member.missing"_s},
+                    [](LogCluster &cluster) {
+                        cluster.kill(u"dashboard"_s);
+                        cluster.addToNetwork(u"dashboard"_s, 1);
+                        cluster.start(u"dashboard"_s);
+                    });
+        addFaultRow("split",
+                    {u"receiver2 cluster.two-coordinators"_s, u"receiver2 member.left"_s,
+                     u"dashboard member.left"_s},
+                    [](LogCluster &cluster) {
+                        cluster.partitionNetwork({u"receiver2"_s, u"indexer1"_s});
+                    });
+        addFaultRow("died", {u"indexer1 member.down"_s},
+                    [](LogCluster &cluster) { cluster.kill(u"indexer1"_s); });
+        addFaultRow("stranger", {u"indexer1 member.stranger"_s}, [](LogCluster &cluster) {
+            cluster.add(u"indexer1"_s, u"INFO"_s, kWkaLogger,
+                        u"Member joined [x]: /10.9.9.9:4000"_s);
         });
     }
 
     static void addRoleRows()
     {
-        row("Spark alone", {u"analyzer1 spark.alone"_s}, [](LogCluster &cluster) {
+        addFaultRow("Spark alone", {u"analyzer1 spark.alone"_s}, [](LogCluster &cluster) {
             cluster.add(u"analyzer1"_s, u"INFO"_s, u"a.SparkAnalyticsExecutor"_s,
                         u"Starting SPARK in the LOCAL mode..."_s);
         });
-        row("no Spark", {u"analyzer2 spark.missing"_s}, [](LogCluster &cluster) {
+        addFaultRow("no Spark", {u"analyzer2 spark.missing"_s}, [](LogCluster &cluster) {
             cluster.replaceInLog(u"analyzer2"_s, "Started SPARK MASTER", "x");
             cluster.replaceInLog(u"analyzer2"_s, "Started Spark CLIENT", "x");
         });
-        row("masters, but no client", {u"analyzer1 spark.unusable"_s}, [](LogCluster &cluster) {
-            cluster.replaceInLog(u"analyzer1"_s, "Started Spark CLIENT", "x");
-            cluster.replaceInLog(u"analyzer2"_s, "Started Spark CLIENT", "x");
-        });
-        row("Spark at docker0", {u"analyzer1 spark.address"_s}, [](LogCluster &cluster) {
+        addFaultRow("masters, but no client", {u"analyzer1 spark.unusable"_s},
+                    [](LogCluster &cluster) {
+                        cluster.replaceInLog(u"analyzer1"_s, "Started Spark CLIENT", "x");
+                        cluster.replaceInLog(u"analyzer2"_s, "Started Spark CLIENT", "x");
+                    });
+        addFaultRow("Spark at docker0", {u"analyzer1 spark.address"_s}, [](LogCluster &cluster) {
             cluster.add(u"analyzer1"_s, u"INFO"_s, u"a.SparkAnalyticsExecutor"_s,
                         u"Started SPARK MASTER in spark://172.17.0.1:7077 with webUI port : 1"_s);
         });
-        row("Spark on an indexer", {u"indexer1 spark.elsewhere"_s}, [](LogCluster &cluster) {
-            cluster.add(u"indexer1"_s, u"INFO"_s, u"a.SparkAnalyticsExecutor"_s,
-                        u"Started SPARK MASTER in spark://a:1 with webUI port : 2"_s);
-        });
-        row("indexer that does not", {u"indexer1 index.role"_s}, [](LogCluster &cluster) {
+        addFaultRow("Spark on an indexer", {u"indexer1 spark.elsewhere"_s},
+                    [](LogCluster &cluster) {
+                        cluster.add(u"indexer1"_s, u"INFO"_s, u"a.SparkAnalyticsExecutor"_s,
+                                    u"Started SPARK MASTER in spark://a:1 with webUI port : 2"_s);
+                    });
+        addFaultRow("indexer that does not", {u"indexer1 index.role"_s}, [](LogCluster &cluster) {
             cluster.replaceInLog(u"indexer1"_s, "Current Node Indexing: Yes",
                                  "Current Node Indexing: No");
         });
-        row("receiver that indexes", {u"receiver1 index.role"_s}, [](LogCluster &cluster) {
+        addFaultRow("receiver that indexes", {u"receiver1 index.role"_s}, [](LogCluster &cluster) {
             cluster.replaceInLog(u"receiver1"_s, "Current Node Indexing: No",
                                  "Current Node Indexing: Yes");
         });
-        row("single mode", {u"receiver1 ha.single"_s}, [](LogCluster &cluster) {
+        addFaultRow("single mode", {u"receiver1 ha.single"_s}, [](LogCluster &cluster) {
             cluster.add(u"receiver1"_s, u"WARN"_s, u"a.ManagementModeConfigurationLoader"_s,
                         u"CEP started with clustering enabled, but SingleNode configuration "
                         "given."_s);
         });
-        row("no HA role", {u"receiver1 ha.missing"_s}, [](LogCluster &cluster) {
+        addFaultRow("no HA role", {u"receiver1 ha.missing"_s}, [](LogCluster &cluster) {
             cluster.replaceInLog(u"receiver1"_s, "Became CEP HA Active Member", "x");
         });
-        row("two active", {u"receiver1 ha.two-active"_s, u"receiver2 ha.two-active"_s},
-            [](LogCluster &cluster) {
-                cluster.replaceInLog(u"receiver2"_s, "HA Passive", "HA Active");
-            });
-        row("events of nobody", {u"receiver1 ha.none-stores"_s}, [](LogCluster &cluster) {
+        addFaultRow("two active", {u"receiver1 ha.two-active"_s, u"receiver2 ha.two-active"_s},
+                    [](LogCluster &cluster) {
+                        cluster.replaceInLog(u"receiver2"_s, "HA Passive", "HA Active");
+                    });
+        addFaultRow("events of nobody", {u"receiver1 ha.none-stores"_s}, [](LogCluster &cluster) {
             for (const QString &node : {u"receiver1"_s, u"receiver2"_s})
-                cluster.add(node, u"INFO"_s, u"a.CarbonEventSinkManagementService"_s, kDrops);
+                cluster.add(node, u"INFO"_s, u"a.CarbonEventSinkManagementService"_s,
+                            kDropsEventsMessage);
         });
-        row("events of the other", {}, [](LogCluster &cluster) {
-            cluster.add(u"receiver2"_s, u"INFO"_s, u"a.CarbonEventSinkManagementService"_s, kDrops);
+        addFaultRow("events of the other", {}, [](LogCluster &cluster) {
+            cluster.add(u"receiver2"_s, u"INFO"_s, u"a.CarbonEventSinkManagementService"_s,
+                        kDropsEventsMessage);
         });
-        row("event sync lost", {u"receiver1 ha.disconnected"_s}, [](LogCluster &cluster) {
+        addFaultRow("event sync lost", {u"receiver1 ha.disconnected"_s}, [](LogCluster &cluster) {
             cluster.add(u"receiver1"_s, u"INFO"_s, u"a.EventHandler"_s,
                         u"CEP sync publisher disconnected from Member '10.0.0.1:11224'"_s);
         });
-        row("stores not shown", {u"indexer1 store.not-shown"_s}, [](LogCluster &cluster) {
+        addFaultRow("stores not shown", {u"indexer1 store.not-shown"_s}, [](LogCluster &cluster) {
             cluster.replaceInLog(u"indexer1"_s, "Current Node Data Purging", "x");
         });
-        row("no mount", {u"indexer1 registry.not-mounted"_s}, [](LogCluster &cluster) {
+        addFaultRow("no mount", {u"indexer1 registry.not-mounted"_s}, [](LogCluster &cluster) {
             cluster.replaceInLog(u"indexer1"_s, "Connected to mount", "x");
         });
-        row("second committer", {u"indexer1 sync.other-committer"_s}, [](LogCluster &cluster) {
-            cluster.add(u"indexer1"_s, u"INFO"_s, u"a.CarbonDeploymentSchedulerTask"_s,
-                        u"Sent [SynchronizeRepositoryRequest{messageId=y}]"_s);
-        });
-        row("one indexer dropped out", {u"indexer2 index.dropped"_s},
-            [](LogCluster &cluster) { cluster.logShardMapping({u"indexer2"_s}); });
-        row("both indexers dropped out",
+        addFaultRow("second committer", {u"indexer1 sync.other-committer"_s},
+                    [](LogCluster &cluster) {
+                        cluster.add(u"indexer1"_s, u"INFO"_s, u"a.CarbonDeploymentSchedulerTask"_s,
+                                    u"Sent [SynchronizeRepositoryRequest{messageId=y}]"_s);
+                    });
+        addFaultRow("one indexer dropped out", {u"indexer2 index.dropped"_s},
+                    [](LogCluster &cluster) { cluster.logShardMapping({u"indexer2"_s}); });
+        addFaultRow(
+            "both indexers dropped out",
             {u"indexer1 index.dropped"_s, u"indexer2 index.dropped"_s, u"indexer1 index.shards"_s},
             [](LogCluster &cluster) {
                 cluster.logShardMapping({u"indexer1"_s, u"indexer2"_s});
             });
-        row("both indexers stopped", {u"indexer1 index.shards"_s}, [](LogCluster &cluster) {
+        addFaultRow("both indexers stopped", {u"indexer1 index.shards"_s}, [](LogCluster &cluster) {
             cluster.stop(u"indexer1"_s);
             cluster.stop(u"indexer2"_s);
         });
-        row("indexer replaced with a new ID", {u"indexer1 index.former-owner"_s},
-            [](LogCluster &cluster) {
-                cluster.logShardMapping({u"indexer2"_s});
-                cluster.replaceInLog(u"indexer2"_s, "ID: index-indexer2", "ID: new");
-            });
-        row("both receivers on standby", {u"receiver1 ha.none-stores"_s}, [](LogCluster &cluster) {
-            cluster.replaceInLog(u"receiver1"_s, "HA Active", "HA Passive");
-        });
+        addFaultRow("indexer replaced with a new ID", {u"indexer1 index.former-owner"_s},
+                    [](LogCluster &cluster) {
+                        cluster.logShardMapping({u"indexer2"_s});
+                        cluster.replaceInLog(u"indexer2"_s, "ID: index-indexer2", "ID: new");
+                    });
+        addFaultRow("both receivers on standby", {u"receiver1 ha.none-stores"_s},
+                    [](LogCluster &cluster) {
+                        cluster.replaceInLog(u"receiver1"_s, "HA Active", "HA Passive");
+                    });
     }
 
-    QSet<QString> m_seen;
+    QSet<QString> m_reportedIssueIds;
 };
 
 } // namespace das

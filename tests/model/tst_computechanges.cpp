@@ -21,11 +21,12 @@ const QString kProduct = u"wso2das-3.0.0"_s;
 const Secrets kSecrets{{kDatabasePasswordName, u"db-secret"_s},
                        {kSvnPasswordName, u"svn-secret"_s}};
 
-/// A pack, by default the sample, with files replaced (or, without bytes, taken away).
-class ChangedPack : public PackSource {
+/// Wraps a product pack (by default the sample pack) and replaces some of its files. A file whose
+/// content is std::nullopt is missing.
+class PackWithOverrides : public PackSource {
 public:
-    explicit ChangedPack(QMap<QString, std::optional<QByteArray>> files,
-                         std::unique_ptr<PackSource> pack = samplePack())
+    explicit PackWithOverrides(QMap<QString, std::optional<QByteArray>> files,
+                               std::unique_ptr<PackSource> pack = samplePack())
         : m_pack(std::move(pack)),
           m_files(std::move(files))
     {
@@ -51,8 +52,8 @@ private:
     QMap<QString, std::optional<QByteArray>> m_files;
 };
 
-Result<NodeChanges> changesOf(const ClusterPlan &plan, const QString &nodeId,
-                              const PackSource &pack, const Secrets &secrets = kSecrets)
+Result<NodeChanges> changesForNode(const ClusterPlan &plan, const QString &nodeId,
+                                   const PackSource &pack, const Secrets &secrets = kSecrets)
 {
     return computeChanges(*profileById(kProduct), plan, *plan.node(nodeId), secrets, pack);
 }
@@ -63,7 +64,7 @@ QByteArray sampleFile(const QString &path)
     return file && *file ? (*file)->bytes : QByteArray();
 }
 
-const FileChange *fileOf(const NodeChanges &changes, const QString &path)
+const FileChange *findFileChange(const NodeChanges &changes, const QString &path)
 {
     const auto found = std::ranges::find(changes.files, path, &FileChange::path);
     return found == changes.files.end() ? nullptr : &*found;
@@ -78,7 +79,7 @@ private slots:
     void changes_have_the_effect_that_the_profile_declares()
     {
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
-        const Result<NodeChanges> changes = changesOf(plan, u"receiver1"_s, *samplePack());
+        const Result<NodeChanges> changes = changesForNode(plan, u"receiver1"_s, *samplePack());
         QVERIFY(changes.has_value());
         QMap<QString, EditEffect> effects;
         for (const FileChange &file : changes->files) {
@@ -94,17 +95,20 @@ private slots:
     {
         const QString path = u"repository/conf/hazelcast.properties"_s;
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, kProduct);
-        const NodeChanges created = changesOf(plan, u"node1"_s, *samplePack()).value();
-        QVERIFY(fileOf(created, path)->isNew);
-        QCOMPARE(fileOf(created, path)->after, "hazelcast.max.no.heartbeat.seconds=30\n"_ba);
+        const NodeChanges created = changesForNode(plan, u"node1"_s, *samplePack()).value();
+        QVERIFY(findFileChange(created, path)->isNew);
+        QCOMPARE(findFileChange(created, path)->after,
+                 "hazelcast.max.no.heartbeat.seconds=30\n"_ba);
 
-        const ChangedPack edited({{path, "a=b\nhazelcast.max.no.heartbeat.seconds = 90\n"_ba}});
-        const NodeChanges changed = changesOf(plan, u"node1"_s, edited).value();
-        QVERIFY(!fileOf(changed, path)->isNew);
-        QCOMPARE(fileOf(changed, path)->after, "a=b\nhazelcast.max.no.heartbeat.seconds = 30\n"_ba);
+        const PackWithOverrides edited(
+            {{path, "a=b\nhazelcast.max.no.heartbeat.seconds = 90\n"_ba}});
+        const NodeChanges changed = changesForNode(plan, u"node1"_s, edited).value();
+        QVERIFY(!findFileChange(changed, path)->isNew);
+        QCOMPARE(findFileChange(changed, path)->after,
+                 "a=b\nhazelcast.max.no.heartbeat.seconds = 30\n"_ba);
 
         plan.cluster.failoverSeconds = 0;
-        QVERIFY(fileOf(changesOf(plan, u"node1"_s, edited).value(), path) == nullptr);
+        QVERIFY(findFileChange(changesForNode(plan, u"node1"_s, edited).value(), path) == nullptr);
     }
 
     void start_delay_is_added_where_the_version_has_one_and_none_is_set()
@@ -114,12 +118,12 @@ private slots:
             const ClusterPlan plan = samplePlan(Pattern::MinimumHa, product);
             const QByteArray original = "<dataBridgeConfiguration><dataReceiver name=\"Thrift\">" +
                                         settings + "</dataReceiver></dataBridgeConfiguration>";
-            const ChangedPack pack({{path, original}},
-                                   std::make_unique<test::StandInPack>(product));
+            const PackWithOverrides pack({{path, original}},
+                                         std::make_unique<test::StandInPack>(product));
             const NodeChanges changes =
                 computeChanges(*profileById(product), plan, plan.nodes[0], kSecrets, pack).value();
-            return fileOf(changes, path) != nullptr &&
-                   fileOf(changes, path)->after.contains(">60000<");
+            return findFileChange(changes, path) != nullptr &&
+                   findFileChange(changes, path)->after.contains(">60000<");
         };
         QVERIFY(isDelayAdded(u"wso2das-3.2.0"_s, {}));
         QVERIFY(!isDelayAdded(u"wso2das-3.1.0"_s, {}));
@@ -130,27 +134,29 @@ private slots:
     void members_are_all_other_nodes_or_the_nodes_of_one_role()
     {
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
-        const auto listed = [&plan](const QString &nodeId) {
-            const auto changes = changesOf(plan, nodeId, *samplePack());
-            return fileOf(*changes, u"repository/conf/axis2/axis2.xml"_s)->after.count("<member>");
+        const auto memberCount = [&plan](const QString &nodeId) {
+            const auto changes = changesForNode(plan, nodeId, *samplePack());
+            return findFileChange(*changes, u"repository/conf/axis2/axis2.xml"_s)
+                ->after.count("<member>");
         };
-        QCOMPARE(listed(u"indexer1"_s), plan.nodes.size() - 1);
+        QCOMPARE(memberCount(u"indexer1"_s), plan.nodes.size() - 1);
         plan.cluster.wellKnownMembers = Role::Receiver;
-        QCOMPARE(listed(u"indexer1"_s), 2);
-        QCOMPARE(listed(u"receiver2"_s), 1);
+        QCOMPARE(memberCount(u"indexer1"_s), 2);
+        QCOMPARE(memberCount(u"receiver2"_s), 1);
     }
 
-    void output_needs_no_further_change()
+    void configured_files_need_no_further_change()
     {
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         for (const NodePlan &node : plan.nodes) {
-            const Result<NodeChanges> first = changesOf(plan, node.id, *samplePack());
+            const Result<NodeChanges> first = changesForNode(plan, node.id, *samplePack());
             QVERIFY_OK(first);
             QVERIFY(!first->files.isEmpty());
             QMap<QString, std::optional<QByteArray>> written;
             for (const FileChange &file : first->files)
                 written.insert(file.path, file.after);
-            const Result<NodeChanges> second = changesOf(plan, node.id, ChangedPack(written));
+            const Result<NodeChanges> second =
+                changesForNode(plan, node.id, PackWithOverrides(written));
             QVERIFY_OK(second);
             QCOMPARE(second->files.size(), 0);
         }
@@ -159,9 +165,9 @@ private slots:
     void each_change_has_its_line_number()
     {
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
-        const Result<NodeChanges> changes = changesOf(plan, u"receiver1"_s, *samplePack());
+        const Result<NodeChanges> changes = changesForNode(plan, u"receiver1"_s, *samplePack());
         QVERIFY_OK(changes);
-        int checked = 0;
+        int checkedCount = 0;
         for (const FileChange &file : changes->files) {
             const QList<QByteArray> lines = file.after.split('\n');
             for (const Change &change : file.changes) {
@@ -172,17 +178,17 @@ private slots:
                 const QString line = QString::fromUtf8(lines[change.line - 1]);
                 QVERIFY2(line.contains(change.after.toHtmlEscaped()) || line.contains(change.after),
                          qPrintable(change.editId + u": "_s + line));
-                ++checked;
+                ++checkedCount;
             }
         }
-        QVERIFY(checked > 15);
+        QVERIFY(checkedCount > 15);
     }
 
     void changes_contain_no_password()
     {
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         for (const NodePlan &node : plan.nodes) {
-            const Result<NodeChanges> changes = changesOf(plan, node.id, *samplePack());
+            const Result<NodeChanges> changes = changesForNode(plan, node.id, *samplePack());
             QVERIFY_OK(changes);
             for (const FileChange &file : changes->files) {
                 for (const Change &change : file.changes)
@@ -196,13 +202,13 @@ private slots:
     {
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         const QString path = u"repository/conf/datasources/master-datasources.xml"_s;
-        const Result<NodeChanges> first = changesOf(plan, u"receiver1"_s, *samplePack());
+        const Result<NodeChanges> first = changesForNode(plan, u"receiver1"_s, *samplePack());
         QVERIFY_OK(first);
-        const Result<NodeChanges> second = changesOf(
-            plan, u"receiver1"_s, ChangedPack({{path, fileOf(*first, path)->after}}),
+        const Result<NodeChanges> second = changesForNode(
+            plan, u"receiver1"_s, PackWithOverrides({{path, findFileChange(*first, path)->after}}),
             {{kDatabasePasswordName, u"other-secret"_s}, {kSvnPasswordName, u"svn-secret"_s}});
         QVERIFY_OK(second);
-        const FileChange *file = fileOf(*second, path);
+        const FileChange *file = findFileChange(*second, path);
         QVERIFY(file != nullptr);
         QCOMPARE(file->changes.size(), 3);
         for (const Change &change : file->changes)
@@ -214,32 +220,33 @@ private slots:
     {
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         const QString launcher = u"bin/wso2server.sh"_s;
-        const Result<NodeChanges> with = changesOf(plan, u"dashboard"_s, *samplePack());
-        QVERIFY_OK(with);
-        QVERIFY(with->launcherHasRoleFlags);
-        QVERIFY(fileOf(*with, launcher) != nullptr);
-        const Result<NodeChanges> without =
-            changesOf(plan, u"dashboard"_s, ChangedPack({{launcher, std::nullopt}}));
-        QVERIFY_OK(without);
-        QVERIFY(!without->launcherHasRoleFlags);
-        QCOMPARE(without->notes.size(), 1);
-        const Result<NodeChanges> receiver = changesOf(plan, u"receiver1"_s, *samplePack());
+        const Result<NodeChanges> withLauncher =
+            changesForNode(plan, u"dashboard"_s, *samplePack());
+        QVERIFY_OK(withLauncher);
+        QVERIFY(withLauncher->launcherHasRoleFlags);
+        QVERIFY(findFileChange(*withLauncher, launcher) != nullptr);
+        const Result<NodeChanges> withoutLauncher =
+            changesForNode(plan, u"dashboard"_s, PackWithOverrides({{launcher, std::nullopt}}));
+        QVERIFY_OK(withoutLauncher);
+        QVERIFY(!withoutLauncher->launcherHasRoleFlags);
+        QCOMPARE(withoutLauncher->notes.size(), 1);
+        const Result<NodeChanges> receiver = changesForNode(plan, u"receiver1"_s, *samplePack());
         QVERIFY_OK(receiver);
         QVERIFY(!receiver->launcherHasRoleFlags);
-        QVERIFY(fileOf(*receiver, launcher) == nullptr);
+        QVERIFY(findFileChange(*receiver, launcher) == nullptr);
     }
 
     void settings_for_a_missing_launcher_become_a_note()
     {
         const QString product = u"wso2ei-6.1.1"_s;
         const QString launcher = profileById(product)->launcher;
-        const ChangedPack pack({{launcher, std::nullopt}},
-                               std::make_unique<test::StandInPack>(product));
+        const PackWithOverrides pack({{launcher, std::nullopt}},
+                                     std::make_unique<test::StandInPack>(product));
         const ClusterPlan plan = samplePlan(Pattern::MinimumHa, product);
         const Result<NodeChanges> changes =
             computeChanges(*profileById(product), plan, plan.nodes.first(), kSecrets, pack);
         QVERIFY_OK(changes);
-        QCOMPARE(fileOf(*changes, launcher), nullptr);
+        QCOMPARE(findFileChange(*changes, launcher), nullptr);
         QCOMPARE(changes->notes.size(), 1);
         QVERIFY2(
             changes->notes.first().contains(
@@ -256,29 +263,29 @@ private slots:
         QTest::addColumn<QString>("path");
         QTest::addColumn<std::optional<QByteArray>>("bytes");
         QTest::addColumn<QString>("message");
-        const auto row = [](const char *name, const QString &path, std::optional<QByteArray> bytes,
-                            const QString &message) {
+        const auto addRow = [](const char *name, const QString &path,
+                               std::optional<QByteArray> bytes, const QString &message) {
             QTest::newRow(name) << path << std::move(bytes) << message;
         };
-        row("missing", axis2, std::nullopt,
-            u"pack/repository/conf/axis2/axis2.xml: is missing; copy it"_s);
-        row("malformed", axis2, "<axisconfig>\n<clustering>\n</axisconfig>", u"axis2.xml:3"_s);
-        row("second data source of one name", master,
-            sampleFile(master).replace(
-                "</datasources>",
-                "<datasource><name>WSO2_CARBON_DB</name><definition><configuration><url>x</url>"
-                "</configuration></definition></datasource></datasources>"),
-            u"master-datasources.xml"_s);
-        row("second HostName", carbon,
-            sampleFile(carbon).replace("<!--HostName>",
-                                       "<HostName>a</HostName><HostName>b</HostName><!--HostName>"),
-            u"carbon.xml"_s);
-        row("encoding nobody knows", carbon, sampleFile(carbon).replace("ISO-8859-1", "EBCDIC-US"),
-            u"EBCDIC-US"_s);
-        row("bytes that are not its encoding", master, sampleFile(master) + "\xff",
-            u"master-datasources.xml"_s);
-        row("NUL byte", master, sampleFile(master) + QByteArray(1, '\0'),
-            u"master-datasources.xml"_s);
+        addRow("missing", axis2, std::nullopt,
+               u"pack/repository/conf/axis2/axis2.xml: is missing; copy it"_s);
+        addRow("malformed", axis2, "<axisconfig>\n<clustering>\n</axisconfig>", u"axis2.xml:3"_s);
+        addRow("second data source of one name", master,
+               sampleFile(master).replace(
+                   "</datasources>",
+                   "<datasource><name>WSO2_CARBON_DB</name><definition><configuration><url>x</url>"
+                   "</configuration></definition></datasource></datasources>"),
+               u"master-datasources.xml"_s);
+        addRow("second HostName", carbon,
+               sampleFile(carbon).replace(
+                   "<!--HostName>", "<HostName>a</HostName><HostName>b</HostName><!--HostName>"),
+               u"carbon.xml"_s);
+        addRow("encoding nobody knows", carbon,
+               sampleFile(carbon).replace("ISO-8859-1", "EBCDIC-US"), u"EBCDIC-US"_s);
+        addRow("bytes that are not its encoding", master, sampleFile(master) + "\xff",
+               u"master-datasources.xml"_s);
+        addRow("NUL byte", master, sampleFile(master) + QByteArray(1, '\0'),
+               u"master-datasources.xml"_s);
     }
 
     void bad_file_is_refused_with_its_name()
@@ -287,32 +294,33 @@ private slots:
         QFETCH(std::optional<QByteArray>, bytes);
         QFETCH(QString, message);
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
-        QVERIFY_ERROR(changesOf(plan, u"receiver1"_s, ChangedPack({{path, bytes}})), message);
+        QVERIFY_ERROR(changesForNode(plan, u"receiver1"_s, PackWithOverrides({{path, bytes}})),
+                      message);
     }
 
     void password_that_the_product_would_replace_is_refused()
     {
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
-        QVERIFY_ERROR(changesOf(plan, u"receiver1"_s, *samplePack(),
-                                Secrets({{kDatabasePasswordName, u"a${user.home}"_s}})),
+        QVERIFY_ERROR(changesForNode(plan, u"receiver1"_s, *samplePack(),
+                                     Secrets({{kDatabasePasswordName, u"a${user.home}"_s}})),
                       u"mysql.password"_s);
-        QVERIFY_ERROR(changesOf(plan, u"receiver1"_s, *samplePack(),
-                                Secrets({{kDatabasePasswordName, u"a\u0001"_s}})),
+        QVERIFY_ERROR(changesForNode(plan, u"receiver1"_s, *samplePack(),
+                                     Secrets({{kDatabasePasswordName, u"a\u0001"_s}})),
                       u"mysql.password contains a line break or another unsupported character"_s);
     }
 
     void errors_point_to_the_plan_key_to_correct()
     {
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
-        const auto whereOf = [&plan](const Secrets &secrets) {
+        const auto errorPlanKey = [&plan](const Secrets &secrets) {
             const Result<NodeChanges> changes =
-                changesOf(plan, u"receiver1"_s, *samplePack(), secrets);
+                changesForNode(plan, u"receiver1"_s, *samplePack(), secrets);
             return changes ? u"no error"_s : changes.error().where;
         };
-        QCOMPARE(whereOf({{kDatabasePasswordName, u"${a}"_s}}), u"connections/*/password"_s);
-        QCOMPARE(whereOf({{kSvnPasswordName, u"${a}"_s}}), u"svn/password"_s);
+        QCOMPARE(errorPlanKey({{kDatabasePasswordName, u"${a}"_s}}), u"connections/*/password"_s);
+        QCOMPARE(errorPlanKey({{kSvnPasswordName, u"${a}"_s}}), u"svn/password"_s);
         plan.deploymentSync.clientJars = {u"/nowhere/svnkit.jar"_s};
-        QCOMPARE(whereOf({{kDatabasePasswordName, u"a"_s}}), u"deploymentSync/clientJars"_s);
+        QCOMPARE(errorPlanKey({{kDatabasePasswordName, u"a"_s}}), u"deploymentSync/clientJars"_s);
     }
 
     void ipv6_host_with_a_zone_keeps_its_port()
@@ -322,27 +330,29 @@ private slots:
         QCOMPARE(jdbcUrl(mysql, u"db%2"_s), u"jdbc:mysql://[fe80::1%1]:3306/db%2"_s);
     }
 
-    void jars_go_where_the_product_looks_for_them()
+    void jars_are_copied_to_the_library_folders_of_the_product()
     {
         const QTemporaryDir folder;
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         plan.connection().driverJar = folder.filePath(u"mysql-connector-java-5.1.49.jar"_s);
         plan.deploymentSync.clientJars = {folder.filePath(u"svnkit-all-1.8.7.wso2v1.jar"_s),
                                           folder.filePath(u"trilead-ssh2-1.0.0-build215.jar"_s)};
-        QVERIFY_ERROR(changesOf(plan, u"receiver1"_s, *samplePack()), plan.connection().driverJar);
-        // Whoever opened a pipe would wait for ever.
+        QVERIFY_ERROR(changesForNode(plan, u"receiver1"_s, *samplePack()),
+                      plan.connection().driverJar);
+        // Opening a named pipe would block forever.
         QCOMPARE(::mkfifo(qPrintable(plan.connection().driverJar), 0600), 0);
-        QVERIFY_ERROR(changesOf(plan, u"receiver1"_s, *samplePack()), u"is not a regular file"_s);
+        QVERIFY_ERROR(changesForNode(plan, u"receiver1"_s, *samplePack()),
+                      u"is not a regular file"_s);
         QVERIFY(QFile::remove(plan.connection().driverJar));
         for (const QString &jar :
              QStringList{plan.connection().driverJar} + plan.deploymentSync.clientJars)
             QVERIFY_OK(writeFile(jar, "jar", kPublicFileMode));
-        const Result<NodeChanges> changes = changesOf(plan, u"receiver1"_s, *samplePack());
+        const Result<NodeChanges> changes = changesForNode(plan, u"receiver1"_s, *samplePack());
         QVERIFY_OK(changes);
         for (const char *path : {"repository/components/lib/mysql-connector-java-5.1.49.jar",
                                  "repository/components/dropins/svnkit-all-1.8.7.wso2v1.jar",
                                  "repository/components/lib/trilead-ssh2-1.0.0-build215.jar"}) {
-            const FileChange *file = fileOf(*changes, QString::fromLatin1(path));
+            const FileChange *file = findFileChange(*changes, QString::fromLatin1(path));
             QVERIFY2(file != nullptr, path);
             QVERIFY(file->isNew && file->isBinary);
             QCOMPARE(file->after, QByteArray("jar"));

@@ -23,8 +23,8 @@ const DatabaseType &typeNamed(QLatin1StringView name)
     return *std::ranges::find(databaseTypes(), name, &DatabaseType::name);
 }
 
-/// The sample pair on a server of that kind.
-ClusterPlan planOn(const QString &name)
+/// Returns the two-node sample plan with a database server of the type `name`.
+ClusterPlan planWithDatabaseType(const QString &name)
 {
     ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
     DatabaseConnection &connection = plan.connection();
@@ -40,7 +40,7 @@ ClusterPlan planOn(const QString &name)
 
 } // namespace
 
-/// What differs between the kinds of database servers, as the servers' own manuals have it.
+/// Tests the differences between the database types against the syntax in each server's manual.
 class TestDatabaseTypes : public QObject {
     Q_OBJECT
 
@@ -58,7 +58,7 @@ private slots:
     void jdbc_urls_have_the_format_of_each_driver()
     {
         QFETCH(const QString, type);
-        ClusterPlan plan = planOn(type);
+        ClusterPlan plan = planWithDatabaseType(type);
         plan.connection().host = u"db"_s;
         plan.connection().urlOptions = u"a=b"_s;
         QTEST(jdbcUrl(plan, plan.databases.users), "url");
@@ -79,7 +79,7 @@ private slots:
         express.urlOptions.clear();
         express.instance = u"SQLEXPRESS"_s;
         QCOMPARE(jdbcUrl(express, u"x"_s), u"jdbc:sqlserver://db\\SQLEXPRESS;databaseName=x"_s);
-        ClusterPlan plan = planOn(u"postgresql"_s);
+        ClusterPlan plan = planWithDatabaseType(u"postgresql"_s);
         plan.databases.users.schema = u"users"_s;
         QVERIFY(jdbcUrl(plan, plan.databases.users).endsWith("/userdb?currentSchema=users"_L1));
         QCOMPARE(quotedIdentifier(typeNamed("sqlserver"_L1), u"a]b"_s), u"[a]]b]"_s);
@@ -91,26 +91,26 @@ private slots:
         for (const DatabaseType &type : databaseTypes())
             QTest::newRow(type.title.data()) << QString(type.name);
     }
-    /// A plan is read back as it was written; its homes are opened with what the kind needs, and a
-    /// second write changes nothing.
+    /// The plan survives saving and loading, the nodes get the driver and URL of the database type,
+    /// and a second deployment changes nothing.
     void database_type_round_trips_through_plan_and_homes()
     {
         QFETCH(const QString, type);
-        const ClusterPlan plan = planOn(type);
-        const Result<ClusterPlan> again = planFromJson(planToJson(plan), u"x.dasplan"_s);
-        QVERIFY_OK(again);
-        QCOMPARE(*again, plan);
-        for (const Issue &found : validate(plan, profileById(plan.product), {}))
-            QVERIFY2(found.severity != Severity::Error, qPrintable(found.message));
+        const ClusterPlan plan = planWithDatabaseType(type);
+        const Result<ClusterPlan> reloaded = planFromJson(planToJson(plan), u"x.dasplan"_s);
+        QVERIFY_OK(reloaded);
+        QCOMPARE(*reloaded, plan);
+        for (const Issue &issue : validate(plan, profileById(plan.product), {}))
+            QVERIFY2(issue.severity != Severity::Error, qPrintable(issue.message));
 
         const test::InMemoryHomes homes(plan, type);
         const QString master = QString::fromUtf8(
             homes.bytes(0, u"repository/conf/datasources/master-datasources.xml"_s));
-        const DatabaseType &kind = *plan.connection().type;
-        QCOMPARE(master.count(u"<url>"_s + kind.scheme), 3);
-        QCOMPARE(master.count(u"<driverClassName>"_s + kind.driverClassNames.front()), 3);
-        QCOMPARE(master.count(u"<validationQuery>"_s + kind.validationQuery + u'<'), 3);
-        QCOMPARE(master.contains(u"<username>userdb<"_s), kind.usesUserAsDatabase);
+        const DatabaseType &expectedType = *plan.connection().type;
+        QCOMPARE(master.count(u"<url>"_s + expectedType.scheme), 3);
+        QCOMPARE(master.count(u"<driverClassName>"_s + expectedType.driverClassNames.front()), 3);
+        QCOMPARE(master.count(u"<validationQuery>"_s + expectedType.validationQuery + u'<'), 3);
+        QCOMPARE(master.contains(u"<username>userdb<"_s), expectedType.usesUserAsDatabase);
         const Result<NodeChanges> second =
             computeChanges(*homes.opened.profile, plan, plan.nodes.first(),
                            test::kInstalledPasswords, *homes.opened.homes.front().pack);
@@ -127,7 +127,8 @@ private slots:
             for (const QString &type : {u"sqlserver"_s, u"postgresql"_s, u"oracle"_s})
                 QTest::addRow("%s, %s", qPrintable(tree), qPrintable(type)) << tree << type;
     }
-    /// (facts: databases, postgresql; databases, sql server). Every other byte stays.
+    /// Only the faulty SQL statements in the pack change (facts: databases, postgresql; databases,
+    /// sql server).
     void known_mistakes_in_the_packs_are_corrected()
     {
         QFETCH(const QString, tree);
@@ -143,61 +144,69 @@ private slots:
         const test::OverlayPack home(**pack, *changes);
         for (const QString &name : {u"rdbms-config.xml"_s, u"spark/spark-jdbc-config.xml"_s}) {
             const QString path = profile.configuration + u"/analytics/"_s + name;
-            const auto stock = (*pack)->read(path);
-            QVERIFY_OK(stock);
-            if (!stock->has_value())
+            const auto original = (*pack)->read(path);
+            QVERIFY_OK(original);
+            if (!original->has_value())
                 continue;
-            QByteArray expected = (*stock)->bytes;
+            QByteArray expected = (*original)->bytes;
             if (type == "sqlserver"_L1)
                 expected.replace("CREATE CLUSTERED INDEX", "CREATE INDEX");
             if (type == "postgresql"_L1 && tree != "wso2das-3.0.0"_L1 &&
                 name == "rdbms-config.xml"_L1) {
-                const QByteArray hidden = "data=EXCLUDED.data</recordMergeQuery-->";
-                const qsizetype end = expected.indexOf(hidden);
+                const QByteArray commentedQueryEnd = "data=EXCLUDED.data</recordMergeQuery-->";
+                const qsizetype end = expected.indexOf(commentedQueryEnd);
                 QVERIFY(end > 0);
-                expected.replace(end, hidden.size(), "data=EXCLUDED.data</recordMergeQuery>");
+                expected.replace(end, commentedQueryEnd.size(),
+                                 "data=EXCLUDED.data</recordMergeQuery>");
                 expected.remove(expected.lastIndexOf("<!--recordMergeQuery", end) + 1, 3);
             }
             QCOMPARE(home.read(path)->value().bytes, expected);
         }
-        const Result<NodeChanges> again =
+        const Result<NodeChanges> secondChanges =
             computeChanges(profile, plan, plan.nodes.first(), test::kInstalledPasswords, home);
-        QVERIFY_OK(again);
-        QCOMPARE(again->files.size(), 0);
+        QVERIFY_OK(secondChanges);
+        QCOMPARE(secondChanges->files.size(), 0);
     }
 
     void registry_columns_are_widened_where_the_pack_needs_it()
     {
-        ClusterPlan plan = planOn(u"postgresql"_s);
+        ClusterPlan plan = planWithDatabaseType(u"postgresql"_s);
         plan.connection().host = u"db"_s;
-        const QString wider = u"sed 's/VARCHAR *(20)/VARCHAR(31)/' dbscripts/postgresql.sql | psql "
-                              "-h db -p 5432 -U wso2 -d regdb -v ON_ERROR_STOP=1 -f -\n"_s;
-        QVERIFY(tableCommands(*profileById(u"wso2ei-6.1.1"_s), plan, true).contains(wider));
+        const QString wideningCommand =
+            u"sed 's/VARCHAR *(20)/VARCHAR(31)/' dbscripts/postgresql.sql | psql "
+            "-h db -p 5432 -U wso2 -d regdb -v ON_ERROR_STOP=1 -f -\n"_s;
+        QVERIFY(
+            tableCommands(*profileById(u"wso2ei-6.1.1"_s), plan, true).contains(wideningCommand));
         QVERIFY(!tableCommands(*profileById(u"wso2ei-6.2.0"_s), plan, true).contains("sed"_L1));
     }
 
     void each_database_type_gets_its_own_sql_and_client_command()
     {
         const ProductProfile &profile = *profileById(u"wso2das-3.1.0"_s);
-        const auto has = [&profile](const char *type, const QString &sql, const QString &command) {
-            const ClusterPlan plan = planOn(QString::fromLatin1(type));
+        const auto verifySqlAndCommand = [&profile](const char *type, const QString &sql,
+                                                    const QString &command) {
+            const ClusterPlan plan = planWithDatabaseType(QString::fromLatin1(type));
             const QString statements = createDatabasesSql(profile, plan);
             QVERIFY2(statements.contains(sql), qPrintable(statements));
             const QString commands = tableCommands(profile, plan, true);
             QVERIFY2(commands.contains(command), qPrintable(commands));
         };
-        has("postgresql", u"'CREATE DATABASE \"userdb\" OWNER \"wso2\"' WHERE NOT EXISTS"_s,
-            u"-d userdb -v ON_ERROR_STOP=1 -f -"_s);
-        has("oracle", u"CREATE USER userdb IDENTIFIED BY"_s, u"@dbscripts/oracle.sql"_s);
-        has("sqlserver", u"CREATE DATABASE [userdb] COLLATE"_s, u"-i dbscripts/mssql.sql"_s);
+        verifySqlAndCommand("postgresql",
+                            u"'CREATE DATABASE \"userdb\" OWNER \"wso2\"' WHERE NOT EXISTS"_s,
+                            u"-d userdb -v ON_ERROR_STOP=1 -f -"_s);
+        verifySqlAndCommand("oracle", u"CREATE USER userdb IDENTIFIED BY"_s,
+                            u"@dbscripts/oracle.sql"_s);
+        verifySqlAndCommand("sqlserver", u"CREATE DATABASE [userdb] COLLATE"_s,
+                            u"-i dbscripts/mssql.sql"_s);
     }
 
-    /// A client that is given no host would make them where it runs.
+    /// Without a host argument, a database client would create the databases on the host where it
+    /// runs.
     void script_never_creates_databases_on_the_wrong_server()
     {
         const ProductProfile &profile = *profileById(u"wso2das-3.1.0"_s);
         const auto scriptFor = [&profile](const char *type, const QString &url) {
-            ClusterPlan plan = planOn(QString::fromLatin1(type));
+            ClusterPlan plan = planWithDatabaseType(QString::fromLatin1(type));
             plan.connection().host.clear();
             plan.connection().url = url;
             return databasesScript(profile, plan);
@@ -206,17 +215,17 @@ private slots:
                     .contains("\nmysql -h a.example -P 3307 "_L1));
         QVERIFY(scriptFor("oracle", u"jdbc:oracle:thin:@DASPROD"_s)
                     .contains("\nsqlplus system@DASPROD @"_L1));
-        const QString local = scriptFor("postgresql", u"jdbc:postgresql:{database}"_s);
-        QVERIFY2(local.contains("\n# psql -h HOST "_L1), qPrintable(local));
-        QVERIFY2(!local.contains("\npsql"_L1), qPrintable(local));
-        ClusterPlan plan = planOn(u"mysql"_s);
+        const QString hostlessScript = scriptFor("postgresql", u"jdbc:postgresql:{database}"_s);
+        QVERIFY2(hostlessScript.contains("\n# psql -h HOST "_L1), qPrintable(hostlessScript));
+        QVERIFY2(!hostlessScript.contains("\npsql"_L1), qPrintable(hostlessScript));
+        ClusterPlan plan = planWithDatabaseType(u"mysql"_s);
         plan.databases.metrics.url = u"jdbc:mysql://m.example:3308/metering"_s;
         QVERIFY(databasesScript(profile, plan).contains("\nmysql -h m.example -P 3308 "_L1));
     }
 
     void database_is_owned_by_its_own_user()
     {
-        ClusterPlan plan = planOn(u"postgresql"_s);
+        ClusterPlan plan = planWithDatabaseType(u"postgresql"_s);
         plan.databases.users.user = u"people"_s;
         const QString sql = createDatabasesSql(*profileById(u"wso2das-3.1.0"_s), plan);
         QVERIFY2(sql.contains(u"-- The user people needs all privileges on it, not wso2.\n"_s),
@@ -227,7 +236,7 @@ private slots:
 
     void oracle_needs_no_user_and_a_url_needs_no_host()
     {
-        ClusterPlan plan = planOn(u"oracle"_s);
+        ClusterPlan plan = planWithDatabaseType(u"oracle"_s);
         plan.connection().user.clear();
         plan.connection().host.clear();
         plan.connection().url = u"jdbc:oracle:thin:@(DESCRIPTION=(ADDRESS=(HOST=ora)))"_s;

@@ -47,7 +47,7 @@ ClusterState healthyState(const ClusterPlan &plan)
 }
 
 /// Returns "NODE SEVERITY ID" for each issue.
-QStringList issuesOf(const ClusterDiagnosis &diagnosis)
+QStringList issueSummaries(const ClusterDiagnosis &diagnosis)
 {
     QStringList issues;
     for (const NodeDiagnosis &node : diagnosis.nodes) {
@@ -73,7 +73,7 @@ private slots:
     void healthy_cluster_is_working_and_names_its_leaders()
     {
         const ClusterDiagnosis diagnosis = diagnose(profile(), m_plan, healthyState(m_plan));
-        QCOMPARE(issuesOf(diagnosis), QStringList());
+        QCOMPARE(issueSummaries(diagnosis), QStringList());
         QVERIFY(diagnosis.isWorking());
         QCOMPARE(diagnosis.summary(), u"All 7 nodes are running."_s);
         QCOMPARE(diagnosis.find(u"receiver1"_s)->receiverDuty, Duty::Active);
@@ -104,7 +104,7 @@ private slots:
         for (const NodeState &node : healthyState(m_plan).nodes)
             state.nodes.append({.node = node.node, .log = node.log});
         const ClusterDiagnosis diagnosis = diagnose(profile(), m_plan, state);
-        QCOMPARE(issuesOf(diagnosis), QStringList());
+        QCOMPARE(issueSummaries(diagnosis), QStringList());
         QVERIFY(!diagnosis.isWorking());
         QCOMPARE(diagnosis.nodes[0].state, ServerState::Unknown);
         QCOMPARE(diagnosis.nodes[0].observedAt.date(), QDate(2016, 9, 21));
@@ -177,7 +177,7 @@ private slots:
         change(observed.nodes[1]);
         const ClusterDiagnosis diagnosis = diagnose(profile(), m_plan, observed);
         QCOMPARE(serverStateName(diagnosis.nodes[1].state), state);
-        QCOMPARE(issuesOf(diagnosis),
+        QCOMPARE(issueSummaries(diagnosis),
                  issue.isEmpty() ? QStringList() : QStringList{u"receiver2 "_s + issue});
         QCOMPARE(diagnosis.isWorking(), state == "running"_L1 && !issue.startsWith("error"_L1));
     }
@@ -193,10 +193,10 @@ private slots:
                                 u"Communications link failure"_s,
                                 {}});
         node.logAge = 10;
-        QCOMPARE(issuesOf(diagnose(profile(), m_plan, state)),
+        QCOMPARE(issueSummaries(diagnose(profile(), m_plan, state)),
                  QStringList{u"dashboard error database.unreachable"_s});
         node.logAge = kDaySeconds / 2;
-        QCOMPARE(issuesOf(diagnose(profile(), m_plan, state)),
+        QCOMPARE(issueSummaries(diagnose(profile(), m_plan, state)),
                  QStringList{u"dashboard warning database.unreachable"_s});
     }
 };

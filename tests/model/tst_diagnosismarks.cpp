@@ -9,12 +9,12 @@ namespace das {
 
 namespace {
 
-ClusterPlan pairPlan()
+ClusterPlan twoNodePlan()
 {
     return samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
 }
 
-NodeDiagnosis nodeIn(ServerState state, std::optional<Severity> severity = {})
+NodeDiagnosis nodeWithState(ServerState state, std::optional<Severity> severity = {})
 {
     NodeDiagnosis node{.node = u"node1"_s, .state = state};
     if (severity)
@@ -25,7 +25,7 @@ NodeDiagnosis nodeIn(ServerState state, std::optional<Severity> severity = {})
 /// Returns the marks of the arrows to the receivers, to the event store and to the index.
 QList<Mark> arrowMarks(const QList<EventHop> &hops)
 {
-    const TopologyState state = observedTopologyState(pairPlan(), {}, hops);
+    const TopologyState state = observedTopologyState(twoNodePlan(), {}, hops);
     return {state.element(kPublishFlow).mark, state.element(kStoreFlow).mark,
             state.element(kIndexFlow).mark};
 }
@@ -46,33 +46,34 @@ private slots:
         using enum ServerState;
         QTest::addColumn<NodeDiagnosis>("node");
         QTest::addColumn<Mark>("mark");
-        QTest::newRow("unknown") << nodeIn(Unknown) << Mark::Unknown;
-        QTest::newRow("unreachable") << nodeIn(Unreachable) << Mark::Error;
-        QTest::newRow("stopped") << nodeIn(Stopped) << Mark::Error;
-        QTest::newRow("starting") << nodeIn(Starting) << Mark::Busy;
-        QTest::newRow("start has failed") << nodeIn(Starting, Severity::Error) << Mark::Error;
-        QTest::newRow("error") << nodeIn(Running, Severity::Error) << Mark::Error;
-        QTest::newRow("warning") << nodeIn(Running, Severity::Warning) << Mark::Warning;
-        QTest::newRow("hint") << nodeIn(Running, Severity::Hint) << Mark::Passed;
+        QTest::newRow("unknown") << nodeWithState(Unknown) << Mark::Unknown;
+        QTest::newRow("unreachable") << nodeWithState(Unreachable) << Mark::Error;
+        QTest::newRow("stopped") << nodeWithState(Stopped) << Mark::Error;
+        QTest::newRow("starting") << nodeWithState(Starting) << Mark::Busy;
+        QTest::newRow("start has failed")
+            << nodeWithState(Starting, Severity::Error) << Mark::Error;
+        QTest::newRow("error") << nodeWithState(Running, Severity::Error) << Mark::Error;
+        QTest::newRow("warning") << nodeWithState(Running, Severity::Warning) << Mark::Warning;
+        QTest::newRow("hint") << nodeWithState(Running, Severity::Hint) << Mark::Passed;
     }
     void only_a_running_node_without_issues_passes()
     {
         QFETCH(const NodeDiagnosis, node);
         QTEST(cardStateOf(node).mark, "mark");
-        QTEST(markOfCluster({{nodeIn(ServerState::Running), node}}), "mark");
+        QTEST(markOfCluster({{nodeWithState(ServerState::Running), node}}), "mark");
     }
 
-    void nothing_passes_without_a_diagnosis()
+    void marks_are_unknown_without_a_diagnosis()
     {
         QCOMPARE(markOfCluster({}), Mark::Unknown);
-        const TopologyState state = observedTopologyState(pairPlan(), {}, {});
+        const TopologyState state = observedTopologyState(twoNodePlan(), {}, {});
         QCOMPARE(state.element(u"node:node2"_s).mark, Mark::Unknown);
         QCOMPARE(state.element(kDatabaseBox).mark, Mark::None);
     }
 
     void only_a_running_node_shows_its_duty()
     {
-        NodeDiagnosis node = nodeIn(ServerState::Running);
+        NodeDiagnosis node = nodeWithState(ServerState::Running);
         node.receiverDuty = Duty::Standby;
         QCOMPARE(cardStateOf(node).badges.value(0).text, u"Standby"_s);
         node.state = ServerState::Stopped;
@@ -93,15 +94,16 @@ private slots:
 
     void deployed_node_passes_only_when_it_has_joined()
     {
-        const auto markOf = [](NodeProgress node) {
+        const auto markForProgress = [](NodeProgress node) {
             node.node = u"node1"_s;
-            return progressTopologyState(pairPlan(), {node}).element(u"node:node1"_s).mark;
+            return progressTopologyState(twoNodePlan(), {node}).element(u"node:node1"_s).mark;
         };
-        QCOMPARE(markOf({.step = DeploymentStep::Started}), Mark::Unknown);
-        QCOMPARE(markOf({.step = DeploymentStep::Started, .activity = u"joins"_s}), Mark::Busy);
-        QCOMPARE(markOf({.step = DeploymentStep::Joined}), Mark::Passed);
-        QCOMPARE(markOf({.step = DeploymentStep::Joined, .hasFailed = true}), Mark::Error);
-        QCOMPARE(markOf({.step = DeploymentStep::Restored}), Mark::Unknown);
+        QCOMPARE(markForProgress({.step = DeploymentStep::Started}), Mark::Unknown);
+        QCOMPARE(markForProgress({.step = DeploymentStep::Started, .activity = u"joins"_s}),
+                 Mark::Busy);
+        QCOMPARE(markForProgress({.step = DeploymentStep::Joined}), Mark::Passed);
+        QCOMPARE(markForProgress({.step = DeploymentStep::Joined, .hasFailed = true}), Mark::Error);
+        QCOMPARE(markForProgress({.step = DeploymentStep::Restored}), Mark::Unknown);
     }
 };
 

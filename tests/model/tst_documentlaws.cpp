@@ -18,69 +18,72 @@ namespace das {
 
 namespace {
 
-/// A value that every kind of file must escape somewhere.
+/// A value with characters that need escaping in each file format.
 const QString kNewValue = u"n€w <&\"'> \\ value"_s;
 
-void rowPerStockFile(const QStringList &patterns)
+void addRowPerOriginalFile(const QStringList &patterns)
 {
     QTest::addColumn<QString>("path");
-    const QDir stock(test::unpackedPacksFolder());
-    QDirIterator files(stock.path(), patterns, QDir::Files, QDirIterator::Subdirectories);
+    const QDir packsFolder(test::unpackedPacksFolder());
+    QDirIterator files(packsFolder.path(), patterns, QDir::Files, QDirIterator::Subdirectories);
     while (files.hasNext()) {
         const QString path = files.next();
-        QTest::newRow(qPrintable(stock.relativeFilePath(path))) << path;
+        QTest::newRow(qPrintable(packsFolder.relativeFilePath(path))) << path;
     }
 }
 
-/// Enough places of each file to meet every form in it; all of them would take a minute.
-constexpr qsizetype kPlacesPerFile = 40;
+/// The approximate number of XML locations that are tested in each file. Testing all of them would
+/// take a minute.
+constexpr qsizetype kLocationsPerFile = 40;
 
-/// What an XML reader that honours the declared encoding sees: each value with its place.
-QStringList meaningOf(const QByteArray &bytes)
+/// Lists every element, attribute and comment with its text, as read by an independent XML parser
+/// that honours the declared encoding.
+QStringList parsedXmlValues(const QByteArray &bytes)
 {
     QXmlStreamReader reader(bytes);
     reader.setNamespaceProcessing(false);
-    QStringList meaning;
-    QList<qsizetype> open;
+    QStringList parsedValues;
+    QList<qsizetype> openElements;
     while (!reader.atEnd()) {
         reader.readNext();
         if (reader.isStartElement()) {
-            open.append(meaning.size());
-            meaning += reader.qualifiedName().toString() + u": "_s;
+            openElements.append(parsedValues.size());
+            parsedValues += reader.qualifiedName().toString() + u": "_s;
             for (const QXmlStreamAttribute &attribute : reader.attributes())
-                meaning += u"@%1: %2"_s.arg(attribute.qualifiedName(), attribute.value());
+                parsedValues += u"@%1: %2"_s.arg(attribute.qualifiedName(), attribute.value());
         } else if (reader.isEndElement()) {
-            open.removeLast();
-        } else if (reader.isCharacters() && !open.isEmpty()) {
-            meaning[open.last()] += reader.text();
+            openElements.removeLast();
+        } else if (reader.isCharacters() && !openElements.isEmpty()) {
+            parsedValues[openElements.last()] += reader.text();
         } else if (reader.isComment()) {
-            meaning += u"comment: "_s + reader.text().toString();
+            parsedValues += u"comment: "_s + reader.text().toString();
         }
     }
-    return reader.hasError() ? QStringList(reader.errorString()) : meaning;
+    return reader.hasError() ? QStringList(reader.errorString()) : parsedValues;
 }
 
-/// Set to the present value is no edit; set to a new one keeps to the laws.
+/// Verifies that setting the current value yields no edit, and that setting kNewValue satisfies the
+/// edit invariants. Returns the edited text, or the violation as an error.
 Result<SourceText> applyAndVerifyEdit(DocumentKind kind, const SourceText &source, EditOp op)
 {
-    const Result<QString> present = currentValue(kind, source, op);
-    if (!present)
-        return tl::unexpected(present.error());
-    op.value = *present;
-    const Result<QList<TextEdit>> same = planEdit(kind, source, op);
-    if (!same)
-        return tl::unexpected(same.error());
-    if (!same->isEmpty())
+    const Result<QString> originalValue = currentValue(kind, source, op);
+    if (!originalValue)
+        return tl::unexpected(originalValue.error());
+    op.value = *originalValue;
+    const Result<QList<TextEdit>> noOpEdits = planEdit(kind, source, op);
+    if (!noOpEdits)
+        return tl::unexpected(noOpEdits.error());
+    if (!noOpEdits->isEmpty())
         return fail(u"the present value is set again: "_s + op.location);
     op.value = kNewValue;
-    const test::EditVerification checked = test::applyAndVerifyEdit(kind, source, op);
-    if (!checked.violatedInvariant.isEmpty())
-        return fail(checked.violatedInvariant + u": "_s + op.location);
-    return checked.edited;
+    const test::EditVerification verification = test::applyAndVerifyEdit(kind, source, op);
+    if (!verification.violatedInvariant.isEmpty())
+        return fail(verification.violatedInvariant + u": "_s + op.location);
+    return verification.edited;
 }
 
-/// How many entries differ; -1 if there are more of them in one list.
-qsizetype differences(const QStringList &before, const QStringList &after)
+/// Returns the number of entries that differ, or -1 if the lists have different sizes.
+qsizetype countDifferences(const QStringList &before, const QStringList &after)
 {
     if (before.size() != after.size())
         return -1;
@@ -90,16 +93,16 @@ qsizetype differences(const QStringList &before, const QStringList &after)
     return count;
 }
 
-QStringList linesOf(const SourceText &source)
+QStringList splitLines(const SourceText &source)
 {
     return source.text().toString().split(u'\n');
 }
 
-EditOp setOp(const QString &at)
+EditOp makeSetOperation(const QString &location)
 {
     EditOp op;
     op.id = u"law"_s;
-    op.location = at;
+    op.location = location;
     return op;
 }
 
@@ -111,7 +114,7 @@ class TestDocumentLaws : public QObject {
 private slots:
     void initTestCase() { DAS_NEEDS_STOCK(); }
 
-    void xml_values_can_be_set_data() { rowPerStockFile({u"*.xml"_s}); }
+    void xml_values_can_be_set_data() { addRowPerOriginalFile({u"*.xml"_s}); }
     void xml_values_can_be_set()
     {
         QFETCH(const QString, path);
@@ -120,37 +123,38 @@ private slots:
         const Result<SourceText> source = decodeDocument(DocumentKind::Xml, *bytes, path);
         QVERIFY_OK(source);
         QCOMPARE(source->bytes(), *bytes);
-        const QStringList meaning = meaningOf(*bytes);
+        const QStringList parsedValues = parsedXmlValues(*bytes);
         const Result<XmlIndex> index = XmlIndex::build(*source);
         QVERIFY_OK(index);
-        QStringList places;
+        QStringList locations;
         for (int id = 0; id < index->elements().size(); ++id) {
-            XmlPath place = test::xmlPathToElement(*index, id);
-            if (index->find(place).size() != 1)
+            XmlPath location = test::xmlPathToElement(*index, id);
+            if (index->find(location).size() != 1)
                 continue;
             if (index->element(id).children.isEmpty())
-                places += place.text();
+                locations += location.text();
             for (const XmlAttribute &attribute : index->element(id).attributes) {
-                place.attribute = attribute.name;
-                places += place.text();
+                location.attribute = attribute.name;
+                locations += location.text();
             }
         }
-        const qsizetype step = std::max(qsizetype(1), places.size() / kPlacesPerFile);
-        for (qsizetype i = 0; i < places.size(); i += step) {
-            const QString &place = places[i];
+        const qsizetype step = std::max(qsizetype(1), locations.size() / kLocationsPerFile);
+        for (qsizetype i = 0; i < locations.size(); i += step) {
+            const QString &location = locations[i];
             const Result<SourceText> edited =
-                applyAndVerifyEdit(DocumentKind::Xml, *source, setOp(place));
+                applyAndVerifyEdit(DocumentKind::Xml, *source, makeSetOperation(location));
             QVERIFY_OK(edited);
-            QVERIFY2(differences(meaning, meaningOf(edited->bytes())) == 1, qPrintable(place));
+            QVERIFY2(countDifferences(parsedValues, parsedXmlValues(edited->bytes())) == 1,
+                     qPrintable(location));
         }
-        m_places += places.size();
+        m_xmlLocationCount += locations.size();
     }
 
-    void more_than_3000_xml_values_were_tested() { QCOMPARE_GT(m_places, 3000); }
+    void more_than_3000_xml_values_were_tested() { QCOMPARE_GT(m_xmlLocationCount, 3000); }
 
     void properties_can_be_set_data()
     {
-        rowPerStockFile({u"*.properties"_s, u"spark-defaults.conf"_s});
+        addRowPerOriginalFile({u"*.properties"_s, u"spark-defaults.conf"_s});
     }
     void properties_can_be_set()
     {
@@ -160,12 +164,12 @@ private slots:
         const Result<SourceText> source = decodeDocument(DocumentKind::Properties, *bytes, path);
         QVERIFY_OK(source);
         QCOMPARE(source->bytes(), *bytes);
-        for (const QString &line : linesOf(*source)) {
+        for (const QString &line : splitLines(*source)) {
             const QString key = line.trimmed().section(QRegularExpression(u"[ \t=:]"_s), 0, 0);
             if (key.isEmpty() || key.startsWith(u'#') || key.contains(u'\\') ||
                 key.startsWith(u'!'))
                 continue;
-            const EditOp op = setOp(key);
+            const EditOp op = makeSetOperation(key);
             if (const Result<QString> value = currentValue(DocumentKind::Properties, *source, op);
                 !value || value->isEmpty() || line.endsWith(u'\\'))
                 continue;
@@ -174,12 +178,12 @@ private slots:
             if (!edited && edited.error().message.contains("several times"_L1))
                 continue;
             QVERIFY_OK(edited);
-            QCOMPARE(differences(linesOf(*source), linesOf(*edited)), 1);
-            ++m_keys;
+            QCOMPARE(countDifferences(splitLines(*source), splitLines(*edited)), 1);
+            ++m_propertyKeyCount;
         }
     }
 
-    void more_than_300_property_keys_were_tested() { QCOMPARE_GT(m_keys, 300); }
+    void more_than_300_property_keys_were_tested() { QCOMPARE_GT(m_propertyKeyCount, 300); }
 
     void uncommenting_changes_one_line_and_yields_the_value_data()
     {
@@ -199,7 +203,7 @@ private slots:
         QFETCH(const QString, value);
         const DocumentKind kind =
             name.endsWith(u".xml"_s) ? DocumentKind::Xml : DocumentKind::Properties;
-        EditOp op = setOp(at);
+        EditOp op = makeSetOperation(at);
         op.verb = EditVerb::Uncomment;
         op.value = value;
         QDirIterator files(test::unpackedPacksFolder(), {name}, QDir::Files,
@@ -212,7 +216,7 @@ private slots:
             const Result<QList<TextEdit>> edits = planEdit(kind, *source, op);
             QVERIFY_OK(edits);
             const Result<SourceText> edited = source->withEdits(*edits);
-            QCOMPARE(differences(linesOf(*source), linesOf(*edited)), 1);
+            QCOMPARE(countDifferences(splitLines(*source), splitLines(*edited)), 1);
             QCOMPARE(*currentValue(kind, *edited, op), value);
         }
     }
@@ -231,7 +235,7 @@ private slots:
     {
         QFETCH(const QString, text);
         const Result<SourceText> source = SourceText::decode(text.toUtf8(), "UTF-8", u"a/file"_s);
-        EditOp op = setOp(u"/a/c"_s);
+        EditOp op = makeSetOperation(u"/a/c"_s);
         op.value = u"2"_s;
         const Result<QList<TextEdit>> edits = planEdit(DocumentKind::Xml, *source, op);
         QVERIFY_OK(edits);
@@ -239,8 +243,8 @@ private slots:
     }
 
 private:
-    qsizetype m_places = 0;
-    qsizetype m_keys = 0;
+    qsizetype m_xmlLocationCount = 0;
+    qsizetype m_propertyKeyCount = 0;
 };
 
 } // namespace das

@@ -19,35 +19,38 @@ namespace {
 
 const QString kPlanFile = u"resources/guide/plan-file.md"_s;
 
-QString textOf(const QString &path)
+QString readDocument(const QString &path)
 {
     QFile file(test::projectRootFolder() + u'/' + path);
     return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
 }
 
-/// The documents of the repository, by their path below it; not what the tests compare with.
-QStringList documents()
+/// Returns the relative paths of the repository's Markdown files, without build output and recorded
+/// test outputs.
+QStringList documentPaths()
 {
-    static const QRegularExpression notOurs(u"^(build|\\.git|tests/goldens)/"_s);
-    const QDir top(test::projectRootFolder());
+    static const QRegularExpression excludedFolders(u"^(build|\\.git|tests/goldens)/"_s);
+    const QDir repositoryRoot(test::projectRootFolder());
     QStringList paths;
-    QDirIterator files(top.path(), {u"*.md"_s}, QDir::Files, QDirIterator::Subdirectories);
+    QDirIterator files(repositoryRoot.path(), {u"*.md"_s}, QDir::Files,
+                       QDirIterator::Subdirectories);
     while (files.hasNext())
-        if (const QString path = top.relativeFilePath(files.next()); !path.contains(notOurs))
+        if (const QString path = repositoryRoot.relativeFilePath(files.next());
+            !path.contains(excludedFolders))
             paths.append(path);
     return paths;
 }
 
-/// A document without its blocks of code.
-QString prose(const QString &path)
+/// Returns the text of a document without its code blocks.
+QString textWithoutCode(const QString &path)
 {
     static const QRegularExpression block(u"^ *```.*?^ *```$"_s,
                                           QRegularExpression::MultilineOption |
                                               QRegularExpression::DotMatchesEverythingOption);
-    return textOf(path).remove(block);
+    return readDocument(path).remove(block);
 }
 
-QStringList captured(const QString &text, const QString &pattern)
+QStringList allCaptures(const QString &text, const QString &pattern)
 {
     QStringList texts;
     for (const QRegularExpressionMatch &match :
@@ -56,25 +59,25 @@ QStringList captured(const QString &text, const QString &pattern)
     return texts;
 }
 
-/// What a link to each heading ends with, as GitHub makes it.
-QStringList anchorsOf(const QString &path)
+/// Returns the anchor that GitHub generates for each heading of a document.
+QStringList headingAnchors(const QString &path)
 {
-    static const QRegularExpression dropped(u"[^\\w\\- ]"_s,
-                                            QRegularExpression::UseUnicodePropertiesOption);
+    static const QRegularExpression punctuation(u"[^\\w\\- ]"_s,
+                                                QRegularExpression::UseUnicodePropertiesOption);
     QStringList anchors;
-    for (const QString &heading : captured(prose(path), u"^#+ (.*)$"_s))
-        anchors.append(heading.toLower().remove(dropped).replace(u' ', u'-'));
+    for (const QString &heading : allCaptures(textWithoutCode(path), u"^#+ (.*)$"_s))
+        anchors.append(heading.toLower().remove(punctuation).replace(u' ', u'-'));
     return anchors;
 }
 
-/// A key of the plan file, and what the page about it has to say.
+/// A key of the plan file, with the details that the reference page must mention.
 struct PlanKey {
     QString path;
     bool isOptional = false;
-    QStringList words;
+    QStringList allowedWords;
 };
 
-/// The keys of settings.cpp: "nodes/NUMBER/ip".
+/// Returns all keys that settings.cpp defines, in a form such as "nodes/NUMBER/ip".
 QList<PlanKey> planKeys()
 {
     ClusterPlan plan;
@@ -97,22 +100,23 @@ QList<PlanKey> planKeys()
 
 } // namespace
 
-/// Whether the documents say what is there.
+/// Tests that the documentation matches the files, plan keys and products that exist.
 class TestDocuments : public QObject {
     Q_OBJECT
 
 private slots:
     void readme_is_short()
     {
-        static const QRegularExpression gap(u"\\s+"_s);
-        QVERIFY(textOf(u"README.md"_s).split(gap, Qt::SkipEmptyParts).size() <= 900);
+        static const QRegularExpression whitespace(u"\\s+"_s);
+        QVERIFY(readDocument(u"README.md"_s).split(whitespace, Qt::SkipEmptyParts).size() <= 900);
     }
 
     void links_have_existing_targets()
     {
         int count = 0;
-        for (const QString &path : documents()) {
-            for (const QString &link : captured(prose(path), u"\\]\\(([^)\\s]+)\\)"_s)) {
+        for (const QString &path : documentPaths()) {
+            for (const QString &link :
+                 allCaptures(textWithoutCode(path), u"\\]\\(([^)\\s]+)\\)"_s)) {
                 if (link.contains(u"://"_s))
                     continue;
                 const QString file = link.section(u'#', 0, 0);
@@ -120,7 +124,8 @@ private slots:
                     file.isEmpty() ? path : QDir::cleanPath(QFileInfo(path).path() + u'/' + file);
                 QVERIFY2(QFileInfo::exists(test::projectRootFolder() + u'/' + target),
                          qPrintable(path + u" links "_s + link));
-                QVERIFY2(!link.contains(u'#') || anchorsOf(target).contains(link.section(u'#', 1)),
+                QVERIFY2(!link.contains(u'#') ||
+                             headingAnchors(target).contains(link.section(u'#', 1)),
                          qPrintable(path + u" links "_s + link));
                 ++count;
             }
@@ -128,19 +133,22 @@ private slots:
         QVERIFY(count > 50);
     }
 
-    /// `model/plan/settings.cpp`, or below the folder of the document; not `profiles/ID.xml`.
+    /// A path such as `model/plan/settings.cpp` must exist relative to the repository or to the
+    /// document. Paths with a placeholder, such as `profiles/ID.xml`, are skipped.
     void mentioned_files_exist()
     {
         static const QRegularExpression placeholder(u"[/_][A-Z]{2}"_s);
-        const QDir top(test::projectRootFolder());
+        const QDir repositoryRoot(test::projectRootFolder());
         int count = 0;
         for (const QString &path :
              {u"CONTRIBUTING.md"_s, u"model/README.md"_s, u"wizard/README.md"_s,
               u"resources/README.md"_s, u"tests/README.md"_s}) {
-            const QDir own(top.filePath(QFileInfo(path).path()));
+            const QDir documentFolder(repositoryRoot.filePath(QFileInfo(path).path()));
             for (const QString &name :
-                 captured(prose(path), u"`([\\w.-]+/[\\w./-]*\\.(?:cpp|h|xml|md|py|txt|sh))`"_s)) {
-                QVERIFY2(name.contains(placeholder) || top.exists(name) || own.exists(name),
+                 allCaptures(textWithoutCode(path),
+                             u"`([\\w.-]+/[\\w./-]*\\.(?:cpp|h|xml|md|py|txt|sh))`"_s)) {
+                QVERIFY2(name.contains(placeholder) || repositoryRoot.exists(name) ||
+                             documentFolder.exists(name),
                          qPrintable(path + u" names "_s + name));
                 ++count;
             }
@@ -150,18 +158,18 @@ private slots:
 
     void every_plan_key_is_documented()
     {
-        const QString page = prose(kPlanFile);
+        const QString page = textWithoutCode(kPlanFile);
         QStringList paths;
         for (const PlanKey &key : planKeys()) {
-            const QString row = captured(page, u"^(\\| `%1` \\|.*)$"_s.arg(key.path)).value(0);
+            const QString row = allCaptures(page, u"^(\\| `%1` \\|.*)$"_s.arg(key.path)).value(0);
             QVERIFY2(!row.isEmpty(), qPrintable(key.path + u" is missing"_s));
             QVERIFY2(row.contains("optional"_L1) == key.isOptional, qPrintable(row));
-            for (const QString &word : key.words)
+            for (const QString &word : key.allowedWords)
                 QVERIFY2(row.contains(u'`' + word + u'`'), qPrintable(row + u" lacks "_s + word));
             paths.append(key.path);
         }
         const QString keys = page.section(u"\n## "_s, 1, 1);
-        QCOMPARE(captured(keys, u"^\\| `([^`]+)` \\|"_s), paths);
+        QCOMPARE(allCaptures(keys, u"^\\| `([^`]+)` \\|"_s), paths);
     }
 
     void every_database_is_documented()
@@ -170,14 +178,14 @@ private slots:
         for (const SharedDatabase &shared : sharedDatabases())
             keys.append(shared.key);
         const QString databases =
-            prose(kPlanFile).section(u"\n## Databases"_s, 1).section(u"\n## "_s, 0, 0);
-        QCOMPARE(captured(databases, u"^\\| `(\\w+)` \\|"_s), keys + QStringList{u"local"_s});
+            textWithoutCode(kPlanFile).section(u"\n## Databases"_s, 1).section(u"\n## "_s, 0, 0);
+        QCOMPARE(allCaptures(databases, u"^\\| `(\\w+)` \\|"_s), keys + QStringList{u"local"_s});
     }
 
     void documented_sample_plan_has_no_errors()
     {
         const QString json =
-            textOf(kPlanFile).section(u"```json\n"_s, 1, 1).section(u"```"_s, 0, 0);
+            readDocument(kPlanFile).section(u"```json\n"_s, 1, 1).section(u"```"_s, 0, 0);
         const Result<ClusterPlan> plan = planFromJson(json.toUtf8(), kPlanFile);
         QVERIFY2(plan, plan ? "" : qPrintable(plan.error().text()));
         for (const Issue &issue : validate(*plan, profileById(plan->product)))
@@ -186,7 +194,7 @@ private slots:
 
     void every_product_is_listed()
     {
-        const QString page = textOf(u"resources/guide/supported.md"_s);
+        const QString page = readDocument(u"resources/guide/supported.md"_s);
         for (const ProductProfile &profile : builtInProfiles())
             QVERIFY2(page.contains(u'`' + profile.id + u'`'), qPrintable(profile.id));
     }

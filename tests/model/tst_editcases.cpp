@@ -15,7 +15,7 @@ namespace das {
 
 namespace {
 
-void rowPerCase()
+void addRowPerCase()
 {
     QTest::addColumn<QString>("path");
     const QDir folder(test::testSourcesFolder() + u"/data/edits"_s);
@@ -29,56 +29,57 @@ class TestEditCases : public QObject {
     Q_OBJECT
 
 private slots:
-    void each_case_gives_the_expected_output_or_error_data() { rowPerCase(); }
+    void each_case_gives_the_expected_output_or_error_data() { addRowPerCase(); }
     void each_case_gives_the_expected_output_or_error()
     {
         QFETCH(const QString, path);
-        const Result<test::EditCase> read = test::readEditCase(path);
-        QVERIFY_OK(read);
-        const Result<SourceText> source = decodeDocument(read->kind, read->before, u"a/file"_s);
+        const Result<test::EditCase> editCase = test::readEditCase(path);
+        QVERIFY_OK(editCase);
+        const Result<SourceText> source =
+            decodeDocument(editCase->kind, editCase->before, u"a/file"_s);
         if (!source) {
-            QVERIFY(!read->error.isEmpty());
-            QVERIFY_ERROR(source, read->error);
+            QVERIFY(!editCase->error.isEmpty());
+            QVERIFY_ERROR(source, editCase->error);
             return;
         }
-        const Result<SourceText> edited = test::applyOps(read->kind, *source, read->ops);
-        if (!read->error.isEmpty()) {
-            QVERIFY_ERROR(edited, read->error);
+        const Result<SourceText> edited = test::applyOps(editCase->kind, *source, editCase->ops);
+        if (!editCase->error.isEmpty()) {
+            QVERIFY_ERROR(edited, editCase->error);
             QCOMPARE(edited.error().file, u"a/file"_s);
             return;
         }
         QVERIFY_OK(edited);
-        QCOMPARE(edited->bytes(), read->after.value_or(read->before));
+        QCOMPARE(edited->bytes(), editCase->after.value_or(editCase->before));
     }
 
-    void edits_satisfy_the_invariants_data() { rowPerCase(); }
+    void edits_satisfy_the_invariants_data() { addRowPerCase(); }
     void edits_satisfy_the_invariants()
     {
         QFETCH(const QString, path);
-        const Result<test::EditCase> read = test::readEditCase(path);
-        QVERIFY_OK(read);
-        Result<SourceText> source = decodeDocument(read->kind, read->before, u"a/file"_s);
-        for (const EditOp &op : read->ops) {
+        const Result<test::EditCase> editCase = test::readEditCase(path);
+        QVERIFY_OK(editCase);
+        Result<SourceText> source = decodeDocument(editCase->kind, editCase->before, u"a/file"_s);
+        for (const EditOp &op : editCase->ops) {
             if (!source)
                 return;
-            const test::EditVerification checked =
-                test::applyAndVerifyEdit(read->kind, *source, op);
-            QCOMPARE(checked.violatedInvariant, QString());
-            source = checked.edited;
+            const test::EditVerification verification =
+                test::applyAndVerifyEdit(editCase->kind, *source, op);
+            QCOMPARE(verification.violatedInvariant, QString());
+            source = verification.edited;
         }
     }
 
-    void edited_shell_script_has_valid_syntax_data() { rowPerCase(); }
+    void edited_shell_script_has_valid_syntax_data() { addRowPerCase(); }
     void edited_shell_script_has_valid_syntax()
     {
         QFETCH(const QString, path);
-        const Result<test::EditCase> read = test::readEditCase(path);
-        QVERIFY_OK(read);
-        if (read->kind != DocumentKind::Shell || !read->error.isEmpty())
+        const Result<test::EditCase> editCase = test::readEditCase(path);
+        QVERIFY_OK(editCase);
+        if (editCase->kind != DocumentKind::Shell || !editCase->error.isEmpty())
             return;
         const QTemporaryDir folder;
         const QString script = folder.filePath(u"script.sh"_s);
-        QVERIFY_OK(writeFile(script, read->after.value_or(read->before), kPublicFileMode));
+        QVERIFY_OK(writeFile(script, editCase->after.value_or(editCase->before), kPublicFileMode));
         QCOMPARE(QProcess::execute(u"sh"_s, {u"-n"_s, script}), 0);
     }
 };

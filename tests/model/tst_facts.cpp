@@ -15,24 +15,27 @@ namespace das {
 
 namespace {
 
-/// Names of texts that a clone does not hold. In parts, so that this file has none of them.
-const QRegularExpression kElsewhere(u"product-f"_s + u"acts|facts-(databases|peers|siblings)|"_s +
-                                    u"field-(notes|cases)|\\b(contract|design|look|words)\\.md"_s +
-                                    u"|\\.\\./sha"_s + u"red/"_s);
+/// Matches the names of documents that are not in the repository. The pattern is split into parts,
+/// so that it does not match this file.
+const QRegularExpression
+    kExternalDocumentPattern(u"product-f"_s + u"acts|facts-(databases|peers|siblings)|"_s +
+                             u"field-(notes|cases)|\\b(contract|design|look|words)\\.md"_s +
+                             u"|\\.\\./sha"_s + u"red/"_s);
 
-/// The texts of the repository by their path below it.
-QMap<QString, QString> sources()
+/// Returns the content of every text file in the repository by its relative path.
+QMap<QString, QString> repositoryTexts()
 {
     QMap<QString, QString> texts;
-    const QDir top(test::projectRootFolder());
-    QStringList files = top.entryList(QDir::Files);
-    for (const QString &folder : top.entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
-        QDirIterator iterator(top.filePath(folder), QDir::Files, QDirIterator::Subdirectories);
+    const QDir repositoryRoot(test::projectRootFolder());
+    QStringList files = repositoryRoot.entryList(QDir::Files);
+    for (const QString &folder : repositoryRoot.entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+        QDirIterator iterator(repositoryRoot.filePath(folder), QDir::Files,
+                              QDirIterator::Subdirectories);
         while (folder != "build"_L1 && iterator.hasNext())
-            files.append(top.relativeFilePath(iterator.next()));
+            files.append(repositoryRoot.relativeFilePath(iterator.next()));
     }
     for (const QString &path : std::as_const(files)) {
-        QFile file(top.filePath(path));
+        QFile file(repositoryRoot.filePath(path));
         if (file.open(QIODevice::ReadOnly))
             if (const QByteArray bytes = file.readAll(); !bytes.contains('\0'))
                 texts.insert(path, QString::fromUtf8(bytes));
@@ -40,15 +43,16 @@ QMap<QString, QString> sources()
     return texts;
 }
 
-/// What "(facts: clustering, members; ports, port list)" names, also over the lines of a comment.
-QStringList citedIn(QString text)
+/// Returns the names of the facts that `text` cites, as in "(facts: clustering, members; ports,
+/// port list)". A citation may span several comment lines.
+QStringList citedFactNames(QString text)
 {
-    static const QRegularExpression nextLine(u"\\s*\\n\\s*(///<|///|//|#|\\*)?\\s*"_s);
+    static const QRegularExpression commentLineBreak(u"\\s*\\n\\s*(///<|///|//|#|\\*)?\\s*"_s);
     static const QRegularExpression citation(u"\\(facts: ([^()]+)\\)"_s);
     QStringList names;
     if (!text.contains("(facts:"_L1))
         return names;
-    text.replace(nextLine, u" "_s);
+    text.replace(commentLineBreak, u" "_s);
     for (const QRegularExpressionMatch &match : citation.globalMatch(text))
         names.append(match.captured(1).split(u"; "_s));
     return names;
@@ -67,8 +71,8 @@ private slots:
         for (const ProductFact &fact : productFacts()) {
             QVERIFY2(!names.contains(fact.name), qPrintable(fact.name));
             names.insert(fact.name);
-            const QString end = fact.text.section(u"\n\n"_s, -1);
-            QVERIFY2(source.match(end).hasMatch(), qPrintable(fact.name));
+            const QString lastParagraph = fact.text.section(u"\n\n"_s, -1);
+            QVERIFY2(source.match(lastParagraph).hasMatch(), qPrintable(fact.name));
         }
         QVERIFY(names.size() > 50);
     }
@@ -84,8 +88,8 @@ private slots:
     void each_citation_names_a_fact()
     {
         qsizetype count = 0;
-        for (const auto &[path, text] : sources().asKeyValueRange()) {
-            for (const QString &name : citedIn(text)) {
+        for (const auto &[path, text] : repositoryTexts().asKeyValueRange()) {
+            for (const QString &name : citedFactNames(text)) {
                 QVERIFY2(findProductFact(name) != nullptr, qPrintable(path + u": "_s + name));
                 ++count;
             }
@@ -95,11 +99,11 @@ private slots:
 
     void sources_cite_no_files_outside_the_repository()
     {
-        for (const auto &[path, text] : sources().asKeyValueRange()) {
-            const bool findsStock =
+        for (const auto &[path, text] : repositoryTexts().asKeyValueRange()) {
+            const bool locatesProductPacks =
                 path.startsWith("tests/support/stock."_L1) || path == "tests/realcluster/run.sh"_L1;
-            const QRegularExpressionMatch match = kElsewhere.match(text);
-            QVERIFY2(findsStock || !match.hasMatch(),
+            const QRegularExpressionMatch match = kExternalDocumentPattern.match(text);
+            QVERIFY2(locatesProductPacks || !match.hasMatch(),
                      qPrintable(path + u" names "_s + match.captured()));
         }
     }

@@ -18,7 +18,7 @@ namespace das {
 class TestFileIo : public QObject {
     Q_OBJECT
 
-    static mode_t modeOf(const QString &path)
+    static mode_t fileMode(const QString &path)
     {
         struct stat status {};
         return ::stat(qPrintable(path), &status) == 0 ? status.st_mode & 07777U : 0;
@@ -40,10 +40,10 @@ private slots:
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"secret"_s);
         QVERIFY_OK(writeFile(path, "x", kPrivateFileMode));
-        QCOMPARE(modeOf(path), 0600U);
+        QCOMPARE(fileMode(path), 0600U);
     }
 
-    void failed_write_leaves_nothing()
+    void failed_write_leaves_no_temporary_file()
     {
         const QTemporaryDir folder;
         QVERIFY_ERROR(writeFile(folder.filePath(u"missing/a"_s), "x", kPublicFileMode),
@@ -60,24 +60,24 @@ private slots:
         QVERIFY_OK(writeFile(path, "x", kPublicFileMode));
         QCOMPARE(::chmod(qPrintable(path), 0660), 0);
         QVERIFY_OK(writeFile(path, "y", kPublicFileMode));
-        QCOMPARE(modeOf(path), 0660U);
+        QCOMPARE(fileMode(path), 0660U);
         QVERIFY_OK(writeFile(path, "y", kPrivateFileMode));
-        QCOMPARE(modeOf(path), 0600U);
+        QCOMPARE(fileMode(path), 0600U);
     }
 
     void writing_follows_symbolic_links()
     {
         const QTemporaryDir folder;
         QVERIFY(QDir(folder.path()).mkdir(u"below"_s));
-        const QString real = folder.filePath(u"below/real"_s);
+        const QString targetFile = folder.filePath(u"below/real"_s);
         const QString link = folder.filePath(u"below/link"_s);
-        const QString first = folder.filePath(u"first"_s);
+        const QString outerLink = folder.filePath(u"first"_s);
         QVERIFY(::symlink("real", qPrintable(link)) == 0 &&
-                ::symlink("below/link", qPrintable(first)) == 0);
-        for (const char *text : {"new", "newer"}) { // where it leads to nothing yet, too
-            QVERIFY_OK(writeFile(first, text, kPublicFileMode));
-            QVERIFY(QFileInfo(first).isSymLink() && QFileInfo(link).isSymLink());
-            QCOMPARE(*readFile(real), QByteArray(text));
+                ::symlink("below/link", qPrintable(outerLink)) == 0);
+        for (const char *text : {"new", "newer"}) { // The first write goes through a dangling link.
+            QVERIFY_OK(writeFile(outerLink, text, kPublicFileMode));
+            QVERIFY(QFileInfo(outerLink).isSymLink() && QFileInfo(link).isSymLink());
+            QCOMPARE(*readFile(targetFile), QByteArray(text));
         }
     }
 
@@ -87,14 +87,14 @@ private slots:
         const QString path = folder.filePath(u"pipe"_s);
         QCOMPARE(::mkfifo(qPrintable(path), 0600), 0);
         const int reader = ::open(qPrintable(path), O_RDWR | O_NONBLOCK);
-        // As /dev/stdout is one.
+        // This link has the same form as /dev/stdout.
         const QString link = folder.filePath(u"stdout"_s);
         QVERIFY(QFile::link(u"/proc/self/fd/%1"_s.arg(reader), link));
         for (const QString &name : {path, link}) {
             QVERIFY_OK(writeFile(name, "plan", kPublicFileMode));
-            QByteArray got(5, '\0');
-            QCOMPARE(::read(reader, got.data(), 5), 4);
-            QCOMPARE(got.first(4), QByteArray("plan"));
+            QByteArray received(5, '\0');
+            QCOMPARE(::read(reader, received.data(), 5), 4);
+            QCOMPARE(received.first(4), QByteArray("plan"));
         }
         QVERIFY(QFileInfo(link).isSymLink() && !QFileInfo(path).isFile());
         ::close(reader);
@@ -114,10 +114,10 @@ private slots:
 
     void writing_to_a_full_device_fails()
     {
-        const int full = ::open("/dev/full", O_WRONLY);
-        const QString path = u"/dev/fd/%1"_s.arg(full);
+        const int fullDevice = ::open("/dev/full", O_WRONLY);
+        const QString path = u"/dev/fd/%1"_s.arg(fullDevice);
         QVERIFY_ERROR(writeFile(path, "plan", kPublicFileMode), u"No space left"_s);
-        ::close(full);
+        ::close(fullDevice);
     }
 
     void older_file_is_kept_only_if_it_differs()
@@ -139,12 +139,12 @@ private slots:
 
     void pipe_is_read_to_its_end()
     {
-        std::array<int, 2> ends{};
-        QCOMPARE(::pipe(ends.data()), 0);
-        QCOMPARE(::write(ends[1], "plan", 4), 4);
-        ::close(ends[1]);
-        const Result<QByteArray> read = readFile(u"/dev/fd/%1"_s.arg(ends[0]));
-        ::close(ends[0]);
+        std::array<int, 2> pipeEnds{};
+        QCOMPARE(::pipe(pipeEnds.data()), 0);
+        QCOMPARE(::write(pipeEnds[1], "plan", 4), 4);
+        ::close(pipeEnds[1]);
+        const Result<QByteArray> read = readFile(u"/dev/fd/%1"_s.arg(pipeEnds[0]));
+        ::close(pipeEnds[0]);
         QVERIFY_OK(read);
         QCOMPARE(*read, QByteArray("plan"));
     }

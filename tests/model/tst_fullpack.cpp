@@ -29,22 +29,22 @@ namespace das {
 
 namespace {
 
-const QString kTop = u"wso2das-3.0.0/"_s;
+const QString kTopFolder = u"wso2das-3.0.0/"_s;
 const QString kDriver = u"mysql-connector-java-5.1.49.jar"_s;
 
-QStringList entriesOf(const QString &folder)
+QStringList folderEntries(const QString &folder)
 {
     return QDir(folder).entryList(
         QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot, QDir::Name);
 }
 
-unsigned modeOf(const QString &path)
+unsigned fileMode(const QString &path)
 {
     struct stat status {};
     return ::stat(qPrintable(path), &status) == 0 ? status.st_mode & 07777U : 0;
 }
 
-QByteArray unzipped(const QStringList &arguments)
+QByteArray runUnzip(const QStringList &arguments)
 {
     QProcess unzip;
     unzip.start(u"unzip"_s, arguments);
@@ -52,25 +52,26 @@ QByteArray unzipped(const QStringList &arguments)
                                                             : QByteArray("failed");
 }
 
-/// For a scope: no file may grow beyond so many bytes; writing more is an error, not a signal.
-class FileLimit {
+/// Limits the size of written files while the object exists. A write beyond the limit fails instead
+/// of raising SIGXFSZ.
+class FileSizeLimit {
 public:
-    explicit FileLimit(rlim_t bytes) : m_handler(std::signal(SIGXFSZ, SIG_IGN))
+    explicit FileSizeLimit(rlim_t bytes) : m_originalHandler(std::signal(SIGXFSZ, SIG_IGN))
     {
-        ::getrlimit(RLIMIT_FSIZE, &m_before);
-        const rlimit limit{bytes, m_before.rlim_max};
+        ::getrlimit(RLIMIT_FSIZE, &m_originalLimit);
+        const rlimit limit{bytes, m_originalLimit.rlim_max};
         ::setrlimit(RLIMIT_FSIZE, &limit);
     }
-    ~FileLimit()
+    ~FileSizeLimit()
     {
-        ::setrlimit(RLIMIT_FSIZE, &m_before);
-        std::signal(SIGXFSZ, m_handler);
+        ::setrlimit(RLIMIT_FSIZE, &m_originalLimit);
+        std::signal(SIGXFSZ, m_originalHandler);
     }
-    Q_DISABLE_COPY_MOVE(FileLimit)
+    Q_DISABLE_COPY_MOVE(FileSizeLimit)
 
 private:
-    void (*m_handler)(int);
-    rlimit m_before{};
+    void (*m_originalHandler)(int);
+    rlimit m_originalLimit{};
 };
 
 } // namespace
@@ -79,15 +80,15 @@ class TestFullPack : public QObject {
     Q_OBJECT
 
     QTemporaryDir m_packs;
-    QString m_odd;
-    QString m_long; ///< long enough to be written in several steps
+    QString m_unusualZip;
+    QString m_largeZip; ///< A pack that is large enough to be written in several steps.
     ClusterPlan m_plan = samplePlan(Pattern::FullyDistributed, kSamplePackProductId);
     std::unique_ptr<QTemporaryDir> m_folder;
 
     static const ProductProfile &profile() { return *profileById(kSamplePackProductId); }
-    QString out() const { return m_folder->filePath(u"a/b"_s); }
+    QString outputFolder() const { return m_folder->filePath(u"a/b"_s); }
 
-    QList<NodeChanges> changesOf(const QString &zip) const
+    QList<NodeChanges> changesForPack(const QString &zip) const
     {
         QList<NodeChanges> changes;
         const auto pack = openPack(zip);
@@ -100,23 +101,23 @@ class TestFullPack : public QObject {
         return changes;
     }
 
-    Result<WrittenExport> write(const QString &zip, const Progress &progress = {}) const
+    Result<WrittenExport> writeFullPacks(const QString &zip, const Progress &progress = {}) const
     {
         return writeBundles({m_plan,
                              {{kDatabasePasswordName, u"db"_s}, {kSvnPasswordName, u"svn"_s}},
                              zip,
                              &profile()},
-                            out(), progress, BundleKind::WholePack);
+                            outputFolder(), progress, BundleKind::WholePack);
     }
 
 private slots:
     void initTestCase()
     {
         qputenv("XDG_CACHE_HOME", m_packs.filePath(u"cache"_s).toLocal8Bit());
-        m_odd = m_packs.filePath(u"odd.zip"_s);
-        m_long = m_packs.filePath(u"long.zip"_s);
-        QVERIFY(test::makePackZip(m_odd, {u"--odd"_s}));
-        QVERIFY(test::makePackZip(m_long, {u"--megabytes"_s, u"6"_s, u"--files"_s, u"3"_s}));
+        m_unusualZip = m_packs.filePath(u"odd.zip"_s);
+        m_largeZip = m_packs.filePath(u"long.zip"_s);
+        QVERIFY(test::makePackZip(m_unusualZip, {u"--odd"_s}));
+        QVERIFY(test::makePackZip(m_largeZip, {u"--megabytes"_s, u"6"_s, u"--files"_s, u"3"_s}));
         m_plan.connection().driverJar = m_packs.filePath(kDriver);
         QVERIFY_OK(writeFile(m_plan.connection().driverJar, "jar", kPublicFileMode));
     }
@@ -141,21 +142,22 @@ private slots:
         QFETCH(QStringList, options);
         const QString zip = m_folder->filePath(u"pack.zip"_s);
         QVERIFY(test::makePackZip(zip, options));
-        QVERIFY_OK(write(zip));
-        for (const NodeChanges &node : changesOf(zip)) {
-            const QString full = out() + u'/' + node.nodeId + u".zip"_s;
+        QVERIFY_OK(writeFullPacks(zip));
+        for (const NodeChanges &node : changesForPack(zip)) {
+            const QString fullPackPath = outputFolder() + u'/' + node.nodeId + u".zip"_s;
             QStringList changed;
-            QStringList added{kTop + u"das-setup/README.md"_s, kTop + u"das-setup/hosts"_s,
-                              kTop + u"das-setup/manifest.json"_s, kTop + u"das-setup/node.sh"_s};
+            QStringList added{
+                kTopFolder + u"das-setup/README.md"_s, kTopFolder + u"das-setup/hosts"_s,
+                kTopFolder + u"das-setup/manifest.json"_s, kTopFolder + u"das-setup/node.sh"_s};
             for (const FileChange &file : node.files)
-                (file.isNew ? added : changed).append(kTop + file.path);
+                (file.isNew ? added : changed).append(kTopFolder + file.path);
             changed.sort();
             added.sort();
-            const test::ZipDifference difference = test::compareZips(zip, full);
+            const test::ZipDifference difference = test::compareZips(zip, fullPackPath);
             QCOMPARE(difference.changedEntryNames, changed);
             QCOMPARE(difference.addedEntryNames, added);
             QVERIFY(added.filter(kDriver).size() == 1 && difference.hasSameOrderAndComment);
-            QVERIFY(unzipped({u"-t"_s, full}).contains("No errors detected"));
+            QVERIFY(runUnzip({u"-t"_s, fullPackPath}).contains("No errors detected"));
         }
     }
 
@@ -174,48 +176,53 @@ private slots:
     void common_zip_tools_read_the_whole_pack()
     {
         QFETCH(QStringList, call);
-        QVERIFY_OK(write(m_long));
+        QVERIFY_OK(writeFullPacks(m_largeZip));
         const QString program = call.takeFirst();
-        QCOMPARE(QProcess::execute(program, call + QStringList(out() + u"/receiver1.zip"_s)), 0);
+        QCOMPARE(
+            QProcess::execute(program, call + QStringList(outputFolder() + u"/receiver1.zip"_s)),
+            0);
     }
 
     void zip64_pack_is_copied()
     {
         const QString zip = m_folder->filePath(u"pack.zip"_s);
         QVERIFY(test::makePackZip(zip, {u"--zip64"_s}));
-        QVERIFY_OK(write(zip));
-        const test::ZipDifference difference = test::compareZips(zip, out() + u"/receiver1.zip"_s);
+        QVERIFY_OK(writeFullPacks(zip));
+        const test::ZipDifference difference =
+            test::compareZips(zip, outputFolder() + u"/receiver1.zip"_s);
         QVERIFY(difference.hasSameOrderAndComment);
         QCOMPARE(difference.changedEntryNames.size() + difference.addedEntryNames.size(),
-                 changesOf(zip).first().files.size() + 4);
-        QVERIFY(unzipped({u"-p"_s, out() + u"/receiver1.zip"_s, kTop + u"long.bin"_s}) ==
-                "in the long form");
+                 changesForPack(zip).first().files.size() + 4);
+        QVERIFY(runUnzip({u"-p"_s, outputFolder() + u"/receiver1.zip"_s,
+                          kTopFolder + u"long.bin"_s}) == "in the long form");
     }
 
     void changed_files_have_their_bytes_mode_and_date()
     {
-        QVERIFY_OK(write(m_odd));
-        const NodeChanges node = changesOf(m_odd).first();
-        const QString full = out() + u'/' + node.nodeId + u".zip"_s;
-        const auto pack = openPack(full);
+        QVERIFY_OK(writeFullPacks(m_unusualZip));
+        const NodeChanges node = changesForPack(m_unusualZip).first();
+        const QString fullPackPath = outputFolder() + u'/' + node.nodeId + u".zip"_s;
+        const auto pack = openPack(fullPackPath);
         QVERIFY_OK(pack);
         for (const FileChange &file : node.files) {
-            QCOMPARE(unzipped({u"-p"_s, full, kTop + file.path}), file.after);
+            QCOMPARE(runUnzip({u"-p"_s, fullPackPath, kTopFolder + file.path}), file.after);
             const auto read = (*pack)->read(file.path);
             QVERIFY_OK(read);
             QCOMPARE(read->value().mode, file.mode);
             const QByteArray date = file.isNew ? "19800101.120000" : "20160229.235958";
-            QVERIFY(unzipped({u"-Z"_s, u"-T"_s, full, kTop + file.path}).contains(date));
+            QVERIFY(
+                runUnzip({u"-Z"_s, u"-T"_s, fullPackPath, kTopFolder + file.path}).contains(date));
         }
     }
 
     void unpacked_pack_needs_no_further_change()
     {
-        QVERIFY_OK(write(m_odd));
+        QVERIFY_OK(writeFullPacks(m_unusualZip));
         for (const NodePlan &node : m_plan.nodes) {
             const QString home = m_folder->filePath(node.id);
-            unzipped({u"-q"_s, out() + u'/' + node.id + u".zip"_s, u"-x"_s, u"*/gr*n.txt"_s,
-                      u"-d"_s, home}); // which Qt could not remove afterwards
+            // Exclude the file whose name is not UTF-8, because Qt could not remove it.
+            runUnzip({u"-q"_s, outputFolder() + u'/' + node.id + u".zip"_s, u"-x"_s,
+                      u"*/gr*n.txt"_s, u"-d"_s, home});
             const auto pack = openPack(home);
             QVERIFY_OK(pack);
             const auto changes = computeChanges(
@@ -223,14 +230,14 @@ private slots:
                 {{kDatabasePasswordName, u"db"_s}, {kSvnPasswordName, u"svn"_s}}, **pack);
             QVERIFY_OK(changes);
             QCOMPARE(changes->files.size(), 0);
-            QCOMPARE(QFile::symLinkTarget(home + u'/' + kTop + u"bin/link"_s),
-                     QFileInfo(home + u'/' + kTop + u"bin/wso2server.sh"_s).filePath());
+            QCOMPARE(QFile::symLinkTarget(home + u'/' + kTopFolder + u"bin/link"_s),
+                     QFileInfo(home + u'/' + kTopFolder + u"bin/wso2server.sh"_s).filePath());
         }
     }
 
     void second_run_gives_the_same_bytes()
     {
-        const Result<WrittenExport> written = write(m_odd);
+        const Result<WrittenExport> written = writeFullPacks(m_unusualZip);
         QVERIFY_OK(written);
         const QStringList &paths = written->paths;
         QList<QByteArray> first;
@@ -238,36 +245,37 @@ private slots:
             first.append(readFile(path).value_or(""));
         qputenv("TZ", "America/Los_Angeles");
         ::tzset();
-        QVERIFY_OK(write(m_odd));
+        QVERIFY_OK(writeFullPacks(m_unusualZip));
         for (qsizetype i = 0; i < paths.size(); ++i)
             QVERIFY2(readFile(paths[i]).value_or("") == first[i], qPrintable(paths[i]));
     }
 
     void full_pack_can_be_a_source_again()
     {
-        QVERIFY_OK(write(m_odd));
+        QVERIFY_OK(writeFullPacks(m_unusualZip));
         const QString source = m_folder->filePath(u"again.zip"_s);
-        QVERIFY(QFile::copy(out() + u"/receiver1.zip"_s, source));
-        QVERIFY_OK(write(source));
+        QVERIFY(QFile::copy(outputFolder() + u"/receiver1.zip"_s, source));
+        QVERIFY_OK(writeFullPacks(source));
         const test::ZipDifference difference =
-            test::compareZips(source, out() + u"/receiver1.zip"_s);
+            test::compareZips(source, outputFolder() + u"/receiver1.zip"_s);
         QCOMPARE(difference.addedEntryNames, QStringList());
-        QCOMPARE(difference.changedEntryNames, QStringList{kTop + u"das-setup/manifest.json"_s});
+        QCOMPARE(difference.changedEntryNames,
+                 QStringList{kTopFolder + u"das-setup/manifest.json"_s});
     }
 
     void damaged_entry_is_reported()
     {
         const QString zip = m_folder->filePath(u"damaged.zip"_s);
-        QVERIFY(QFile::copy(m_odd, zip));
-        QVERIFY_OK(write(zip)); // was sound before, which is remembered
-        QVERIFY(QDir(out()).removeRecursively());
-        QByteArray bytes = *readFile(m_odd);
-        const QByteArray name = kTop.toUtf8() + "stored.bin"; // no edit reads it
+        QVERIFY(QFile::copy(m_unusualZip, zip));
+        QVERIFY_OK(writeFullPacks(zip)); // The first run caches that the zip is intact.
+        QVERIFY(QDir(outputFolder()).removeRecursively());
+        QByteArray bytes = *readFile(m_unusualZip);
+        const QByteArray name = kTopFolder.toUtf8() + "stored.bin"; // No edit reads this file.
         const qsizetype content = bytes.indexOf(name) + name.size() + 100;
         bytes[content] = char(bytes[content] ^ 1);
         QVERIFY_OK(writeFile(zip, bytes, kPublicFileMode));
-        QVERIFY_ERROR(write(zip), u"stored.bin\" is damaged"_s);
-        QVERIFY(!QFileInfo::exists(out()));
+        QVERIFY_ERROR(writeFullPacks(zip), u"stored.bin\" is damaged"_s);
+        QVERIFY(!QFileInfo::exists(outputFolder()));
     }
 
     void readme_explains_how_to_unzip_data()
@@ -291,9 +299,9 @@ private slots:
         QFETCH(QString, home);
         QFETCH(QByteArray, lines);
         m_plan.nodes.first().home = home;
-        QVERIFY_OK(write(m_odd));
-        const QByteArray readme =
-            unzipped({u"-p"_s, out() + u"/receiver1.zip"_s, kTop + u"das-setup/README.md"_s});
+        QVERIFY_OK(writeFullPacks(m_unusualZip));
+        const QByteArray readme = runUnzip(
+            {u"-p"_s, outputFolder() + u"/receiver1.zip"_s, kTopFolder + u"das-setup/README.md"_s});
         QVERIFY2(readme.contains(lines), readme.constData());
         QVERIFY(readme.contains("sh das-setup/node.sh start"));
         QVERIFY(!readme.contains("node.sh install") && !readme.contains("`undo`"));
@@ -301,72 +309,74 @@ private slots:
 
     void pack_is_private_from_the_first_byte()
     {
-        QStringList seen;
-        const auto look = [&](int) {
-            QDirIterator staged(out(), {u"*.zip"_s}, QDir::Files | QDir::Hidden,
+        QStringList observations;
+        const auto inspectStagedFiles = [&](int) {
+            QDirIterator staged(outputFolder(), {u"*.zip"_s}, QDir::Files | QDir::Hidden,
                                 QDirIterator::Subdirectories);
             while (staged.hasNext()) {
                 const QFileInfo info(staged.next());
-                if (modeOf(info.filePath()) != 0600U)
-                    seen.append(u"open to others: "_s + info.filePath());
+                if (fileMode(info.filePath()) != 0600U)
+                    observations.append(u"open to others: "_s + info.filePath());
                 if (info.size() > 0)
-                    seen.append(u"half written"_s);
+                    observations.append(u"half written"_s);
             }
             return true;
         };
-        QVERIFY_OK(write(m_long, look));
-        seen.removeDuplicates();
-        QCOMPARE(seen, QStringList{u"half written"_s});
+        QVERIFY_OK(writeFullPacks(m_largeZip, inspectStagedFiles));
+        observations.removeDuplicates();
+        QCOMPARE(observations, QStringList{u"half written"_s});
         for (const NodePlan &node : m_plan.nodes)
-            QCOMPARE(modeOf(out() + u'/' + node.id + u".zip"_s), 0600U);
+            QCOMPARE(fileMode(outputFolder() + u'/' + node.id + u".zip"_s), 0600U);
     }
 
     void cancel_during_a_pack_leaves_no_output_folder()
     {
-        int calls = 0;
-        const auto stop = [&calls](int) { return ++calls < 5; };
-        QVERIFY_ERROR(write(m_long, stop), u"stopped; nothing was changed"_s);
-        QCOMPARE(calls, 5);
-        QCOMPARE(entriesOf(m_folder->path()), QStringList());
+        int callCount = 0;
+        const auto cancelAtFifthCall = [&callCount](int) { return ++callCount < 5; };
+        QVERIFY_ERROR(writeFullPacks(m_largeZip, cancelAtFifthCall),
+                      u"stopped; nothing was changed"_s);
+        QCOMPARE(callCount, 5);
+        QCOMPARE(folderEntries(m_folder->path()), QStringList());
     }
 
     void failure_during_a_pack_leaves_no_output_folder()
     {
-        const FileLimit limit(3'000'000);
-        QVERIFY_ERROR(write(m_long), u"cannot be written: File too large"_s);
-        QCOMPARE(entriesOf(m_folder->path()), QStringList());
+        const FileSizeLimit limit(3'000'000);
+        QVERIFY_ERROR(writeFullPacks(m_largeZip), u"cannot be written: File too large"_s);
+        QCOMPARE(folderEntries(m_folder->path()), QStringList());
     }
 
     void lack_of_disk_space_is_reported_before_writing()
     {
-        const QByteArray place = QFile::encodeName(m_folder->filePath(u"a"_s));
+        const QByteArray mountPoint = QFile::encodeName(m_folder->filePath(u"a"_s));
         QVERIFY(QDir(m_folder->path()).mkdir(u"a"_s));
-        if (::mount("tmpfs", place.constData(), "tmpfs", 0, "size=8m") != 0)
+        if (::mount("tmpfs", mountPoint.constData(), "tmpfs", 0, "size=8m") != 0)
             DAS_SKIP_UNPRIVILEGED("only root can mount a small disk");
-        const auto unmount = qScopeGuard([&] { ::umount(place.constData()); });
-        int begun = 0;
-        const Result<WrittenExport> written = write(m_long, [&begun](int) { return ++begun > 0; });
+        const auto unmount = qScopeGuard([&] { ::umount(mountPoint.constData()); });
+        int progressCallCount = 0;
+        const Result<WrittenExport> written = writeFullPacks(
+            m_largeZip, [&progressCallCount](int) { return ++progressCallCount > 0; });
         QVERIFY_ERROR(written, u"not enough disk space: 8.4 MB free, 42."_s);
-        QCOMPARE(begun, 0);
-        QCOMPARE(entriesOf(m_folder->filePath(u"a"_s)), QStringList());
+        QCOMPARE(progressCallCount, 0);
+        QCOMPARE(folderEntries(m_folder->filePath(u"a"_s)), QStringList());
     }
 
-    void the_space_that_the_check_requires_is_enough()
+    void required_disk_space_is_enough_to_write_all_packs()
     {
-        const QByteArray place = QFile::encodeName(m_folder->filePath(u"a"_s));
+        const QByteArray mountPoint = QFile::encodeName(m_folder->filePath(u"a"_s));
         QVERIFY(QDir(m_folder->path()).mkdir(u"a"_s));
         // The disk holds seven packs of 6 MB, but no temporary copy of one.
-        if (::mount("tmpfs", place.constData(), "tmpfs", 0, "size=43m") != 0)
+        if (::mount("tmpfs", mountPoint.constData(), "tmpfs", 0, "size=43m") != 0)
             DAS_SKIP_UNPRIVILEGED("only root can mount a small disk");
-        const auto unmount = qScopeGuard([&] { ::umount(place.constData()); });
-        QVERIFY_OK(write(m_long));
+        const auto unmount = qScopeGuard([&] { ::umount(mountPoint.constData()); });
+        QVERIFY_OK(writeFullPacks(m_largeZip));
     }
 
     void unusable_source_is_reported_data()
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("message");
-        const QByteArray pack = readFile(m_odd).value_or("");
+        const QByteArray pack = readFile(m_unusualZip).value_or("");
         QTest::newRow("folder") << QByteArray() << u"is a folder, but whole packs need a zip"_s;
         QTest::newRow("no zip") << QByteArray("PK") << u"cannot be opened as a zip"_s;
         QTest::newRow("cut short") << pack.first(pack.size() / 2) << u"cannot be opened as a zip"_s;
@@ -381,27 +391,28 @@ private slots:
             QVERIFY(QDir().mkpath(source));
         else
             QVERIFY_OK(writeFile(source, bytes, kPublicFileMode));
-        const Result<WrittenExport> written = write(source);
+        const Result<WrittenExport> written = writeFullPacks(source);
         QVERIFY_ERROR(written, message);
         QVERIFY(written.error().text().contains(source));
-        QCOMPARE(entriesOf(m_folder->path()), QStringList{u"source"_s});
+        QCOMPARE(folderEntries(m_folder->path()), QStringList{u"source"_s});
     }
 
     void source_that_changes_during_writing_is_reported()
     {
         const QString source = m_folder->filePath(u"source"_s);
-        const QByteArray pack = readFile(m_long).value_or("");
+        const QByteArray pack = readFile(m_largeZip).value_or("");
         QVERIFY_OK(writeFile(source, pack, kPublicFileMode));
-        const QByteArray other = QByteArray(pack).replace("conf/carbon.xml", "conf/nothing.xm");
+        const QByteArray modifiedPack =
+            QByteArray(pack).replace("conf/carbon.xml", "conf/nothing.xm");
         bool isChanged = false;
-        const auto change = [&](int done) {
+        const auto modifySource = [&](int done) {
             if (done + 1 == m_plan.nodes.size() && !isChanged)
-                isChanged = writeFile(source, other, kPublicFileMode).has_value();
+                isChanged = writeFile(source, modifiedPack, kPublicFileMode).has_value();
             return true;
         };
-        const Result<WrittenExport> written = write(source, change);
+        const Result<WrittenExport> written = writeFullPacks(source, modifySource);
         QVERIFY_ERROR(written, source + u"/wso2das-3.0.0/repository/conf/carbon.xml"_s);
-        QCOMPARE(entriesOf(m_folder->path()), QStringList{u"source"_s});
+        QCOMPARE(folderEntries(m_folder->path()), QStringList{u"source"_s});
     }
 };
 

@@ -11,11 +11,11 @@ using namespace test;
 
 namespace {
 
-/// A response header, with its length before it.
-QByteArray header(quint64 callId, quint64 status, const QByteArray &more = {})
+/// Returns a Hadoop RPC response header with its length prefix.
+QByteArray responseHeader(quint64 callId, quint64 status, const QByteArray &extraFields = {})
 {
     const QByteArray fields =
-        protobufVarintField(1, callId) + protobufVarintField(2, status) + more;
+        protobufVarintField(1, callId) + protobufVarintField(2, status) + extraFields;
     return encodeVarint(quint64(fields.size())) + fields;
 }
 
@@ -29,8 +29,10 @@ private slots:
     {
         const QByteArray greeting = encodeHadoopHandshake(u"das"_s, "a.Protocol");
         QVERIFY(greeting.startsWith(QByteArray("hrpc\x09\0\0", 7)));
-        QCOMPARE(qsizetype(greeting.at(10)), greeting.size() - 11); // the frame's size
-        // The kind of call, the whole call in one packet, call -3, and 16 bytes of client.
+        // The last byte of the frame size.
+        QCOMPARE(qsizetype(greeting.at(10)), greeting.size() - 11);
+        // The header has the RPC kind, the "final packet" operation, the call ID -3 and a 16-byte
+        // client ID.
         QCOMPARE(greeting.mid(12, 6).toHex(), "080210001805");
         QCOMPARE(greeting.mid(18, 2).toHex(), "2210");
         QVERIFY(greeting.endsWith(protobufBytesField(2, protobufBytesField(1, "das")) +
@@ -43,7 +45,7 @@ private slots:
         const QByteArray method = protobufBytesField(1, "getX") +
                                   protobufBytesField(2, "a.Protocol") + protobufVarintField(3, 1);
         QCOMPARE(qsizetype(call.at(3)), call.size() - 4);
-        QVERIFY(call.contains("\x18\x0e")); // call 7, zigzag
+        QVERIFY(call.contains("\x18\x0e")); // The call ID 7 in zigzag encoding.
         QVERIFY(call.endsWith(char(method.size()) + method + "\x02\x08\x03"));
     }
 
@@ -71,46 +73,48 @@ private slots:
         QTest::addColumn<QByteArray>("frame");
         QTest::addColumn<QString>("expected");
         const QByteArray body("\x03\x08\x96\x01", 4);
-        QTest::newRow("success") << header(7, 0) + body << u"7 success 089601"_s;
-        QTest::newRow("empty body") << header(7, 0) + QByteArray(1, '\0') << u"7 success "_s;
+        QTest::newRow("success") << responseHeader(7, 0) + body << u"7 success 089601"_s;
+        QTest::newRow("empty body")
+            << responseHeader(7, 0) + QByteArray(1, '\0') << u"7 success "_s;
         QTest::newRow("unknown fields")
-            << header(7, 0, protobufVarintField(200, 5)) + body << u"7 success 089601"_s;
-        QTest::newRow("failed") << header(7, 1,
-                                          protobufBytesField(4, "a.StandbyException") +
-                                              protobufBytesField(5, "no"))
+            << responseHeader(7, 0, protobufVarintField(200, 5)) + body << u"7 success 089601"_s;
+        QTest::newRow("failed") << responseHeader(7, 1,
+                                                  protobufBytesField(4, "a.StandbyException") +
+                                                      protobufBytesField(5, "no"))
                                 << u"7 error a.StandbyException no"_s;
-        QTest::newRow("fatal") << header(0xffffffff, 2, protobufBytesField(4, "a.B"))
+        QTest::newRow("fatal") << responseHeader(0xffffffff, 2, protobufBytesField(4, "a.B"))
                                << u"-1 fatal a.B "_s;
         QTest::newRow("no status") << encodeVarint(2) + protobufVarintField(1, 7) << u"refused"_s;
-        QTest::newRow("status unknown") << header(7, 3) << u"refused"_s;
-        QTest::newRow("negative status") << header(7, quint64(-1)) << u"refused"_s;
-        QTest::newRow("no body") << header(7, 0) << u"refused"_s;
-        QTest::newRow("body cut") << header(7, 0) + body.first(2) << u"refused"_s;
-        QTest::newRow("more than the body") << header(7, 0) + body + "x" << u"refused"_s;
+        QTest::newRow("status unknown") << responseHeader(7, 3) << u"refused"_s;
+        QTest::newRow("negative status") << responseHeader(7, quint64(-1)) << u"refused"_s;
+        QTest::newRow("no body") << responseHeader(7, 0) << u"refused"_s;
+        QTest::newRow("body cut") << responseHeader(7, 0) + body.first(2) << u"refused"_s;
+        QTest::newRow("more than the body") << responseHeader(7, 0) + body + "x" << u"refused"_s;
         QTest::newRow("header longer than all") << "\x7f\x08\x07"_ba << u"refused"_s;
         QTest::newRow("header of negative length")
             << QByteArray(9, '\xff') + "\x01\x08\x07" << u"refused"_s;
         QTest::newRow("length without end") << QByteArray(20, '\xff') << u"refused"_s;
         QTest::newRow("text that is cut")
-            << header(7, 1, QByteArray("\x2a\x7f", 2)) << u"refused"_s;
+            << responseHeader(7, 1, QByteArray("\x2a\x7f", 2)) << u"refused"_s;
         QTest::newRow("empty") << QByteArray() << u"refused"_s;
         QTest::newRow("two megabytes")
-            << header(7, 1, protobufBytesField(5, QByteArray(2'000'000, 'x'))) << u"refused"_s;
+            << responseHeader(7, 1, protobufBytesField(5, QByteArray(2'000'000, 'x')))
+            << u"refused"_s;
     }
     void replies_are_parsed()
     {
         QFETCH(const QByteArray, frame);
         const Result<HadoopReply> reply = parseHadoopReply(frame);
-        QString found = u"refused"_s;
+        QString actual = u"refused"_s;
         if (reply) {
             const QString id = QString::number(reply->callId);
             const QString failure = reply->exceptionClass + u' ' + reply->message;
-            found = reply->status == HadoopStatus::Success
-                        ? id + u" success "_s + QString::fromLatin1(reply->body.toHex())
-                    : reply->status == HadoopStatus::Error ? id + u" error "_s + failure
-                                                           : id + u" fatal "_s + failure;
+            actual = reply->status == HadoopStatus::Success
+                         ? id + u" success "_s + QString::fromLatin1(reply->body.toHex())
+                     : reply->status == HadoopStatus::Error ? id + u" error "_s + failure
+                                                            : id + u" fatal "_s + failure;
         }
-        QTEST(found, "expected");
+        QTEST(actual, "expected");
     }
 
     void versions_of_old_servers_are_parsed_data()

@@ -43,22 +43,22 @@ private slots:
         QTest::addColumn<QByteArray>("data");
         QTest::addColumn<QString>("host");
         QTest::addColumn<bool>("isText");
-        const QByteArray good = masterZnodeData("hbase-master", 16000);
-        QTest::newRow("protobuf") << good << u"hbase-master"_s << false;
+        const QByteArray validZnode = masterZnodeData("hbase-master", 16000);
+        QTest::newRow("protobuf") << validZnode << u"hbase-master"_s << false;
         QTest::newRow("without the writer")
-            << good.mid(good.indexOf("PBUF")) << u"hbase-master"_s << false;
+            << validZnode.mid(validZnode.indexOf("PBUF")) << u"hbase-master"_s << false;
         QTest::newRow("text of 0.94")
             << znodeData(QByteArray("\0\0", 2) + "hbase94,60000,1450") << u"hbase94"_s << true;
         QTest::newRow("empty") << QByteArray() << QString() << false;
-        QTest::newRow("cut") << good.first(good.size() - 20) << QString() << false;
+        QTest::newRow("cut") << validZnode.first(validZnode.size() - 20) << QString() << false;
         QTest::newRow("mark alone") << "PBUF"_ba << QString() << false;
         QTest::newRow("port too large")
             << masterZnodeData("hbase-master", 70000) << QString() << false;
         QTest::newRow("host is no name") << masterZnodeData("a b", 16000) << QString() << false;
         QTest::newRow("writer longer than all")
-            << QByteArray("\xff\0\0\x7f\xff", 5) + good << QString() << false;
+            << QByteArray("\xff\0\0\x7f\xff", 5) + validZnode << QString() << false;
         QTest::newRow("writer of negative length")
-            << QByteArray("\xff\xff\xff\xff\xff", 5) + good << QString() << false;
+            << QByteArray("\xff\xff\xff\xff\xff", 5) + validZnode << QString() << false;
         QTest::newRow("field longer than all")
             << "PBUF\x0a\xff\xff\xff\xff\x0f"_ba << QString() << false;
         QTest::newRow("varint without end")
@@ -81,9 +81,9 @@ private slots:
 
     void truncated_master_znode_is_rejected_or_parsed_correctly()
     {
-        const QByteArray good = masterZnodeData("hbase-master", 16000);
-        for (qsizetype size = 0; size < good.size(); ++size) {
-            const Result<HBaseServer> master = parseHBaseServerZnode(good.first(size));
+        const QByteArray validZnode = masterZnodeData("hbase-master", 16000);
+        for (qsizetype size = 0; size < validZnode.size(); ++size) {
+            const Result<HBaseServer> master = parseHBaseServerZnode(validZnode.first(size));
             if (master)
                 QCOMPARE(master->host, u"hbase-master"_s);
         }

@@ -18,33 +18,36 @@ using test::InMemoryHomes;
 
 namespace {
 
-/// A pair as somebody else would have configured it: an edit of both homes.
-struct Shape {
+/// A way in which an administrator may have configured a two-node cluster by hand. `customize`
+/// edits both installation folders.
+struct ManualSetup {
     const char *name;
-    void (*make)(InMemoryHomes &homes, const QString &conf);
-    /// What `import` says about each line that `apply` would change; empty: nothing changes.
-    QLatin1StringView rule = {};
+    void (*customize)(InMemoryHomes &homes, const QString &conf);
+    /// The ID of the error with which `import` announces that a deployment would change files.
+    /// Empty if nothing may change.
+    QLatin1StringView expectedErrorId = {};
 };
 
-const QString kMaster = u"datasources/master-datasources.xml"_s;
-const QString kMetrics = u"datasources/metrics-datasources.xml"_s;
-const QString kStores = u"datasources/analytics-datasources.xml"_s;
-const QStringList kWithUrls{kMaster, kMetrics, kStores, u"registry.xml"_s};
+const QString kMasterDatasources = u"datasources/master-datasources.xml"_s;
+const QString kMetricsDatasources = u"datasources/metrics-datasources.xml"_s;
+const QString kAnalyticsDatasources = u"datasources/analytics-datasources.xml"_s;
+const QStringList kFilesWithJdbcUrls{kMasterDatasources, kMetricsDatasources, kAnalyticsDatasources,
+                                     u"registry.xml"_s};
 
-void everywhere(InMemoryHomes &homes, const QString &conf, const QString &pattern,
-                const QString &after)
+void replaceInAllUrls(InMemoryHomes &homes, const QString &conf, const QString &pattern,
+                      const QString &replacement)
 {
-    for (const QString &file : kWithUrls)
-        homes.replaceOnAllNodes(conf + file, pattern, after);
+    for (const QString &file : kFilesWithJdbcUrls)
+        homes.replaceOnAllNodes(conf + file, pattern, replacement);
 }
 
-/// The datasource of that database, with another one made of it behind it.
-void addSource(InMemoryHomes &homes, const QString &conf, const QString &database,
-               const QString &name)
+/// Adds a copy of the registry's datasource with another `name` and `database` to every node.
+void addDatasource(InMemoryHomes &homes, const QString &conf, const QString &database,
+                   const QString &name)
 {
     const QString registry = homes.opened.profile->traits.registryDatasourceName;
     for (qsizetype node = 0; node < homes.edited.size(); ++node) {
-        const QString path = conf + kMaster;
+        const QString path = conf + kMasterDatasources;
         QString text = QString::fromLatin1(homes.bytes(node, path));
         const qsizetype begin =
             text.lastIndexOf(u"<datasource>"_s, text.indexOf(u"<name>"_s + registry));
@@ -55,25 +58,26 @@ void addSource(InMemoryHomes &homes, const QString &conf, const QString &databas
     }
 }
 
-/// The metrics stay outside of it.
-void addOwnVault(InMemoryHomes &homes, const QString &conf)
+/// Moves the database passwords, except that of the metrics, into an encrypted Secure Vault with a
+/// custom alias.
+void addCustomVault(InMemoryHomes &homes, const QString &conf)
 {
     if (!homes.opened.profile->traits.hasCipherTool)
         return;
-    for (const QString &file : {kMaster, kStores})
+    for (const QString &file : {kMasterDatasources, kAnalyticsDatasources})
         homes.replaceOnAllNodes(conf + file, uR"((<username>root</username>\s*<password)>[^<]*)"_s,
                                 uR"(\1 svns:secretAlias="Own">password)"_s);
     for (const auto &home : homes.edited)
         home->files.insert(conf + u"security/cipher-text.properties"_s, "Own=Y2lwaGVy\n");
 }
 
-const QList<Shape> &shapes()
+const QList<ManualSetup> &manualSetups()
 {
-    static const QList<Shape> all{
+    static const QList<ManualSetup> setups{
         {"as applied", [](InMemoryHomes &, const QString &) {}},
         {"two registry databases",
          [](InMemoryHomes &homes, const QString &conf) {
-             addSource(homes, conf, u"configdb"_s, u"CONFIG_REG"_s);
+             addDatasource(homes, conf, u"configdb"_s, u"CONFIG_REG"_s);
              const QString registry = conf + u"registry.xml"_s;
              homes.replaceOnAllNodes(
                  registry, u"(?s)(<dbConfig name=\"govregistry\">.*?</remoteInstance>)"_s,
@@ -98,50 +102,55 @@ const QList<Shape> &shapes()
         {"accounts of their own",
          [](InMemoryHomes &homes, const QString &conf) {
              for (const QString &database : {u"userdb"_s, u"regdb"_s})
-                 homes.replaceOnAllNodes(conf + kMaster, database + u"(</url>\\s*<username>)root"_s,
+                 homes.replaceOnAllNodes(conf + kMasterDatasources,
+                                         database + u"(</url>\\s*<username>)root"_s,
                                          database + u"\\1"_s + database + u"admin"_s);
          }},
         {"larger pools",
          [](InMemoryHomes &homes, const QString &conf) {
-             homes.replaceOnAllNodes(conf + kMaster, u"<maxActive>50<"_s, u"<maxActive>200<"_s);
+             homes.replaceOnAllNodes(conf + kMasterDatasources, u"<maxActive>50<"_s,
+                                     u"<maxActive>200<"_s);
          }},
         {"two database hosts",
          [](InMemoryHomes &homes, const QString &conf) {
-             everywhere(homes, conf, u"192\\.0\\.2\\.53:3306"_s, u"db1:3306,db2:3307"_s);
+             replaceInAllUrls(homes, conf, u"192\\.0\\.2\\.53:3306"_s, u"db1:3306,db2:3307"_s);
          }},
         {"host of a container",
          [](InMemoryHomes &homes, const QString &conf) {
-             everywhere(homes, conf, u"192\\.0\\.2\\.53"_s, u"mysql_db"_s);
+             replaceInAllUrls(homes, conf, u"192\\.0\\.2\\.53"_s, u"mysql_db"_s);
          }},
         {"PostgreSQL",
          [](InMemoryHomes &homes, const QString &conf) {
-             everywhere(homes, conf, u"jdbc:mysql://192\\.0\\.2\\.53:3306"_s,
-                        u"jdbc:postgresql://pg.example:5432"_s);
-             for (const QString &file : {kMaster, kMetrics, kStores})
+             replaceInAllUrls(homes, conf, u"jdbc:mysql://192\\.0\\.2\\.53:3306"_s,
+                              u"jdbc:postgresql://pg.example:5432"_s);
+             for (const QString &file :
+                  {kMasterDatasources, kMetricsDatasources, kAnalyticsDatasources})
                  homes.replaceOnAllNodes(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
                                          u"org.postgresql.Driver"_s);
          }},
         {"DB2",
          [](InMemoryHomes &homes, const QString &conf) {
-             everywhere(homes, conf, u"jdbc:mysql:"_s, u"jdbc:db2:"_s);
-             for (const QString &file : {kMaster, kMetrics, kStores})
+             replaceInAllUrls(homes, conf, u"jdbc:mysql:"_s, u"jdbc:db2:"_s);
+             for (const QString &file :
+                  {kMasterDatasources, kMetricsDatasources, kAnalyticsDatasources})
                  homes.replaceOnAllNodes(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
                                          u"com.ibm.db2.jcc.DB2Driver"_s);
          }},
         {"H2 in server mode",
          [](InMemoryHomes &homes, const QString &conf) {
-             everywhere(homes, conf, u"jdbc:mysql:"_s, u"jdbc:h2:tcp:"_s);
+             replaceInAllUrls(homes, conf, u"jdbc:mysql:"_s, u"jdbc:h2:tcp:"_s);
          }},
         {"H2 shared by AUTO_SERVER",
          [](InMemoryHomes &homes, const QString &conf) {
-             everywhere(homes, conf, u"jdbc:mysql://[^<]*/(\\w+)"_s,
-                        u"jdbc:h2:/shared/\\1;AUTO_SERVER=TRUE"_s);
+             replaceInAllUrls(homes, conf, u"jdbc:mysql://[^<]*/(\\w+)"_s,
+                              u"jdbc:h2:/shared/\\1;AUTO_SERVER=TRUE"_s);
          }},
-        {"an encrypted vault with own aliases, and not for all", addOwnVault},
+        {"an encrypted vault with own aliases, and not for all", addCustomVault},
         {"Oracle, an account for each purpose",
          [](InMemoryHomes &homes, const QString &conf) {
              const QString url = u"jdbc:oracle:thin:@ora.example:1521/das"_s;
-             for (const QString &file : {kMaster, kMetrics, kStores}) {
+             for (const QString &file :
+                  {kMasterDatasources, kMetricsDatasources, kAnalyticsDatasources}) {
                  homes.replaceOnAllNodes(conf + file,
                                          u"jdbc:mysql://[^<]*/(\\w+)(</url>\\s*<username>)root"_s,
                                          url + u"\\2\\1"_s);
@@ -153,7 +162,8 @@ const QList<Shape> &shapes()
          }},
         {"Oracle by a name of tnsnames.ora",
          [](InMemoryHomes &homes, const QString &conf) {
-             for (const QString &file : {kMaster, kMetrics, kStores}) {
+             for (const QString &file :
+                  {kMasterDatasources, kMetricsDatasources, kAnalyticsDatasources}) {
                  homes.replaceOnAllNodes(conf + file,
                                          u"jdbc:mysql://[^<]*/(\\w+)(</url>\\s*<username>)root"_s,
                                          u"jdbc:oracle:thin:@DASPROD\\2\\1"_s);
@@ -165,65 +175,70 @@ const QList<Shape> &shapes()
          }},
         {"an account for each node's own registry",
          [](InMemoryHomes &homes, const QString &conf) {
-             homes.replaceOnAllNodes(conf + kMaster,
+             homes.replaceOnAllNodes(conf + kMasterDatasources,
                                      u"(<url>[^<]*/[a-z]+node\\d</url>\\s*<username>)root"_s,
                                      u"\\1carbon%n_rw"_s);
          }},
         {"own registry on each node's machine",
          [](InMemoryHomes &homes, const QString &conf) {
-             homes.replaceOnAllNodes(conf + kMaster, u"192\\.0\\.2\\.53(:3306/[a-z]+node\\d)"_s,
+             homes.replaceOnAllNodes(conf + kMasterDatasources,
+                                     u"192\\.0\\.2\\.53(:3306/[a-z]+node\\d)"_s,
                                      u"192.0.2.%n\\1"_s);
          }},
         {"SQL Server as Azure writes it",
          [](InMemoryHomes &homes, const QString &conf) {
-             everywhere(homes, conf, u"jdbc:mysql://[^<]*/(\\w+)"_s,
-                        u"jdbc:sqlserver://das.database.example.com:1433;database=\\1;"
-                        "encrypt=true;trustStorePassword=changeit"_s);
-             for (const QString &file : {kMaster, kMetrics, kStores})
+             replaceInAllUrls(homes, conf, u"jdbc:mysql://[^<]*/(\\w+)"_s,
+                              u"jdbc:sqlserver://das.database.example.com:1433;database=\\1;"
+                              "encrypt=true;trustStorePassword=changeit"_s);
+             for (const QString &file :
+                  {kMasterDatasources, kMetricsDatasources, kAnalyticsDatasources})
                  homes.replaceOnAllNodes(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
                                          u"com.microsoft.sqlserver.jdbc.SQLServerDriver"_s);
          }},
         {"PostgreSQL with the account in the URL",
          [](InMemoryHomes &homes, const QString &conf) {
-             everywhere(homes, conf, u"jdbc:mysql://192\\.0\\.2\\.53:3306/(\\w+)"_s,
-                        u"jdbc:postgresql://pg.example:5432/\\1?user=alice"_s);
-             for (const QString &file : {kMaster, kMetrics, kStores})
+             replaceInAllUrls(homes, conf, u"jdbc:mysql://192\\.0\\.2\\.53:3306/(\\w+)"_s,
+                              u"jdbc:postgresql://pg.example:5432/\\1?user=alice"_s);
+             for (const QString &file :
+                  {kMasterDatasources, kMetricsDatasources, kAnalyticsDatasources})
                  homes.replaceOnAllNodes(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
                                          u"org.postgresql.Driver"_s);
          }},
         {"schemas of one database",
          [](InMemoryHomes &homes, const QString &conf) {
-             everywhere(homes, conf, u"jdbc:mysql://192\\.0\\.2\\.53:3306/(\\w+)"_s,
-                        u"jdbc:postgresql://pg.example:5432/one?currentSchema=\\1"_s);
-             for (const QString &file : {kMaster, kMetrics, kStores})
+             replaceInAllUrls(homes, conf, u"jdbc:mysql://192\\.0\\.2\\.53:3306/(\\w+)"_s,
+                              u"jdbc:postgresql://pg.example:5432/one?currentSchema=\\1"_s);
+             for (const QString &file :
+                  {kMasterDatasources, kMetricsDatasources, kAnalyticsDatasources})
                  homes.replaceOnAllNodes(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
                                          u"org.postgresql.Driver"_s);
          }},
         {"SQL Server with an instance",
          [](InMemoryHomes &homes, const QString &conf) {
-             everywhere(homes, conf, u"jdbc:mysql://[^<]*/(\\w+)"_s,
-                        u"jdbc:sqlserver://sql.example\\DAS;databaseName=\\1"_s);
-             for (const QString &file : {kMaster, kMetrics, kStores})
+             replaceInAllUrls(homes, conf, u"jdbc:mysql://[^<]*/(\\w+)"_s,
+                              u"jdbc:sqlserver://sql.example\\DAS;databaseName=\\1"_s);
+             for (const QString &file :
+                  {kMasterDatasources, kMetricsDatasources, kAnalyticsDatasources})
                  homes.replaceOnAllNodes(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
                                          u"com.microsoft.sqlserver.jdbc.SQLServerDriver"_s);
          }},
         {"hosts that the driver chooses among",
          [](InMemoryHomes &homes, const QString &conf) {
-             everywhere(homes, conf, u"jdbc:mysql://192\\.0\\.2\\.53:3306"_s,
-                        u"jdbc:mysql:loadbalance://db1,db2"_s);
+             replaceInAllUrls(homes, conf, u"jdbc:mysql://192\\.0\\.2\\.53:3306"_s,
+                              u"jdbc:mysql:loadbalance://db1,db2"_s);
          }},
         {"URLs without a port",
          [](InMemoryHomes &homes, const QString &conf) {
-             everywhere(homes, conf, u"53:3306"_s, u"53"_s);
+             replaceInAllUrls(homes, conf, u"53:3306"_s, u"53"_s);
          }},
         {"options on one URL",
          [](InMemoryHomes &homes, const QString &conf) {
-             homes.replaceOnAllNodes(conf + kMetrics, u"/metrics</url>"_s,
+             homes.replaceOnAllNodes(conf + kMetricsDatasources, u"/metrics</url>"_s,
                                      u"/metrics?useSSL=false&amp;autoReconnect=true</url>"_s);
          }},
         {"metrics on another server",
          [](InMemoryHomes &homes, const QString &conf) {
-             homes.replaceOnAllNodes(conf + kMetrics, u"192\\.0\\.2\\.53:3306"_s,
+             homes.replaceOnAllNodes(conf + kMetricsDatasources, u"192\\.0\\.2\\.53:3306"_s,
                                      u"metrics.example:3310"_s);
          }},
         {"nodes named by DNS",
@@ -234,23 +249,24 @@ const QList<Shape> &shapes()
          }},
         {"own registry and metrics in H2, as the guide leaves them",
          [](InMemoryHomes &homes, const QString &conf) {
-             homes.replaceOnAllNodes(conf + kMaster, u"jdbc:mysql://[^<]*/[a-z]+node\\d"_s,
+             homes.replaceOnAllNodes(conf + kMasterDatasources,
+                                     u"jdbc:mysql://[^<]*/[a-z]+node\\d"_s,
                                      u"jdbc:h2:repository/database/WSO2CARBON_DB"_s);
-             homes.replaceOnAllNodes(conf + kMetrics, u"jdbc:mysql://[^<]*/metrics"_s,
+             homes.replaceOnAllNodes(conf + kMetricsDatasources, u"jdbc:mysql://[^<]*/metrics"_s,
                                      u"jdbc:h2:repository/database/WSO2METRICS_DB"_s);
          }},
         {"own registry under another name",
          [](InMemoryHomes &homes, const QString &conf) {
-             homes.replaceOnAllNodes(conf + kMaster, u"<name>WSO2_CARBON_DB<"_s,
+             homes.replaceOnAllNodes(conf + kMasterDatasources, u"<name>WSO2_CARBON_DB<"_s,
                                      u"<name>REGISTRY_LOCAL1<"_s);
          }},
         {"other names of data sources, instances and configurations",
          [](InMemoryHomes &homes, const QString &conf) {
              const ProductTraits &traits = homes.opened.profile->traits;
-             for (const QString &file : {kMaster, u"user-mgt.xml"_s})
+             for (const QString &file : {kMasterDatasources, u"user-mgt.xml"_s})
                  homes.replaceOnAllNodes(conf + file, traits.userStoreDatasourceName,
                                          u"SHARED_USERS"_s);
-             for (const QString &file : {kMaster, u"registry.xml"_s})
+             for (const QString &file : {kMasterDatasources, u"registry.xml"_s})
                  homes.replaceOnAllNodes(conf + file, traits.registryDatasourceName,
                                          u"SHARED_REG"_s);
              homes.replaceOnAllNodes(conf + u"registry.xml"_s, u"govregistry"_s,
@@ -267,27 +283,30 @@ const QList<Shape> &shapes()
         {"as the makers' own containers have it",
          [](InMemoryHomes &homes, const QString &conf) {
              const QString options = u"?autoReconnect=true"_s;
-             const QString ofAll = u"/statdb"_s + options + u"&amp;relaxAutoCommit=true<"_s;
-             homes.replaceOnAllNodes(conf + kStores, u"(?<=3306)/\\w+<"_s, ofAll);
+             const QString sharedUrlEnd = u"/statdb"_s + options + u"&amp;relaxAutoCommit=true<"_s;
+             homes.replaceOnAllNodes(conf + kAnalyticsDatasources, u"(?<=3306)/\\w+<"_s,
+                                     sharedUrlEnd);
              if (homes.opened.profile->id.startsWith("wso2am-"_L1))
                  homes.replaceOnAllNodes(conf + u"datasources/stats-datasources.xml"_s,
-                                         u"(?<=3306)/\\w+<"_s, ofAll);
-             homes.replaceOnAllNodes(conf + kMaster, u"/(userdb|regdb)<"_s,
+                                         u"(?<=3306)/\\w+<"_s, sharedUrlEnd);
+             homes.replaceOnAllNodes(conf + kMasterDatasources, u"/(userdb|regdb)<"_s,
                                      u"/\\1"_s + options + u'<');
              homes.replaceOnAllNodes(conf + u"registry.xml"_s, u"/regdb<"_s,
                                      u"/regdb"_s + options + u'<');
-             homes.replaceOnAllNodes(conf + kMaster, u"jdbc:mysql://[^<]*/[a-z]+node\\d"_s,
+             homes.replaceOnAllNodes(conf + kMasterDatasources,
+                                     u"jdbc:mysql://[^<]*/[a-z]+node\\d"_s,
                                      u"jdbc:h2:repository/database/WSO2CARBON_DB"_s);
-             homes.replaceOnAllNodes(conf + kMetrics, u"jdbc:mysql://[^<]*/metrics"_s,
+             homes.replaceOnAllNodes(conf + kMetricsDatasources, u"jdbc:mysql://[^<]*/metrics"_s,
                                      u"jdbc:h2:repository/database/WSO2METRICS_DB"_s);
              homes.replaceOnAllNodes(conf + u"axis2/axis2.xml"_s, u">wka<"_s, u">kubernetes<"_s);
              homes.replaceOnAllNodes(conf + u"axis2/axis2.xml"_s,
                                      u"(?s)\\s*<members>.*?</members>"_s, {});
              homes.replaceOnAllNodes(conf + u"axis2/axis2.xml"_s, u"192\\.0\\.2\\.21[78]"_s,
                                      u"127.0.0.1"_s);
-             const QString modes = conf + u"event-processor.xml"_s;
-             homes.replaceOnAllNodes(modes, u"192\\.0\\.2\\.21[78]"_s, u"wso2apim-analytics-%n"_s);
-             homes.replaceOnAllNodes(modes, u">11002<"_s, u">11000<"_s);
+             const QString eventProcessorFile = conf + u"event-processor.xml"_s;
+             homes.replaceOnAllNodes(eventProcessorFile, u"192\\.0\\.2\\.21[78]"_s,
+                                     u"wso2apim-analytics-%n"_s);
+             homes.replaceOnAllNodes(eventProcessorFile, u">11002<"_s, u">11000<"_s);
              homes.replaceOnAllNodes(conf + u"analytics/spark/spark-defaults.conf"_s,
                                      u"(?m)^carbon\\.spark\\.master\\s+\\S+$"_s,
                                      u"carbon.spark.master   local"_s);
@@ -306,9 +325,10 @@ const QList<Shape> &shapes()
          }},
         {"execution plans on Storm",
          [](InMemoryHomes &homes, const QString &conf) {
-             const QString modes = conf + u"event-processor.xml"_s;
-             homes.replaceOnAllNodes(modes, u"(name=\"HA\" enable=\")true"_s, u"\\1false"_s);
-             homes.replaceOnAllNodes(modes, u"(name=\"Distributed\" enable=\")false"_s,
+             const QString eventProcessorFile = conf + u"event-processor.xml"_s;
+             homes.replaceOnAllNodes(eventProcessorFile, u"(name=\"HA\" enable=\")true"_s,
+                                     u"\\1false"_s);
+             homes.replaceOnAllNodes(eventProcessorFile, u"(name=\"Distributed\" enable=\")false"_s,
                                      u"\\1true"_s);
          }},
         {"a range of members",
@@ -336,21 +356,22 @@ const QList<Shape> &shapes()
          },
          "import.clustering.scheme"_L1},
     };
-    return all;
+    return setups;
 }
 
-QStringList textsOf(const ImportedCluster &imported, Severity least)
+QStringList issueTexts(const ImportedCluster &imported, Severity minimumSeverity)
 {
     QStringList texts;
-    for (const Issue &found : imported.issues)
-        if (found.severity >= least)
-            texts.append(found.id + u": "_s + found.message);
+    for (const Issue &issue : imported.issues)
+        if (issue.severity >= minimumSeverity)
+            texts.append(issue.id + u": "_s + issue.message);
     return texts;
 }
 
 } // namespace
 
-/// What the plan does not speak of stays as it is.
+/// Imports manually configured installation folders, and tests that a deployment keeps every
+/// setting that the plan does not describe.
 class TestHomesAsPeopleHaveThem : public QObject {
     Q_OBJECT
 
@@ -360,8 +381,8 @@ private slots:
         QTest::addColumn<QString>("product");
         QTest::addColumn<int>("shape");
         for (const ProductProfile &profile : builtInProfiles())
-            for (int shape = 0; shape < shapes().size(); ++shape)
-                QTest::addRow("%s, %s", qPrintable(profile.id), shapes()[shape].name)
+            for (int shape = 0; shape < manualSetups().size(); ++shape)
+                QTest::addRow("%s, %s", qPrintable(profile.id), manualSetups()[shape].name)
                     << profile.id << shape;
     }
 
@@ -369,20 +390,21 @@ private slots:
     {
         QFETCH(const QString, product);
         QFETCH(const int, shape);
-        const Shape &made = shapes()[shape];
+        const ManualSetup &setup = manualSetups()[shape];
         ClusterPlan sample = test::samplePlanWithGuidePaths(Pattern::MinimumHa, product);
-        sample.connection().urlOptions.clear(); // the shapes bring their own
+        sample.connection().urlOptions.clear(); // Each variant adds its own URL parameters.
         InMemoryHomes homes(sample);
-        made.make(homes, homes.opened.profile->configuration + u'/');
+        setup.customize(homes, homes.opened.profile->configuration + u'/');
         const Result<ImportedCluster> imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        const QStringList errors = textsOf(*imported, Severity::Error);
-        if (made.rule.isEmpty())
+        const QStringList errors = issueTexts(*imported, Severity::Error);
+        if (setup.expectedErrorId.isEmpty())
             QCOMPARE(errors.join(u'\n'), QString());
         else
-            QVERIFY2(!errors.filter(made.rule).isEmpty(), qPrintable(errors.join(u'\n')));
+            QVERIFY2(!errors.filter(setup.expectedErrorId).isEmpty(),
+                     qPrintable(errors.join(u'\n')));
 
-        // What is saved and opened again says the same.
+        // The imported plan survives saving and loading.
         const Result<ClusterPlan> plan = planFromJson(planToJson(imported->plan), u"x.dasplan"_s);
         QVERIFY_OK(plan);
         QCOMPARE(*plan, imported->plan);
@@ -396,7 +418,8 @@ private slots:
                 for (const Change &change : file.changes)
                     changed.append(file.path + u": "_s + change.editId + u" "_s + change.after);
         }
-        QVERIFY2(changed.isEmpty() == made.rule.isEmpty(), qPrintable(changed.join(u'\n')));
+        QVERIFY2(changed.isEmpty() == setup.expectedErrorId.isEmpty(),
+                 qPrintable(changed.join(u'\n')));
     }
 
     void new_node_on_db2_gets_a_db2_validation_query()
@@ -404,7 +427,7 @@ private slots:
         ClusterPlan plan = test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         plan.connection().url = u"jdbc:db2://db.example:50000/{database}"_s;
         const InMemoryHomes homes(plan, u"on DB2"_s);
-        const QByteArray file = homes.bytes(0, u"repository/conf/"_s + kMaster);
+        const QByteArray file = homes.bytes(0, u"repository/conf/"_s + kMasterDatasources);
         QCOMPARE(file.count("<validationQuery>SELECT 1 FROM SYSIBM.SYSDUMMY1<"), 3);
     }
 
@@ -415,7 +438,7 @@ private slots:
             homes.edited[node]->files.remove(u"repository/conf/event-processor.xml"_s);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        QCOMPARE(textsOf(*imported, Severity::Error), QStringList());
+        QCOMPARE(issueTexts(*imported, Severity::Error), QStringList());
         QCOMPARE(imported->plan.nodesWith(Role::Receiver).size(), 1);
     }
 
@@ -438,12 +461,12 @@ private slots:
                    u"localMemberHost\">192.0.2.99"_s);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        const NodePlan &right = homes.plan.nodes[node];
+        const NodePlan &plannedNode = homes.plan.nodes[node];
         QCOMPARE(
-            textsOf(*imported, Severity::Warning).filter(u"import."_s),
+            issueTexts(*imported, Severity::Warning).filter(u"import."_s),
             {u"import.member.address: %1 announces 192.0.2.99:4000, but is listed as %2:4000"_s.arg(
-                right.id, right.ip)});
-        QCOMPARE(imported->plan.nodes[node].ip, isCertain ? right.ip : u"192.0.2.99"_s);
+                plannedNode.id, plannedNode.ip)});
+        QCOMPARE(imported->plan.nodes[node].ip, isCertain ? plannedNode.ip : u"192.0.2.99"_s);
     }
 
     void loopback_or_copied_address_is_corrected_with_one_error()
@@ -451,12 +474,12 @@ private slots:
         for (const bool isCopied : {false, true}) {
             InMemoryHomes homes(
                 test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
-            const QString wrong = isCopied ? homes.plan.nodes[0].ip : u"127.0.0.1"_s;
+            const QString wrongAddress = isCopied ? homes.plan.nodes[0].ip : u"127.0.0.1"_s;
             homes.edit(1, u"repository/conf/axis2/axis2.xml"_s, u"localMemberHost.>[^<]*"_s,
-                       u"localMemberHost\">"_s + wrong);
+                       u"localMemberHost\">"_s + wrongAddress);
             const Result<ImportedCluster> imported = importHomes(homes.opened);
             QVERIFY_OK(imported);
-            QCOMPARE(textsOf(*imported, Severity::Error).size(), 1);
+            QCOMPARE(issueTexts(*imported, Severity::Error).size(), 1);
             QCOMPARE(imported->plan.nodes[1].ip, homes.plan.nodes[1].ip);
         }
     }
@@ -464,12 +487,12 @@ private slots:
     void node_on_another_database_server_gives_one_error_with_all_places()
     {
         InMemoryHomes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
-        for (const QString &file : {kMaster, kMetrics, kStores})
+        for (const QString &file : {kMasterDatasources, kMetricsDatasources, kAnalyticsDatasources})
             homes.edit(1, u"repository/conf/"_s + file, u"192\\.0\\.2\\.53"_s, u"192.0.2.60"_s);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        QCOMPARE(textsOf(*imported, Severity::Error).size(), 1);
-        QCOMPARE(textsOf(*imported, Severity::Hint).filter(u"import.change"_s), QStringList());
+        QCOMPARE(issueTexts(*imported, Severity::Error).size(), 1);
+        QCOMPARE(issueTexts(*imported, Severity::Hint).filter(u"import.change"_s), QStringList());
         QVERIFY(
             imported->issues.first().fix.label.contains("Also in analytics-datasources.xml"_L1));
     }
@@ -484,21 +507,22 @@ private slots:
             u"(?s)<mount path=\"/_system/config\" overwrite=\"virtual\">\\s*<instanceId>gov.*?</mount>"_s,
             {});
         homes.edited[0]->missing.append(u"repository/conf/analytics/analytics-config.xml"_s);
-        const ClusterPlan found = importHomes(homes.opened)->plan;
-        QCOMPARE(found.registry, plan.registry);
-        QCOMPARE(found.eventStore, plan.eventStore);
+        const ClusterPlan importedPlan = importHomes(homes.opened)->plan;
+        QCOMPARE(importedPlan.registry, plan.registry);
+        QCOMPARE(importedPlan.eventStore, plan.eventStore);
     }
 
     void storm_mode_mixed_with_ha_mode_is_an_error()
     {
         InMemoryHomes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
-        const QString modes = u"repository/conf/event-processor.xml"_s;
-        homes.edit(1, modes, u"\"HA\" enable=\"true"_s, u"\"HA\" enable=\"false"_s);
-        homes.edit(1, modes, u"\"Distributed\" enable=\"false"_s,
+        const QString eventProcessorFile = u"repository/conf/event-processor.xml"_s;
+        homes.edit(1, eventProcessorFile, u"\"HA\" enable=\"true"_s, u"\"HA\" enable=\"false"_s);
+        homes.edit(1, eventProcessorFile, u"\"Distributed\" enable=\"false"_s,
                    u"\"Distributed\" enable=\"true"_s);
-        QCOMPARE(
-            textsOf(*importHomes(homes.opened), Severity::Error).filter(u"import.ha.off"_s).size(),
-            1);
+        QCOMPARE(issueTexts(*importHomes(homes.opened), Severity::Error)
+                     .filter(u"import.ha.off"_s)
+                     .size(),
+                 1);
     }
 
     void different_shard_count_is_an_error()
@@ -506,7 +530,7 @@ private slots:
         InMemoryHomes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         homes.edit(1, u"repository/conf/analytics/analytics-config.xml"_s, u"<shardCount>6"_s,
                    u"<shardCount>8"_s);
-        QCOMPARE(textsOf(*importHomes(homes.opened), Severity::Error),
+        QCOMPARE(issueTexts(*importHomes(homes.opened), Severity::Error),
                  {uR"(import.index: node2: the number of shards is "8", but "6" on node1)"_s});
     }
 
@@ -516,7 +540,7 @@ private slots:
         homes.edit(1, u"repository/conf/carbon.xml"_s, u"<Offset>0"_s, u"<Offset>${port.offset}"_s);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        QCOMPARE(textsOf(*imported, Severity::Error).size(), 1);
+        QCOMPARE(issueTexts(*imported, Severity::Error).size(), 1);
         const Issue first =
             validate(planFromJson(planToJson(imported->plan), {}).value(), homes.opened.profile)
                 .first();
@@ -553,16 +577,17 @@ private slots:
         InMemoryHomes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         homes.edited[0]->files.remove(u"repository/conf/axis2/axis2.xml"_s);
         homes.opened.homes.pop_back();
-        // With HA mode it is a member whose clustering was forgotten.
-        QVERIFY(!textsOf(*importHomes(homes.opened), Severity::Error).isEmpty());
+        // While HA mode is on, the server counts as a cluster member whose clustering was left off
+        // by mistake.
+        QVERIFY(!issueTexts(*importHomes(homes.opened), Severity::Error).isEmpty());
         homes.edited[0]->files.remove(u"repository/conf/event-processor.xml"_s);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        QCOMPARE(textsOf(*imported, Severity::Error), QStringList());
-        QCOMPARE(textsOf(*imported, Severity::Hint).filter(u"import."_s),
+        QCOMPARE(issueTexts(*imported, Severity::Error), QStringList());
+        QCOMPARE(issueTexts(*imported, Severity::Hint).filter(u"import."_s),
                  {u"import.standalone: node1 is a standalone server"_s});
         QVERIFY_ERROR(checkRollout(imported->plan), u"standalone"_s);
-        // It stays one.
+        // A deployment of the imported plan leaves the server standalone.
         for (const Issue &issue : validate(imported->plan, homes.opened.profile))
             QVERIFY2(issue.severity != Severity::Error, qPrintable(issue.id));
         const Result<NodeChanges> changes =
@@ -585,7 +610,8 @@ private slots:
         InMemoryHomes homes(plan, u"with a third"_s);
         const QString axis2 = u"repository/conf/axis2/axis2.xml"_s;
         homes.edited[2]->files = {{axis2, homes.bytes(2, axis2)}};
-        QCOMPARE(importHomes(homes.opened)->plan.nodes.size(), 3); // it may be half configured
+        // Without a static quorum, the third member may be a partly configured node.
+        QCOMPARE(importHomes(homes.opened)->plan.nodes.size(), 3);
 
         for (const qsizetype node : {0, 1})
             homes.edit(
@@ -594,7 +620,7 @@ private slots:
                 u"<static-quorum enabled=\"true\"/>"_s);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        QCOMPARE(textsOf(*imported, Severity::Error), QStringList());
+        QCOMPARE(issueTexts(*imported, Severity::Error), QStringList());
         QCOMPARE(imported->plan.nodes.size(), 2);
         const Result<NodeChanges> changes =
             computeChanges(*homes.opened.profile, imported->plan, imported->plan.nodes[0],

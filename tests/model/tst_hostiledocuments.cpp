@@ -19,29 +19,30 @@ namespace {
 const QString kFile = u"pack/conf/carbon.xml"_s;
 constexpr qsizetype kMegabyte = 1024 * 1024;
 
-QByteArray withSubset(const QByteArray &declarations, const QByteArray &text = "&e9;")
+QByteArray xmlWithDtdSubset(const QByteArray &declarations, const QByteArray &text = "&e9;")
 {
     return "<?xml version=\"1.0\"?>\n<!-- ]> [ -->\n<!DOCTYPE a [" + declarations + "]>\n<a><c>" +
            text + "</c></a>";
 }
 
-QByteArray laughs(const QByteArray &kind, const QByteArray &mark)
+QByteArray billionLaughsEntities(const QByteArray &kind, const QByteArray &referencePrefix)
 {
     QByteArray declarations = "<!ENTITY " + kind + "e0 \"ha\">";
     for (int i = 1; i < 10; ++i)
         declarations += "<!ENTITY " + kind + 'e' + QByteArray::number(i) + " \"" +
-                        (mark + 'e' + QByteArray::number(i - 1) + ';').repeated(10) + "\">";
+                        (referencePrefix + 'e' + QByteArray::number(i - 1) + ';').repeated(10) +
+                        "\">";
     return declarations;
 }
 
-QByteArray encoded(const QString &text, QStringConverter::Encoding encoding, bool withMark)
+QByteArray encoded(const QString &text, QStringConverter::Encoding encoding, bool withByteOrderMark)
 {
-    QStringEncoder encoder(encoding, withMark ? QStringConverter::Flag::WriteBom
-                                              : QStringConverter::Flag::Default);
+    QStringEncoder encoder(encoding, withByteOrderMark ? QStringConverter::Flag::WriteBom
+                                                       : QStringConverter::Flag::Default);
     return encoder(text);
 }
 
-EditOp setC()
+EditOp setElementOperation()
 {
     EditOp op;
     op.verb = EditVerb::Set;
@@ -51,7 +52,7 @@ EditOp setC()
     return op;
 }
 
-long peakMemory()
+long peakMemoryKiB()
 {
     rusage usage{};
     getrusage(RUSAGE_SELF, &usage);
@@ -60,7 +61,7 @@ long peakMemory()
 
 } // namespace
 
-/// Files of a pack or a home that somebody made to do harm, or that are simply broken.
+/// Tests the parsers with malicious or broken configuration files.
 class TestHostileDocuments : public QObject {
     Q_OBJECT
 
@@ -69,37 +70,41 @@ private slots:
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("reason");
-        const auto row = [](const char *name, const QByteArray &bytes, const QString &reason) {
+        const auto addRow = [](const char *name, const QByteArray &bytes, const QString &reason) {
             QTest::newRow(name) << bytes << reason;
         };
-        const QString subset = u":3: contains an internal DTD subset"_s;
-        row("billion laughs", withSubset(laughs({}, "&")), subset);
-        row("laughing parameters", withSubset(laughs("% ", "%") + "%e9;"), subset);
-        row("one long entity, often",
-            withSubset("<!ENTITY e9 '" + QByteArray(1000, 'x') + "'>",
-                       QByteArray("&e9;").repeated(99'999)),
-            subset);
-        row("default values that laugh",
-            withSubset("<!ENTITY e '" + QByteArray(4000, 'x') + "'><!ATTLIST a b CDATA '" +
-                       QByteArray("&e;").repeated(200'000) + "'>"),
-            subset);
-        row("very many default values", withSubset([] {
-                QByteArray list;
-                for (int i = 0; i < 30'000; ++i)
-                    list += "<!ATTLIST a a" + QByteArray::number(i) + " CDATA 'x'>";
-                return list;
-            }()),
-            subset);
-        row("external entity", withSubset("<!ENTITY e9 SYSTEM 'file:///etc/passwd'>"), subset);
-        row("external parameter entity",
-            withSubset("<!ENTITY % p SYSTEM 'http://127.0.0.1:9/x'> %p;"), subset);
-        row("quoted > before the subset", "<!DOCTYPE a SYSTEM \">\" [<!ENTITY e 'x'>]><a>&e;</a>",
-            u":1: contains an internal DTD subset"_s);
-        row("entity of an external document type",
-            "<!DOCTYPE a SYSTEM 'file:///etc/passwd'>\n<a><c>&passwd;</c></a>",
-            u":2: is not well-formed XML: unknown entity"_s);
-        row("levels", QByteArray("<b>").repeated(300'000), u":1: contains more than 200 levels"_s);
-        row(
+        const QString dtdSubsetError = u":3: contains an internal DTD subset"_s;
+        addRow("billion laughs", xmlWithDtdSubset(billionLaughsEntities({}, "&")), dtdSubsetError);
+        addRow("laughing parameters", xmlWithDtdSubset(billionLaughsEntities("% ", "%") + "%e9;"),
+               dtdSubsetError);
+        addRow("one long entity, often",
+               xmlWithDtdSubset("<!ENTITY e9 '" + QByteArray(1000, 'x') + "'>",
+                                QByteArray("&e9;").repeated(99'999)),
+               dtdSubsetError);
+        addRow("default values that laugh",
+               xmlWithDtdSubset("<!ENTITY e '" + QByteArray(4000, 'x') + "'><!ATTLIST a b CDATA '" +
+                                QByteArray("&e;").repeated(200'000) + "'>"),
+               dtdSubsetError);
+        addRow("very many default values", xmlWithDtdSubset([] {
+                   QByteArray list;
+                   for (int i = 0; i < 30'000; ++i)
+                       list += "<!ATTLIST a a" + QByteArray::number(i) + " CDATA 'x'>";
+                   return list;
+               }()),
+               dtdSubsetError);
+        addRow("external entity", xmlWithDtdSubset("<!ENTITY e9 SYSTEM 'file:///etc/passwd'>"),
+               dtdSubsetError);
+        addRow("external parameter entity",
+               xmlWithDtdSubset("<!ENTITY % p SYSTEM 'http://127.0.0.1:9/x'> %p;"), dtdSubsetError);
+        addRow("quoted > before the subset",
+               "<!DOCTYPE a SYSTEM \">\" [<!ENTITY e 'x'>]><a>&e;</a>",
+               u":1: contains an internal DTD subset"_s);
+        addRow("entity of an external document type",
+               "<!DOCTYPE a SYSTEM 'file:///etc/passwd'>\n<a><c>&passwd;</c></a>",
+               u":2: is not well-formed XML: unknown entity"_s);
+        addRow("levels", QByteArray("<b>").repeated(300'000),
+               u":1: contains more than 200 levels"_s);
+        addRow(
             "attributes",
             [] {
                 QByteArray tag = "<a>\n<c";
@@ -108,54 +113,55 @@ private slots:
                 return tag + "/></a>";
             }(),
             u":2: contains a tag with more than 1000 attributes, which is not supported"_s);
-        const QByteArray long100(100 * kMegabyte, 'x');
-        const QString tooLong = u": is too long; the limit is 1 MB"_s;
-        row("long attribute", "<a><c d='" + long100 + "'/></a>", tooLong);
-        row("long text", "<a><c>" + long100 + "</c></a>", tooLong);
-        row("long comment", "<a><!--" + long100 + "--></a>", tooLong);
-        row("long name", '<' + long100 + "/>", tooLong);
-        row("NUL in a text", QByteArray("<a><c>x\0y</c></a>", 17), u"is not well-formed XML"_s);
-        row("NUL in an attribute", QByteArray("<a><c d='x\0y'/></a>", 19),
-            u"is not well-formed XML"_s);
-        row("NUL behind the end", QByteArray("<a/>\0", 5), u"is not well-formed XML"_s);
-        row("NUL as a reference", "<a>&#0;</a>", u"is not well-formed XML"_s);
-        row("half a pair as a reference", "<a>&#xD800;</a>", u"is not well-formed XML"_s);
-        row("beyond Unicode as a reference", "<a>&#x110000;</a>", u"is not well-formed XML"_s);
-        const QString notUtf8 = u"is not valid UTF-8"_s;
-        row("Latin 1 without a declaration", "<a><c>\xe9</c></a>", notUtf8);
-        row("Latin 1 declared as UTF-8", "<?xml version='1.0' encoding='UTF-8'?><a>\xe9</a>",
-            notUtf8);
-        row("half a pair in UTF-8", "<a>\xed\xa0\x80</a>", notUtf8);
-        row("overlong NUL", "<a>\xc0\x80</a>", notUtf8);
-        row("half a character at the end", "<a/>\xe2\x82", notUtf8);
-        row("UTF-8 declared as UTF-16", "<?xml version='1.0' encoding='UTF-16'?><a/>",
-            u"is not valid UTF-16"_s);
-        row("unknown encoding", "<?xml version='1.0' encoding='UTF-7'?><a/>",
-            u"the encoding UTF-7 is not supported"_s);
-        row("empty encoding", "<?xml version='1.0' encoding=''?><a/>", u"the encoding  is not"_s);
-        row("UTF-16 without a mark",
-            encoded(u"<a><c>x</c></a>"_s, QStringConverter::Utf16LE, false), {});
-        row("UTF-16 that ends within a character", QByteArray("\xff\xfe<\0a\0/\0>", 9), {});
-        row("empty", {}, u"is not well-formed XML"_s);
-        row("binary",
-            QByteArray("\x7f"
-                       "ELF\2\1\1",
-                       7) +
-                QByteArray(1000, '\0'),
-            {});
+        const QByteArray hugeText(100 * kMegabyte, 'x');
+        const QString tooLongError = u": is too long; the limit is 1 MB"_s;
+        addRow("long attribute", "<a><c d='" + hugeText + "'/></a>", tooLongError);
+        addRow("long text", "<a><c>" + hugeText + "</c></a>", tooLongError);
+        addRow("long comment", "<a><!--" + hugeText + "--></a>", tooLongError);
+        addRow("long name", '<' + hugeText + "/>", tooLongError);
+        addRow("NUL in a text", QByteArray("<a><c>x\0y</c></a>", 17), u"is not well-formed XML"_s);
+        addRow("NUL in an attribute", QByteArray("<a><c d='x\0y'/></a>", 19),
+               u"is not well-formed XML"_s);
+        addRow("NUL behind the end", QByteArray("<a/>\0", 5), u"is not well-formed XML"_s);
+        addRow("NUL as a reference", "<a>&#0;</a>", u"is not well-formed XML"_s);
+        addRow("half a pair as a reference", "<a>&#xD800;</a>", u"is not well-formed XML"_s);
+        addRow("beyond Unicode as a reference", "<a>&#x110000;</a>", u"is not well-formed XML"_s);
+        const QString invalidUtf8Error = u"is not valid UTF-8"_s;
+        addRow("Latin 1 without a declaration", "<a><c>\xe9</c></a>", invalidUtf8Error);
+        addRow("Latin 1 declared as UTF-8", "<?xml version='1.0' encoding='UTF-8'?><a>\xe9</a>",
+               invalidUtf8Error);
+        addRow("half a pair in UTF-8", "<a>\xed\xa0\x80</a>", invalidUtf8Error);
+        addRow("overlong NUL", "<a>\xc0\x80</a>", invalidUtf8Error);
+        addRow("half a character at the end", "<a/>\xe2\x82", invalidUtf8Error);
+        addRow("UTF-8 declared as UTF-16", "<?xml version='1.0' encoding='UTF-16'?><a/>",
+               u"is not valid UTF-16"_s);
+        addRow("unknown encoding", "<?xml version='1.0' encoding='UTF-7'?><a/>",
+               u"the encoding UTF-7 is not supported"_s);
+        addRow("empty encoding", "<?xml version='1.0' encoding=''?><a/>",
+               u"the encoding  is not"_s);
+        addRow("UTF-16 without a mark",
+               encoded(u"<a><c>x</c></a>"_s, QStringConverter::Utf16LE, false), {});
+        addRow("UTF-16 that ends within a character", QByteArray("\xff\xfe<\0a\0/\0>", 9), {});
+        addRow("empty", {}, u"is not well-formed XML"_s);
+        addRow("binary",
+               QByteArray("\x7f"
+                          "ELF\2\1\1",
+                          7) +
+                   QByteArray(1000, '\0'),
+               {});
     }
     void hostile_xml_is_refused_with_file_name_and_reason()
     {
         QFETCH(const QByteArray, bytes);
         QFETCH(const QString, reason);
-        [[maybe_unused]] const long before = peakMemory();
+        [[maybe_unused]] const long before = peakMemoryKiB();
         const Result<SourceText> source = decodeDocument(DocumentKind::Xml, bytes, kFile);
         QVERIFY_ERROR(source, kFile);
         QVERIFY_ERROR(source, reason);
         QVERIFY2(source.error().text().size() < 300, "the reason repeats what the file holds");
 #if !DAS_HAS_SANITIZER
         // A reader that did not check these inputs first would need gigabytes.
-        QCOMPARE_LT(peakMemory() - before, 64 * 1024);
+        QCOMPARE_LT(peakMemoryKiB() - before, 64 * 1024);
 #endif
     }
 
@@ -163,7 +169,8 @@ private slots:
     {
         const QTemporaryDir folder;
         const QString pipe = folder.filePath(u"a.dtd"_s);
-        QCOMPARE(::mkfifo(qPrintable(pipe), 0600), 0); // whoever opened it would wait for ever
+        // Opening this named pipe would block forever.
+        QCOMPARE(::mkfifo(qPrintable(pipe), 0600), 0);
         const QByteArray bytes = "<!-- [ --><!DOCTYPE a PUBLIC \"-//x\" \"" + pipe.toUtf8() +
                                  "\">\n<?xml-stylesheet href=\"" + pipe.toUtf8() +
                                  "\"?>\n<a xmlns:xi='http://www.w3.org/2001/XInclude'><xi:include "
@@ -171,7 +178,8 @@ private slots:
                                  pipe.toUtf8() + "\"/><c>old</c></a>\n";
         const Result<SourceText> source = decodeDocument(DocumentKind::Xml, bytes, kFile);
         QVERIFY_OK(source);
-        const Result<QList<TextEdit>> edits = planEdit(DocumentKind::Xml, *source, setC());
+        const Result<QList<TextEdit>> edits =
+            planEdit(DocumentKind::Xml, *source, setElementOperation());
         QVERIFY_OK(edits);
         const Result<SourceText> edited = source->withEdits(*edits);
         QVERIFY_OK(edited);
@@ -181,17 +189,19 @@ private slots:
     void profile_with_entity_declarations_is_refused_data()
     {
         QTest::addColumn<QByteArray>("declarations");
-        QTest::newRow("billion laughs") << laughs({}, "&");
+        QTest::newRow("billion laughs") << billionLaughsEntities({}, "&");
         QTest::newRow("external") << QByteArray("<!ENTITY e9 SYSTEM 'file:///etc/passwd'>");
         QTest::newRow("undeclared") << QByteArray();
     }
     void profile_with_entity_declarations_is_refused()
     {
         QFETCH(const QByteArray, declarations);
-        const auto noPart = [](const QString &name) -> Result<QByteArray> { return fail(name); };
+        const auto rejectPart = [](const QString &name) -> Result<QByteArray> {
+            return fail(name);
+        };
         QVERIFY_ERROR(
             readProfile("<!DOCTYPE profile [" + declarations + "]>\n<profile id='x' title='&e9;'/>",
-                        u"x.xml"_s, noPart),
+                        u"x.xml"_s, rejectPart),
             u"x.xml:2: "_s);
     }
 
@@ -229,12 +239,13 @@ private slots:
         const Result<SourceText> source = decodeDocument(DocumentKind::Xml, bytes, kFile);
         QVERIFY_OK(source);
         QCOMPARE(source->bytes(), bytes);
-        const Result<QList<TextEdit>> edits = planEdit(DocumentKind::Xml, *source, setC());
+        const Result<QList<TextEdit>> edits =
+            planEdit(DocumentKind::Xml, *source, setElementOperation());
         QVERIFY_OK(edits);
         QCOMPARE(edits->size(), 1);
         const Result<SourceText> edited = source->withEdits(*edits);
         QVERIFY_OK(edited);
-        QCOMPARE(*currentValue(DocumentKind::Xml, *edited, setC()), u"new"_s);
+        QCOMPARE(*currentValue(DocumentKind::Xml, *edited, setElementOperation()), u"new"_s);
         QCOMPARE(edited->bytes().size(), bytes.size());
     }
 
@@ -260,14 +271,14 @@ private slots:
         QFETCH(const QByteArray, piece);
         QByteArray bytes = piece.repeated((kMegabyte - 100) / piece.size());
         const auto document = DocumentKind(kind);
-        EditOp op = setC();
+        EditOp op = setElementOperation();
         if (document == DocumentKind::Xml)
             bytes = "<a>" + bytes + "<c>old</c></a>";
         else
             op.location = document == DocumentKind::Shell ? u"-Dkey"_s : u"key"_s;
         if (document == DocumentKind::Shell)
             op.verb = EditVerb::JavaOption;
-        // The outcome may be an error; what counts is that there is one.
+        // An error is acceptable here. The test only requires that the call returns in time.
         if (const Result<SourceText> source = decodeDocument(document, bytes, kFile))
             static_cast<void>(planEdit(document, *source, op));
     }

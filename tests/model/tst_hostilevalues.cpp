@@ -30,31 +30,31 @@ using test::PlanTextField;
 
 namespace {
 
-Result<> write(const QString &path, const QByteArray &bytes)
+Result<> createFile(const QString &path, const QByteArray &bytes)
 {
     QDir().mkpath(QFileInfo(path).path());
     return writeFile(path, bytes, kPublicFileMode);
 }
 
-/// Writes all that is made from a plan: the bundle and the variables of nodes that differ, and
-/// what is there once for the cluster.
-Result<> writeAll(const ClusterPlan &plan, const Secrets &secrets, const QString &folder)
+/// Writes every kind of file that is generated from a plan into `folder`: the bundles and Ansible
+/// variables of a receiver and an analyzer, and the files for the whole cluster.
+Result<> writeGeneratedFiles(const ClusterPlan &plan, const Secrets &secrets, const QString &folder)
 {
     const ProductProfile &profile = *profileById(kSamplePackProductId);
     QList<NodeChanges> changes;
     for (const Role role : {Role::Receiver, Role::Analyzer}) {
         const NodePlan node = plan.nodesWith(role).first();
-        const QString below = folder + u'/' + roleName(role) + u'/';
+        const QString roleFolder = folder + u'/' + roleName(role) + u'/';
         const Result<NodeChanges> computed =
             computeChanges(profile, plan, node, secrets, *samplePack());
         if (!computed)
             return tl::unexpected(computed.error());
         for (const BundleFile &file : nodeBundle(profile, plan, node, *computed)) {
-            if (const Result<> written = write(below + file.path, file.bytes); !written)
+            if (const Result<> written = createFile(roleFolder + file.path, file.bytes); !written)
                 return written;
         }
         if (const Result<> written =
-                write(below + u"plan.yml"_s, ansibleHostVars(profile, plan, node));
+                createFile(roleFolder + u"plan.yml"_s, ansibleHostVars(profile, plan, node));
             !written)
             return written;
         changes.append(*computed);
@@ -64,13 +64,13 @@ Result<> writeAll(const ClusterPlan &plan, const Secrets &secrets, const QString
               {u"all.yml"_s, ansibleGroupVars(profile, plan)},
               {u"vault.yml"_s, ansibleVault(plan)}};
     for (const BundleFile &file : files) {
-        if (const Result<> written = write(folder + u'/' + file.path, file.bytes); !written)
+        if (const Result<> written = createFile(folder + u'/' + file.path, file.bytes); !written)
             return written;
     }
     return {};
 }
 
-/// Whether a rule finds an error at the field itself.
+/// Returns true if validation reports an error with a fix for the plan key `where`.
 bool isRefused(const ClusterPlan &plan, const QString &where)
 {
     const QList<Issue> issues = validate(plan, profileById(kSamplePackProductId));
@@ -80,8 +80,10 @@ bool isRefused(const ClusterPlan &plan, const QString &where)
     });
 }
 
-/// What readback.py has to say about the folders.
-QStringList readBack(const QString &reference, const QList<std::pair<QString, QString>> &cases)
+/// Runs readback.py, which parses the generated files and compares them with those in the folder
+/// `reference`. Each case is a value and its folder. Returns the mismatches.
+QStringList readBackMismatches(const QString &reference,
+                               const QList<std::pair<QString, QString>> &cases)
 {
     QJsonArray rows;
     for (const auto &[value, folder] : cases)
@@ -89,25 +91,26 @@ QStringList readBack(const QString &reference, const QList<std::pair<QString, QS
     const QJsonObject manifest{
         {u"harmless"_s, kHarmlessValue}, {u"reference"_s, reference}, {u"cases"_s, rows}};
     QProcess python;
-    const QTemporaryDir place; // what a value executes would leave its file here
-    python.setWorkingDirectory(place.path());
+    const QTemporaryDir
+        workingFolder; // A value that is executed as a command would create a file here.
+    python.setWorkingDirectory(workingFolder.path());
     python.start(u"python3"_s, {test::testSourcesFolder() + u"/support/readback.py"_s});
     python.write(QJsonDocument(manifest).toJson());
     python.closeWriteChannel();
     if (!python.waitForFinished(120'000) || python.exitCode() != 0)
         return {QString::fromUtf8(python.readAllStandardError())};
-    if (!QDir(place.path()).isEmpty())
+    if (!QDir(workingFolder.path()).isEmpty())
         return {u"a value was executed"_s};
-    QStringList complaints;
+    QStringList mismatches;
     for (const QJsonValue &line : QJsonDocument::fromJson(python.readAllStandardOutput()).array())
-        complaints.append(line.toString());
-    return complaints;
+        mismatches.append(line.toString());
+    return mismatches;
 }
 
 } // namespace
 
-/// Every text of a plan, times every value that means something to a format: a rule refuses it, or
-/// whoever reads what was written gets the very value.
+/// Puts every value with special characters into every text field of a plan. Either validation
+/// refuses the value, or independent parsers read it back unchanged from the generated files.
 class TestHostileValues : public QObject {
     Q_OBJECT
 
@@ -123,39 +126,40 @@ private slots:
     void hostile_value_is_refused_or_written_unchanged()
     {
         QFETCH(const int, field);
-        const PlanTextField &hostile = test::planTextFields()[field];
+        const PlanTextField &textField = test::planTextFields()[field];
         const QTemporaryDir folder;
         const Secrets secrets{{kDatabasePasswordName, u"db-secret"_s},
                               {kSvnPasswordName, u"svn-secret"_s}};
         const auto planWith = [&](const QString &value) {
-            return test::samplePlanWithValue(hostile, value, folder.path());
+            return test::samplePlanWithValue(textField, value, folder.path());
         };
         const QString reference = folder.filePath(u"reference"_s);
-        QVERIFY_OK(writeAll(planWith(kHarmlessValue), secrets, reference));
+        QVERIFY_OK(writeGeneratedFiles(planWith(kHarmlessValue), secrets, reference));
         QList<std::pair<QString, QString>> cases;
-        int refused = 0;
+        int refusedCount = 0;
         for (const HostileValue &value : test::hostileValues()) {
             const ClusterPlan plan = planWith(value.value);
-            if (isRefused(plan, QLatin1StringView(hostile.where))) {
-                ++refused;
+            if (isRefused(plan, QLatin1StringView(textField.where))) {
+                ++refusedCount;
                 continue;
             }
-            const QString place = folder.filePath(u"case-"_s + QString::number(cases.size()));
-            const Result<> written = writeAll(plan, secrets, place);
+            const QString caseFolder = folder.filePath(u"case-"_s + QString::number(cases.size()));
+            const Result<> written = writeGeneratedFiles(plan, secrets, caseFolder);
             if (!written && !QFileInfo::exists(written.error().file)) {
-                // A jar cannot have this name.
+                // The value is not a possible file name for a jar.
                 QVERIFY(written.error().file.contains(value.value));
                 continue;
             }
             QVERIFY2(written, qPrintable(QLatin1StringView(value.name) + u": "_s +
                                          (written ? QString() : written.error().text())));
-            cases.append({value.value, place});
+            cases.append({value.value, caseFolder});
         }
-        QCOMPARE_GT(refused, 8); // control characters and the like are in no field
-        QCOMPARE(readBack(reference, cases).join(u'\n'), QString());
+        QCOMPARE_GT(refusedCount, 8); // Every field refuses values such as control characters.
+        QCOMPARE(readBackMismatches(reference, cases).join(u'\n'), QString());
     }
 
-    /// Of the launchers of EI, which the sample pack has not: an option and a variable.
+    /// The launchers of EI get a Java option and a shell variable. The sample pack has no such
+    /// launcher, so the test uses a small script.
     void launcher_passes_the_exact_value_to_java()
     {
         const QByteArray script = "#!/bin/sh\n"
@@ -166,17 +170,17 @@ private slots:
                                   "    -Dkey=\"old\" \\\n"
                                   "    org.wso2.carbon.bootstrap.Bootstrap $*\n";
         const QTemporaryDir folder;
-        int run = 0;
+        int executedCount = 0;
         for (const HostileValue &value : test::hostileValues()) {
             Result<SourceText> source = decodeDocument(DocumentKind::Shell, script, u"x.sh"_s);
             QVERIFY_OK(source);
-            const QString inside = u"/home/"_s + value.value + u"/../lib"_s;
-            for (const auto &[verb, at] : {std::pair(EditVerb::Set, u"link"_s),
-                                           std::pair(EditVerb::JavaOption, u"-Dkey"_s)}) {
+            const QString pathWithValue = u"/home/"_s + value.value + u"/../lib"_s;
+            for (const auto &[verb, location] : {std::pair(EditVerb::Set, u"link"_s),
+                                                 std::pair(EditVerb::JavaOption, u"-Dkey"_s)}) {
                 EditOp op;
                 op.verb = verb;
-                op.location = at;
-                op.value = inside;
+                op.location = location;
+                op.value = pathWithValue;
                 const Result<QList<TextEdit>> edits =
                     source.and_then([&op](const SourceText &text) {
                         return planEdit(DocumentKind::Shell, text, op);
@@ -191,19 +195,19 @@ private slots:
             }
             const QString file = folder.filePath(u"x.sh"_s);
             QVERIFY_OK(writeFile(file, source->bytes(), kPublicFileMode));
-            const QTemporaryDir place;
+            const QTemporaryDir workingFolder;
             QProcess shell;
-            shell.setWorkingDirectory(place.path());
+            shell.setWorkingDirectory(workingFolder.path());
             shell.start(u"sh"_s, {file});
             QVERIFY(shell.waitForFinished());
             QCOMPARE(shell.readAllStandardOutput().split('\0').mid(0, 3),
-                     (QByteArrayList{inside.toUtf8(), "-Dkey=" + inside.toUtf8(),
+                     (QByteArrayList{pathWithValue.toUtf8(), "-Dkey=" + pathWithValue.toUtf8(),
                                      "org.wso2.carbon.bootstrap.Bootstrap"}));
             QCOMPARE(shell.readAllStandardError(), QByteArray());
-            QVERIFY(QDir(place.path()).isEmpty());
-            ++run;
+            QVERIFY(QDir(workingFolder.path()).isEmpty());
+            ++executedCount;
         }
-        QCOMPARE_GT(run, 30);
+        QCOMPARE_GT(executedCount, 30);
     }
 
     void hostile_password_is_refused_or_written_unchanged()
@@ -212,18 +216,18 @@ private slots:
         const ClusterPlan plan =
             test::samplePlanWithValue(test::planTextFields().first(), u"10.0.0.1"_s, folder.path());
         const QString reference = folder.filePath(u"reference"_s);
-        QVERIFY_OK(writeAll(
+        QVERIFY_OK(writeGeneratedFiles(
             plan, {{kDatabasePasswordName, kHarmlessValue}, {kSvnPasswordName, kHarmlessValue}},
             reference));
         QList<std::pair<QString, QString>> cases;
         QStringList refused;
         for (const HostileValue &value : test::hostileValues()) {
-            const QString place = folder.filePath(u"case-"_s + QString::number(cases.size()));
-            const Result<> written = writeAll(
+            const QString caseFolder = folder.filePath(u"case-"_s + QString::number(cases.size()));
+            const Result<> written = writeGeneratedFiles(
                 plan, {{kDatabasePasswordName, value.value}, {kSvnPasswordName, value.value}},
-                place);
+                caseFolder);
             if (written) {
-                cases.append({value.value, place});
+                cases.append({value.value, caseFolder});
                 continue;
             }
             refused.append(QLatin1StringView(value.name));
@@ -232,7 +236,7 @@ private slots:
         }
         QCOMPARE(refused.join(u", "_s),
                  u"variable, line break, return, tab, NUL, escape, no character, half a pair"_s);
-        QCOMPARE(readBack(reference, cases).join(u'\n'), QString());
+        QCOMPARE(readBackMismatches(reference, cases).join(u'\n'), QString());
     }
 };
 

@@ -39,7 +39,7 @@ NodePlan nodeAt(const QString &ip, const QString &hostName)
     return node;
 }
 
-QList<ProbeTask> tasksOf(const ClusterPlan &plan, const ProductProfile *product = nullptr)
+QList<ProbeTask> probeTasksForPlan(const ClusterPlan &plan, const ProductProfile *product = nullptr)
 {
     return hostsProbe().tasks({plan, product, {}});
 }
@@ -48,7 +48,7 @@ ProbeTask portsTask(const NodePlan &node)
 {
     ClusterPlan plan;
     plan.nodes = {node};
-    return tasksOf(plan, &profile()).last();
+    return probeTasksForPlan(plan, &profile()).last();
 }
 
 } // namespace
@@ -119,7 +119,7 @@ private slots:
         QTcpSocket client;
         client.connectToHost(QHostAddress::LocalHost, 9443);
         QVERIFY(server.waitForNewConnection(5000));
-        // The side that closes first is the one that keeps the port for a while.
+        // The side that closes first keeps the port in the state TIME_WAIT.
         QTcpSocket *accepted = server.nextPendingConnection();
         accepted->disconnectFromHost();
         QVERIFY(client.state() == QAbstractSocket::UnconnectedState ||
@@ -137,12 +137,12 @@ private slots:
         const QTemporaryDir home;
         NodePlan node = nodeAt(u"127.0.0.1"_s, {});
         node.home = home.path();
-        std::optional<test::StandInServer> own(home.path());
+        std::optional<test::StandInServer> nodeServer(home.path());
         QList<ProbeReport> reports = test::runProbeTask(portsTask(node));
         QVERIFY2(reports.first().status == ProbeStatus::Warned, qPrintable(test::textOf(reports)));
         QVERIFY2(reports.first().summary.contains(u"node1 is already running"_s),
                  qPrintable(test::textOf(reports)));
-        own.reset(); // its file stays behind
+        nodeServer.reset(); // The stopped server leaves its PID file behind.
         reports = test::runProbeTask(portsTask(node));
         QCOMPARE(reports.first().status, ProbeStatus::Failed);
     }
@@ -151,7 +151,7 @@ private slots:
     {
         ClusterPlan plan;
         plan.nodes = {nodeAt(u"192.0.2.1"_s, {}), nodeAt(u"127.0.0.1"_s, {}), nodeAt({}, {})};
-        const QList<ProbeTask> tasks = tasksOf(plan, &profile());
+        const QList<ProbeTask> tasks = probeTasksForPlan(plan, &profile());
         QCOMPARE(tasks.size(), 1);
         QCOMPARE(tasks.first().where, u"nodes/1/ip"_s);
     }

@@ -27,8 +27,9 @@ constexpr qsizetype kReceiver1 = 0;
 constexpr qsizetype kReceiver2 = 1;
 constexpr qsizetype kAnalyzer2 = 3;
 
-/// The seven nodes of the guide, as /home/receiver1/wso2das-3.0.0 and so on.
-ClusterPlan sevenNodes()
+/// Returns the seven-node plan from WSO2's guide, with folders such as
+/// /home/receiver1/wso2das-3.0.0.
+ClusterPlan sevenNodePlan()
 {
     ClusterPlan plan =
         test::samplePlanWithGuidePaths(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
@@ -36,38 +37,38 @@ ClusterPlan sevenNodes()
     return plan;
 }
 
-QString wordsOf(const Issue &issue)
+QString issueText(const Issue &issue)
 {
     return issue.id + u' ' + issue.where + u' ' + issue.message + u' ' + issue.detail + u' ' +
            issue.fix.label + u' ' + issue.place.file;
 }
 
-QStringList wordsOf(const QList<Issue> &issues)
+QStringList issueText(const QList<Issue> &issues)
 {
-    QStringList words;
+    QStringList texts;
     for (const Issue &issue : issues)
-        words.append(wordsOf(issue));
-    return words;
+        texts.append(issueText(issue));
+    return texts;
 }
 
-/// "import.domain cluster/domain", in the order of the issues.
-QStringList rulesOf(const ImportedCluster &imported)
+/// Returns the ID and plan key of each issue, such as "import.domain cluster/domain".
+QStringList issueIdsAndKeys(const ImportedCluster &imported)
 {
-    QStringList rules;
-    for (const Issue &found : imported.issues)
-        rules.append(found.id + u' ' + found.where);
-    return rules;
+    QStringList issueIds;
+    for (const Issue &issue : imported.issues)
+        issueIds.append(issue.id + u' ' + issue.where);
+    return issueIds;
 }
 
-/// What homes cannot tell, of a plan with samples' names (importhomes.h).
-ClusterPlan tellable(ClusterPlan plan)
+/// Returns `plan` without the values that an import cannot read from installation folders.
+ClusterPlan importablePart(ClusterPlan plan)
 {
     plan.source.clear();
     plan.hosts.clear();
     return plan;
 }
 
-int lineOf(const QByteArray &bytes, const QString &pattern)
+int lineNumberOfMatch(const QByteArray &bytes, const QString &pattern)
 {
     const QString text = QString::fromLatin1(bytes);
     const QRegularExpressionMatch match = QRegularExpression(pattern).match(text);
@@ -76,17 +77,17 @@ int lineOf(const QByteArray &bytes, const QString &pattern)
                : -1;
 }
 
-const QString kConf = u"repository/conf/"_s;
-const QString kAxis2 = kConf + u"axis2/axis2.xml"_s;
-const QString kCarbon = kConf + u"carbon.xml"_s;
-const QString kRegistry = kConf + u"registry.xml"_s;
-const QString kUsers = kConf + u"user-mgt.xml"_s;
-const QString kMaster = kConf + u"datasources/master-datasources.xml"_s;
-const QString kMetrics = kConf + u"datasources/metrics-datasources.xml"_s;
-const QString kSources = kConf + u"datasources/analytics-datasources.xml"_s;
-const QString kStores = kConf + u"analytics/analytics-config.xml"_s;
-const QString kModes = kConf + u"event-processor.xml"_s;
-const QString kSpark = kConf + u"analytics/spark/spark-defaults.conf"_s;
+const QString kConfFolder = u"repository/conf/"_s;
+const QString kAxis2Xml = kConfFolder + u"axis2/axis2.xml"_s;
+const QString kCarbonXml = kConfFolder + u"carbon.xml"_s;
+const QString kRegistryXml = kConfFolder + u"registry.xml"_s;
+const QString kUserMgtXml = kConfFolder + u"user-mgt.xml"_s;
+const QString kMasterDatasources = kConfFolder + u"datasources/master-datasources.xml"_s;
+const QString kMetricsDatasources = kConfFolder + u"datasources/metrics-datasources.xml"_s;
+const QString kAnalyticsDatasources = kConfFolder + u"datasources/analytics-datasources.xml"_s;
+const QString kAnalyticsConfig = kConfFolder + u"analytics/analytics-config.xml"_s;
+const QString kEventProcessorXml = kConfFolder + u"event-processor.xml"_s;
+const QString kSparkDefaults = kConfFolder + u"analytics/spark/spark-defaults.conf"_s;
 
 } // namespace
 
@@ -96,12 +97,12 @@ class TestImportHomes : public QObject {
 private slots:
     void importing_configured_homes_reproduces_the_plan()
     {
-        const InMemoryHomes homes(sevenNodes());
+        const InMemoryHomes homes(sevenNodePlan());
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        QCOMPARE(planToJson(imported->plan), planToJson(tellable(homes.plan)));
-        for (const Issue &found : imported->issues)
-            QVERIFY2(found.severity != Severity::Error, qPrintable(wordsOf(found)));
+        QCOMPARE(planToJson(imported->plan), planToJson(importablePart(homes.plan)));
+        for (const Issue &issue : imported->issues)
+            QVERIFY2(issue.severity != Severity::Error, qPrintable(issueText(issue)));
     }
 
     void non_default_values_are_imported_data()
@@ -131,25 +132,26 @@ private slots:
         InMemoryHomes homes(plan, u"other values"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        QCOMPARE(planToJson(imported->plan), planToJson(tellable(plan)));
+        QCOMPARE(planToJson(imported->plan), planToJson(importablePart(plan)));
 
         plan.deploymentSync = {};
         plan.spark.symbolicLink.clear();
-        const auto without = importHomes(InMemoryHomes(plan, u"few values"_s).opened);
-        QVERIFY_OK(without);
-        QCOMPARE(planToJson(without->plan), planToJson(tellable(plan)));
+        const auto minimalImport = importHomes(InMemoryHomes(plan, u"few values"_s).opened);
+        QVERIFY_OK(minimalImport);
+        QCOMPARE(planToJson(minimalImport->plan), planToJson(importablePart(plan)));
     }
 
     void missing_file_in_a_home_is_reported()
     {
-        InMemoryHomes homes(sevenNodes());
-        homes.edited[kAnalyzer2]->missing.append(kRegistry);
+        InMemoryHomes homes(sevenNodePlan());
+        homes.edited[kAnalyzer2]->missing.append(kRegistryXml);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        const QStringList rules = rulesOf(*imported);
-        QVERIFY(rules.contains(u"import.file.missing nodes/3"_s));
-        ClusterPlan plan = tellable(homes.plan);
-        plan.nodes[kAnalyzer2].database.clear(); // its registry named it
+        const QStringList issueIds = issueIdsAndKeys(*imported);
+        QVERIFY(issueIds.contains(u"import.file.missing nodes/3"_s));
+        ClusterPlan plan = importablePart(homes.plan);
+        // Only the missing registry.xml identifies the node's local database.
+        plan.nodes[kAnalyzer2].database.clear();
         QCOMPARE(imported->plan, plan);
     }
 
@@ -162,123 +164,133 @@ private slots:
         QTest::addColumn<QString>("rule");
         QTest::addColumn<QString>("line");
 
-        const auto row = [](const char *name, qsizetype node, const QString &file,
-                            const QString &pattern, const QString &after, const QString &rule,
-                            const QString &line = {}) {
+        const auto addRow = [](const char *name, qsizetype node, const QString &file,
+                               const QString &pattern, const QString &after, const QString &rule,
+                               const QString &line = {}) {
             QTest::newRow(name) << node << file << pattern << after << rule
                                 << (line.isEmpty() ? QRegularExpression::escape(after) : line);
         };
-        row("domain", kAnalyzer2, kAxis2, u"wso2\\.qa\\.das\\.domain"_s, u"wso2.other"_s,
-            u"import.domain"_s);
-        row("member missing", kAnalyzer2, kAxis2,
+        addRow("domain", kAnalyzer2, kAxis2Xml, u"wso2\\.qa\\.das\\.domain"_s, u"wso2.other"_s,
+               u"import.domain"_s);
+        addRow(
+            "member missing", kAnalyzer2, kAxis2Xml,
             u"<member>\\s*<hostName>192\\.0\\.2\\.26</hostName>\\s*<port>4000</port>\\s*</member>"_s,
             u"<!-- -->"_s, u"import.member.missing"_s, u"<members>"_s);
-        row("member unknown", kAnalyzer2, kAxis2, u"</members>"_s,
-            u"<member><hostName>10.0.0.1</hostName><port>4000</port></member></members>"_s,
-            u"import.member.unknown"_s);
-        row("stock member", kAnalyzer2, kAxis2, u"<members>"_s,
-            u"<members>\n<member><hostName>127.0.0.1</hostName><port>4000</port></member>"_s,
-            u"import.member.loopback"_s, u"127\\.0\\.0\\.1</hostName>"_s);
-        row("clustering off", kAnalyzer2, kAxis2, u"enable=\"true\""_s, u"enable=\"false\""_s,
-            u"import.clustering.off"_s);
-        row("multicast", kAnalyzer2, kAxis2, u">wka<"_s, u">multicast<"_s,
-            u"import.clustering.scheme"_s);
-        row("database", kAnalyzer2, kMaster, u"/regdb<"_s, u"/regdb2<"_s, u"import.database"_s);
-        row("own database of another", kAnalyzer2, kMaster, u"/dasanalyzer2<"_s,
-            u"/dasanalyzer1<"_s, u"node.database.shared"_s);
-        row("MySQL host", kAnalyzer2, kMaster, u"192\\.0\\.2\\.53:3306/userdb"_s,
-            u"192.0.2.54:3306/userdb"_s, u"import.mysql.host"_s);
-        row("MySQL port", kAnalyzer2, kMetrics, u":3306/"_s, u":3307/"_s, u"import.mysql.port"_s);
-        row("MySQL user", kAnalyzer2, kMetrics, u"<username>root"_s, u"<username>das"_s,
-            u"import.mysql.user"_s);
-        row("URL options", kAnalyzer2, kMaster, u"/userdb<"_s, u"/userdb?useSSL=false<"_s,
-            u"import.mysql.options"_s);
-        row("password in the URL", kAnalyzer2, kMaster, u"/userdb<"_s,
-            u"/userdb?password=hunter2<"_s, u"mysql.url-options.secret"_s);
-        row("placeholder of the guide", kAnalyzer2, kMaster,
-            u"jdbc:mysql://192\\.0\\.2\\.53:3306/userdb"_s,
-            u"jdbc:mysql://[MySQL DB url]:[port]/userdb"_s, u"import.database.url"_s);
-        row("URL of another form", kAnalyzer2, kMaster,
-            u"jdbc:mysql://192\\.0\\.2\\.53:3306/userdb"_s,
-            u"jdbc:mysql://root:hunter2@192.0.2.53:3306/userdb"_s, u"import.database.url"_s);
-        row("user in the vault", kAnalyzer2, kMetrics, u"<username>root"_s,
-            u"<username svns:secretAlias=\"a\">x"_s, u"import.vault"_s);
-        row("driver class", kAnalyzer2, kMetrics, u"com\\.mysql\\.jdbc\\.Driver"_s,
-            u"com.mysql.cj.jdbc.Driver"_s, u"import.mysql.driver"_s);
-        row("H2", kAnalyzer2, kMetrics, u"jdbc:mysql://192\\.0\\.2\\.53:3306/metrics"_s,
-            u"jdbc:h2:repository/database/M"_s, u"import.database.own-file"_s);
-        row("H2 for all", kAnalyzer2, kMaster, u"jdbc:mysql://192\\.0\\.2\\.53:3306/userdb"_s,
-            u"jdbc:h2:repository/database/U"_s, u"import.database.embedded"_s);
-        row("datasource missing", kAnalyzer2, kUsers, u"jdbc/WSO2_DAS_UM"_s, u"jdbc/Nothing"_s,
-            u"import.datasource.missing"_s);
-        row("users of its own", kAnalyzer2, kUsers, u"jdbc/WSO2_DAS_UM"_s, u"jdbc/WSO2CarbonDB"_s,
-            u"import.database.local"_s);
-        row("mount missing", kAnalyzer2, kRegistry,
-            u"(?s)<mount path=\"/_system/config\"[^>]*>\\s*<instanceId>gov.*?</mount>"_s,
-            u"<!-- -->"_s, u"import.mount.missing"_s, u"<wso2registry>"_s);
-        row("mount elsewhere", kAnalyzer2, kRegistry, u"<targetPath>/_system/config<"_s,
-            u"<targetPath>/_system/das<"_s, u"import.mount.target"_s);
-        row("mount of no instance", kAnalyzer2, kRegistry,
-            u"(<mount path=\"/_system/config\"[^>]*>\\s*)<instanceId>gov<"_s,
-            u"<mount path=\"/_system/config\" overwrite=\"true\">\n<instanceId>registry<"_s,
-            u"import.mount.broken"_s, u"<instanceId>registry<"_s);
-        row("datasource twice", kAnalyzer2, kMaster, u"</datasources>"_s,
-            u"<datasource><name>WSO2_DAS_UM</name></datasource></datasources>"_s,
-            u"import.datasource.twice"_s);
-        row("blank behind the name of a datasource", kAnalyzer2, kUsers, u"jdbc/WSO2_DAS_UM"_s,
-            u"jdbc/WSO2_DAS_UM "_s, u"import.datasource.missing"_s);
-        row("user store in an element of another spelling", kAnalyzer2, kUsers,
-            u"<Property name=\"dataSource\">"_s, u"<Property name=\"datasource\">"_s,
-            u"import.datasource.unnamed"_s, u"<Configuration>"_s);
-        row("second host name", kAnalyzer2, kCarbon, u"</Server>"_s,
-            u"<HostName>later</HostName></Server>"_s, u"import.value.twice"_s);
-        row("Spark master of another version", kAnalyzer2, kSpark,
-            u"(?m)^carbon\\.spark\\.master\\s+local"_s, u"carbon.spark.master carbon"_s,
-            u"import.spark.master"_s, u"carbon\\.spark\\.master carbon"_s);
-        row("no blank behind the count", kAnalyzer2, kSpark,
-            u"(?m)^carbon\\.spark\\.master\\.count\\s+2"_s,
-            u"carbon.spark.master.count 2\ncarbon.spark.master.count2"_s, u"import.spark.blank"_s,
-            u"carbon\\.spark\\.master\\.count2"_s);
-        row("second committer", kAnalyzer2, kCarbon, u"<AutoCommit>false"_s, u"<AutoCommit>true"_s,
-            u"import.sync.commit"_s);
-        row("no committer", kReceiver1, kCarbon, u"<AutoCommit>true"_s, u"<AutoCommit>false"_s,
-            u"sync.commit-node.missing"_s);
-        row("synchronizer off", kAnalyzer2, kCarbon, u"<Enabled>true"_s, u"<Enabled>false"_s,
-            u"import.sync"_s);
-        row("no checkout", kAnalyzer2, kCarbon, u"<AutoCheckout>true"_s, u"<AutoCheckout>false"_s,
-            u"import.sync.checkout"_s);
-        row("other repository", kAnalyzer2, kCarbon, u"das300rc_repo"_s, u"other_repo"_s,
-            u"import.sync.url"_s);
-        row("password in the repository's URL", kAnalyzer2, kCarbon, u"http://svn\\.example"_s,
-            u"http://das:hunter2@svn.example"_s, u"import.sync.url"_s);
-        row("other Subversion user", kAnalyzer2, kCarbon, u"<SvnUser>das<"_s, u"<SvnUser>jo<"_s,
-            u"import.sync.user"_s);
-        row("tenant's folder", kAnalyzer2, kCarbon, u"<SvnUrlAppendTenantId>true"_s,
-            u"<SvnUrlAppendTenantId>false"_s, u"import.sync.tenant"_s);
-        row("no host name", kAnalyzer2, kCarbon, u"<HostName>[^<]*</HostName>"_s, u"<!-- -->"_s,
-            u"node.host-name.missing"_s, u"<Server "_s);
-        row("offset is no number", kAnalyzer2, kCarbon, u"<Offset>0"_s, u"<Offset>a"_s,
-            u"import.value"_s);
-        row("symbolic link", kAnalyzer2, kSpark,
-            u"(?m)^carbon\\.das\\.symbolic\\.link(.*)/home/das_symlink"_s,
-            u"carbon.das.symbolic.link /home/other"_s, u"import.spark.link"_s);
-        row("Spark masters", kAnalyzer2, kSpark, u"(?m)^carbon\\.spark\\.master\\.count\\s+2"_s,
-            u"carbon.spark.master.count 1"_s, u"import.spark.master-count"_s);
-        row("store", kAnalyzer2, kStores, u"hbase\\.HBaseAnalyticsRecordStore"_s,
-            u"rdbms.RDBMSAnalyticsRecordStore"_s, u"import.store.kind"_s);
-        row("quorum", kAnalyzer2, kSources, u",hbase3.example.com<"_s, u",hbase4.example.com<"_s,
-            u"import.hbase.quorum"_s);
-        row("HBase master", kAnalyzer2, kSources, u"<value>hbase1.example.com:60000"_s,
-            u"<value>hbase2.example.com:60000"_s, u"import.hbase.master"_s);
-        row("HDFS", kAnalyzer2, kSources, u"hdfs://hbase1.example.com:9000"_s,
-            u"hdfs://hbase1.example.com:9001"_s, u"import.hdfs.url"_s);
-        row("provider in a comment", kAnalyzer2, kSources,
+        addRow("member unknown", kAnalyzer2, kAxis2Xml, u"</members>"_s,
+               u"<member><hostName>10.0.0.1</hostName><port>4000</port></member></members>"_s,
+               u"import.member.unknown"_s);
+        addRow("stock member", kAnalyzer2, kAxis2Xml, u"<members>"_s,
+               u"<members>\n<member><hostName>127.0.0.1</hostName><port>4000</port></member>"_s,
+               u"import.member.loopback"_s, u"127\\.0\\.0\\.1</hostName>"_s);
+        addRow("clustering off", kAnalyzer2, kAxis2Xml, u"enable=\"true\""_s, u"enable=\"false\""_s,
+               u"import.clustering.off"_s);
+        addRow("multicast", kAnalyzer2, kAxis2Xml, u">wka<"_s, u">multicast<"_s,
+               u"import.clustering.scheme"_s);
+        addRow("database", kAnalyzer2, kMasterDatasources, u"/regdb<"_s, u"/regdb2<"_s,
+               u"import.database"_s);
+        addRow("own database of another", kAnalyzer2, kMasterDatasources, u"/dasanalyzer2<"_s,
+               u"/dasanalyzer1<"_s, u"node.database.shared"_s);
+        addRow("MySQL host", kAnalyzer2, kMasterDatasources, u"192\\.0\\.2\\.53:3306/userdb"_s,
+               u"192.0.2.54:3306/userdb"_s, u"import.mysql.host"_s);
+        addRow("MySQL port", kAnalyzer2, kMetricsDatasources, u":3306/"_s, u":3307/"_s,
+               u"import.mysql.port"_s);
+        addRow("MySQL user", kAnalyzer2, kMetricsDatasources, u"<username>root"_s,
+               u"<username>das"_s, u"import.mysql.user"_s);
+        addRow("URL options", kAnalyzer2, kMasterDatasources, u"/userdb<"_s,
+               u"/userdb?useSSL=false<"_s, u"import.mysql.options"_s);
+        addRow("password in the URL", kAnalyzer2, kMasterDatasources, u"/userdb<"_s,
+               u"/userdb?password=hunter2<"_s, u"mysql.url-options.secret"_s);
+        addRow("placeholder of the guide", kAnalyzer2, kMasterDatasources,
+               u"jdbc:mysql://192\\.0\\.2\\.53:3306/userdb"_s,
+               u"jdbc:mysql://[MySQL DB url]:[port]/userdb"_s, u"import.database.url"_s);
+        addRow("URL of another form", kAnalyzer2, kMasterDatasources,
+               u"jdbc:mysql://192\\.0\\.2\\.53:3306/userdb"_s,
+               u"jdbc:mysql://root:hunter2@192.0.2.53:3306/userdb"_s, u"import.database.url"_s);
+        addRow("user in the vault", kAnalyzer2, kMetricsDatasources, u"<username>root"_s,
+               u"<username svns:secretAlias=\"a\">x"_s, u"import.vault"_s);
+        addRow("driver class", kAnalyzer2, kMetricsDatasources, u"com\\.mysql\\.jdbc\\.Driver"_s,
+               u"com.mysql.cj.jdbc.Driver"_s, u"import.mysql.driver"_s);
+        addRow("H2", kAnalyzer2, kMetricsDatasources,
+               u"jdbc:mysql://192\\.0\\.2\\.53:3306/metrics"_s, u"jdbc:h2:repository/database/M"_s,
+               u"import.database.own-file"_s);
+        addRow("H2 for all", kAnalyzer2, kMasterDatasources,
+               u"jdbc:mysql://192\\.0\\.2\\.53:3306/userdb"_s, u"jdbc:h2:repository/database/U"_s,
+               u"import.database.embedded"_s);
+        addRow("datasource missing", kAnalyzer2, kUserMgtXml, u"jdbc/WSO2_DAS_UM"_s,
+               u"jdbc/Nothing"_s, u"import.datasource.missing"_s);
+        addRow("users of its own", kAnalyzer2, kUserMgtXml, u"jdbc/WSO2_DAS_UM"_s,
+               u"jdbc/WSO2CarbonDB"_s, u"import.database.local"_s);
+        addRow("mount missing", kAnalyzer2, kRegistryXml,
+               u"(?s)<mount path=\"/_system/config\"[^>]*>\\s*<instanceId>gov.*?</mount>"_s,
+               u"<!-- -->"_s, u"import.mount.missing"_s, u"<wso2registry>"_s);
+        addRow("mount elsewhere", kAnalyzer2, kRegistryXml, u"<targetPath>/_system/config<"_s,
+               u"<targetPath>/_system/das<"_s, u"import.mount.target"_s);
+        addRow("mount of no instance", kAnalyzer2, kRegistryXml,
+               u"(<mount path=\"/_system/config\"[^>]*>\\s*)<instanceId>gov<"_s,
+               u"<mount path=\"/_system/config\" overwrite=\"true\">\n<instanceId>registry<"_s,
+               u"import.mount.broken"_s, u"<instanceId>registry<"_s);
+        addRow("datasource twice", kAnalyzer2, kMasterDatasources, u"</datasources>"_s,
+               u"<datasource><name>WSO2_DAS_UM</name></datasource></datasources>"_s,
+               u"import.datasource.twice"_s);
+        addRow("blank behind the name of a datasource", kAnalyzer2, kUserMgtXml,
+               u"jdbc/WSO2_DAS_UM"_s, u"jdbc/WSO2_DAS_UM "_s, u"import.datasource.missing"_s);
+        addRow("user store in an element of another spelling", kAnalyzer2, kUserMgtXml,
+               u"<Property name=\"dataSource\">"_s, u"<Property name=\"datasource\">"_s,
+               u"import.datasource.unnamed"_s, u"<Configuration>"_s);
+        addRow("second host name", kAnalyzer2, kCarbonXml, u"</Server>"_s,
+               u"<HostName>later</HostName></Server>"_s, u"import.value.twice"_s);
+        addRow("Spark master of another version", kAnalyzer2, kSparkDefaults,
+               u"(?m)^carbon\\.spark\\.master\\s+local"_s, u"carbon.spark.master carbon"_s,
+               u"import.spark.master"_s, u"carbon\\.spark\\.master carbon"_s);
+        addRow("no blank behind the count", kAnalyzer2, kSparkDefaults,
+               u"(?m)^carbon\\.spark\\.master\\.count\\s+2"_s,
+               u"carbon.spark.master.count 2\ncarbon.spark.master.count2"_s,
+               u"import.spark.blank"_s, u"carbon\\.spark\\.master\\.count2"_s);
+        addRow("second committer", kAnalyzer2, kCarbonXml, u"<AutoCommit>false"_s,
+               u"<AutoCommit>true"_s, u"import.sync.commit"_s);
+        addRow("no committer", kReceiver1, kCarbonXml, u"<AutoCommit>true"_s,
+               u"<AutoCommit>false"_s, u"sync.commit-node.missing"_s);
+        addRow("synchronizer off", kAnalyzer2, kCarbonXml, u"<Enabled>true"_s, u"<Enabled>false"_s,
+               u"import.sync"_s);
+        addRow("no checkout", kAnalyzer2, kCarbonXml, u"<AutoCheckout>true"_s,
+               u"<AutoCheckout>false"_s, u"import.sync.checkout"_s);
+        addRow("other repository", kAnalyzer2, kCarbonXml, u"das300rc_repo"_s, u"other_repo"_s,
+               u"import.sync.url"_s);
+        addRow("password in the repository's URL", kAnalyzer2, kCarbonXml,
+               u"http://svn\\.example"_s, u"http://das:hunter2@svn.example"_s,
+               u"import.sync.url"_s);
+        addRow("other Subversion user", kAnalyzer2, kCarbonXml, u"<SvnUser>das<"_s,
+               u"<SvnUser>jo<"_s, u"import.sync.user"_s);
+        addRow("tenant's folder", kAnalyzer2, kCarbonXml, u"<SvnUrlAppendTenantId>true"_s,
+               u"<SvnUrlAppendTenantId>false"_s, u"import.sync.tenant"_s);
+        addRow("no host name", kAnalyzer2, kCarbonXml, u"<HostName>[^<]*</HostName>"_s,
+               u"<!-- -->"_s, u"node.host-name.missing"_s, u"<Server "_s);
+        addRow("offset is no number", kAnalyzer2, kCarbonXml, u"<Offset>0"_s, u"<Offset>a"_s,
+               u"import.value"_s);
+        addRow("symbolic link", kAnalyzer2, kSparkDefaults,
+               u"(?m)^carbon\\.das\\.symbolic\\.link(.*)/home/das_symlink"_s,
+               u"carbon.das.symbolic.link /home/other"_s, u"import.spark.link"_s);
+        addRow("Spark masters", kAnalyzer2, kSparkDefaults,
+               u"(?m)^carbon\\.spark\\.master\\.count\\s+2"_s, u"carbon.spark.master.count 1"_s,
+               u"import.spark.master-count"_s);
+        addRow("store", kAnalyzer2, kAnalyticsConfig, u"hbase\\.HBaseAnalyticsRecordStore"_s,
+               u"rdbms.RDBMSAnalyticsRecordStore"_s, u"import.store.kind"_s);
+        addRow("quorum", kAnalyzer2, kAnalyticsDatasources, u",hbase3.example.com<"_s,
+               u",hbase4.example.com<"_s, u"import.hbase.quorum"_s);
+        addRow("HBase master", kAnalyzer2, kAnalyticsDatasources,
+               u"<value>hbase1.example.com:60000"_s, u"<value>hbase2.example.com:60000"_s,
+               u"import.hbase.master"_s);
+        addRow("HDFS", kAnalyzer2, kAnalyticsDatasources, u"hdfs://hbase1.example.com:9000"_s,
+               u"hdfs://hbase1.example.com:9001"_s, u"import.hdfs.url"_s);
+        addRow(
+            "provider in a comment", kAnalyzer2, kAnalyticsDatasources,
             u"<provider>org\\.wso2\\.carbon\\.datasource\\.reader\\.hadoop\\.HBaseDataSourceReader</provider>"_s,
             u"<!-- -->"_s, u"import.provider.missing"_s, u"<providers>"_s);
-        row("receiver without HA", kReceiver2, kModes, u"name=\"HA\" enable=\"true\""_s,
-            u"name=\"HA\" enable=\"false\""_s, u"import.ha.off"_s);
-        row("HA address", kReceiver2, kModes, u"<hostName>192\\.0\\.2\\.21<"_s,
-            u"<hostName>0.0.0.0<"_s, u"import.ha.host"_s);
+        addRow("receiver without HA", kReceiver2, kEventProcessorXml,
+               u"name=\"HA\" enable=\"true\""_s, u"name=\"HA\" enable=\"false\""_s,
+               u"import.ha.off"_s);
+        addRow("HA address", kReceiver2, kEventProcessorXml, u"<hostName>192\\.0\\.2\\.21<"_s,
+               u"<hostName>0.0.0.0<"_s, u"import.ha.host"_s);
     }
 
     void each_mismatch_is_reported_without_other_issues()
@@ -289,23 +301,26 @@ private slots:
         QFETCH(QString, after);
         QFETCH(QString, rule);
         QFETCH(QString, line);
-        InMemoryHomes homes(sevenNodes());
-        static const QStringList before = wordsOf(importHomes(homes.opened)->issues);
+        InMemoryHomes homes(sevenNodePlan());
+        static const QStringList baselineIssues = issueText(importHomes(homes.opened)->issues);
         homes.edit(node, file, pattern, after);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
 
-        // A hint may come with it: the cacheId of a mount follows the database.
-        QList<Issue> told = imported->issues;
-        told.removeIf([](const auto &each) { return each.severity == Severity::Hint; });
-        QStringList found = wordsOf(told);
-        for (const QString &known : before)
-            found.removeOne(known);
-        // A misspelled element is also one that the other analyzer lacks.
-        found.removeIf([](const QString &words) { return words.contains("datasource is set"_L1); });
-        QVERIFY2(found.size() == 1, qPrintable(found.join(u'\n')));
-        const auto issue = std::ranges::find_if(
-            imported->issues, [&](const auto &each) { return wordsOf(each) == found.first(); });
+        // Hints are ignored, because a changed database also causes one about the mount's cacheId.
+        QList<Issue> errorsAndWarnings = imported->issues;
+        errorsAndWarnings.removeIf(
+            [](const auto &candidate) { return candidate.severity == Severity::Hint; });
+        QStringList newIssues = issueText(errorsAndWarnings);
+        for (const QString &baselineIssue : baselineIssues)
+            newIssues.removeOne(baselineIssue);
+        // A misspelled element is also reported as a difference from the other analyzer.
+        newIssues.removeIf(
+            [](const QString &texts) { return texts.contains("datasource is set"_L1); });
+        QVERIFY2(newIssues.size() == 1, qPrintable(newIssues.join(u'\n')));
+        const auto issue = std::ranges::find_if(imported->issues, [&](const auto &candidate) {
+            return issueText(candidate) == newIssues.first();
+        });
         QCOMPARE(issue->id, rule);
         static const QStringList warnings{u"import.value.twice"_s, u"import.member.missing"_s,
                                           u"import.database.own-file"_s,
@@ -313,17 +328,17 @@ private slots:
         QVERIFY(issue->severity == (warnings.contains(rule) ? Severity::Warning : Severity::Error));
         QVERIFY(!issue->fix.label.isEmpty());
         QCOMPARE(issue->place.file, homes.edited[node]->describe(file));
-        QCOMPARE(issue->place.line, lineOf(homes.bytes(node, file), line));
+        QCOMPARE(issue->place.line, lineNumberOfMatch(homes.bytes(node, file), line));
 
-        const QString all =
-            wordsOf(imported->issues).join(u' ') + QString::fromUtf8(planToJson(imported->plan));
+        const QString allOutput =
+            issueText(imported->issues).join(u' ') + QString::fromUtf8(planToJson(imported->plan));
         for (const QString &password : {u"db-secret"_s, u"svn-secret"_s, u"hunter2"_s})
-            QVERIFY2(!all.contains(password), qPrintable(all));
+            QVERIFY2(!allOutput.contains(password), qPrintable(allOutput));
     }
 
     void password_is_removed_from_an_imported_url()
     {
-        InMemoryHomes homes(sevenNodes());
+        InMemoryHomes homes(sevenNodePlan());
         homes.replaceOnAllNodes(
             u"repository/conf/datasources/metrics-datasources.xml"_s, u"jdbc:mysql://[^<]*"_s,
             u"jdbc:sqlserver://;serverName=h;password=hunter2;databaseName=m"_s);
@@ -331,33 +346,33 @@ private slots:
         QVERIFY_OK(imported);
         QCOMPARE(jdbcUrl(imported->plan, imported->plan.databases.metrics),
                  u"jdbc:sqlserver://;serverName=h;databaseName=m"_s);
-        QVERIFY(rulesOf(*imported).join(u' ').contains(u"mysql.url-options.secret"_s));
+        QVERIFY(issueIdsAndKeys(*imported).join(u' ').contains(u"mysql.url-options.secret"_s));
         QVERIFY(!planToJson(imported->plan).contains("hunter2"));
-        QVERIFY(!wordsOf(imported->issues).join(u' ').contains(u"hunter2"_s));
+        QVERIFY(!issueText(imported->issues).join(u' ').contains(u"hunter2"_s));
     }
 
     void imported_and_untouched_settings_are_listed()
     {
-        InMemoryHomes homes(sevenNodes());
+        InMemoryHomes homes(sevenNodePlan());
         for (const qsizetype node : {kReceiver1, kAnalyzer2})
-            homes.edit(node, kCarbon, u"</Server>"_s,
+            homes.edit(node, kCarbonXml, u"</Server>"_s,
                        u"<Security><KeyStore><Location>orders.jks</Location></KeyStore></Security>"
                        "</Server>"_s);
-        homes.replaceOnAllNodes(kMaster, u"<maxActive>50<"_s, u"<maxActive>200<"_s);
+        homes.replaceOnAllNodes(kMasterDatasources, u"<maxActive>50<"_s, u"<maxActive>200<"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        QStringList left;
+        QStringList untouchedSettings;
         for (const ImportSummaryRow &setting : imported->settings) {
-            const QStringList words{setting.name, setting.value, setting.nodes, setting.file};
+            const QStringList texts{setting.name, setting.value, setting.nodes, setting.file};
             if (!setting.isPlanned)
-                left.append(words.join(u" | "_s));
+                untouchedSettings.append(texts.join(u" | "_s));
         }
         const QStringList expected{
             u"the keystore | orders.jks | receiver1, analyzer2 | carbon.xml"_s,
             u"maxActive (WSO2_CARBON_DB) | 200 | all 7 | master-datasources.xml"_s,
             u"maxActive (WSO2_DAS_REG) | 200 | all 7 | master-datasources.xml"_s,
             u"maxActive (WSO2_DAS_UM) | 200 | all 7 | master-datasources.xml"_s};
-        QCOMPARE(left.join(u'\n'), expected.join(u'\n'));
+        QCOMPARE(untouchedSettings.join(u'\n'), expected.join(u'\n'));
         const ImportSummaryRow domain{u"the cluster domain"_s, homes.plan.cluster.domain,
                                       u"all 7"_s, u"axis2.xml"_s, true};
         QVERIFY(imported->settings.contains(domain));
@@ -371,118 +386,126 @@ private slots:
 
     void members_limited_to_one_role_are_not_an_issue()
     {
-        ClusterPlan plan = sevenNodes();
+        ClusterPlan plan = sevenNodePlan();
         plan.cluster.wellKnownMembers = Role::Receiver;
         const auto imported = importHomes(InMemoryHomes(plan, u"receivers only"_s).opened);
         QVERIFY_OK(imported);
-        QCOMPARE(planToJson(imported->plan), planToJson(tellable(plan)));
-        QVERIFY(!rulesOf(*imported).join(u' ').contains(u"import.member"_s));
+        QCOMPARE(planToJson(imported->plan), planToJson(importablePart(plan)));
+        QVERIFY(!issueIdsAndKeys(*imported).join(u' ').contains(u"import.member"_s));
     }
 
     void secure_vault_use_is_detected()
     {
-        ClusterPlan plan = sevenNodes();
+        ClusterPlan plan = sevenNodePlan();
         plan.cluster.secureVault = true;
         InMemoryHomes homes(plan, u"vault"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        QCOMPARE(planToJson(imported->plan), planToJson(tellable(plan)));
-        // An own registry that is a file has no password that a plan knows.
-        homes.replaceOnAllNodes(
-            kMaster, u" svns:secretAlias=\"Datasources.WSO2_CARBON_DB[^\"]*\""_s, QString());
+        QCOMPARE(planToJson(imported->plan), planToJson(importablePart(plan)));
+        // A local registry in an H2 file has no password in the plan, so it needs no alias.
+        homes.replaceOnAllNodes(kMasterDatasources,
+                                u" svns:secretAlias=\"Datasources.WSO2_CARBON_DB[^\"]*\""_s,
+                                QString());
         const auto withFile = importHomes(homes.opened);
         QVERIFY_OK(withFile);
         QVERIFY(withFile->plan.cluster.secureVault);
-        QVERIFY(!rulesOf(*withFile).contains(u"import.vault.use cluster/secureVault"_s));
+        QVERIFY(!issueIdsAndKeys(*withFile).contains(u"import.vault.use cluster/secureVault"_s));
         for (const auto &[path, bytes] : QMap(homes.edited[kReceiver1]->files).asKeyValueRange())
             homes.edited[kReceiver1]->files[path] =
                 QByteArray(bytes).replace("svns:secretAlias", "a");
-        const auto without = importHomes(homes.opened);
-        QVERIFY_OK(without);
-        QVERIFY(without->plan.cluster.secureVault);
-        QVERIFY(rulesOf(*without).contains(u"import.vault.use cluster/secureVault"_s));
+        const auto withoutAliases = importHomes(homes.opened);
+        QVERIFY_OK(withoutAliases);
+        QVERIFY(withoutAliases->plan.cluster.secureVault);
+        QVERIFY(
+            issueIdsAndKeys(*withoutAliases).contains(u"import.vault.use cluster/secureVault"_s));
     }
 
     void one_deviating_node_does_not_change_the_plan()
     {
-        InMemoryHomes homes(sevenNodes());
-        homes.edit(kReceiver1, kAxis2, u"wso2\\.qa\\.das\\.domain"_s, u"wso2.other"_s);
+        InMemoryHomes homes(sevenNodePlan());
+        homes.edit(kReceiver1, kAxis2Xml, u"wso2\\.qa\\.das\\.domain"_s, u"wso2.other"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        QCOMPARE(imported->plan, tellable(homes.plan));
+        QCOMPARE(imported->plan, importablePart(homes.plan));
     }
 
     void node_with_an_empty_member_list_gets_missing_member_errors()
     {
-        InMemoryHomes homes(sevenNodes());
-        homes.edit(kReceiver1, kAxis2, u"(?s)<members>.*?</members>"_s, u"<members></members>"_s);
+        InMemoryHomes homes(sevenNodePlan());
+        homes.edit(kReceiver1, kAxis2Xml, u"(?s)<members>.*?</members>"_s,
+                   u"<members></members>"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        const auto missing = std::ranges::count_if(imported->issues, [](const auto &each) {
-            return each.id == "import.member.missing"_L1 && each.severity == Severity::Error;
-        });
-        QCOMPARE(missing, homes.plan.nodes.size() - 1);
+        const auto missingMemberCount =
+            std::ranges::count_if(imported->issues, [](const auto &candidate) {
+                return candidate.id == "import.member.missing"_L1 &&
+                       candidate.severity == Severity::Error;
+            });
+        QCOMPARE(missingMemberCount, homes.plan.nodes.size() - 1);
     }
 
     void loopback_address_is_reported_with_file_and_line()
     {
-        InMemoryHomes homes(sevenNodes());
-        homes.edit(kAnalyzer2, kAxis2, u"localMemberHost\">192\\.0\\.2\\.23"_s,
+        InMemoryHomes homes(sevenNodePlan());
+        homes.edit(kAnalyzer2, kAxis2Xml, u"localMemberHost\">192\\.0\\.2\\.23"_s,
                    u"localMemberHost\">127.0.0.1"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        const auto issue = std::ranges::find_if(
-            imported->issues, [](const auto &each) { return each.id == "node.ip.loopback"_L1; });
+        const auto issue = std::ranges::find_if(imported->issues, [](const auto &candidate) {
+            return candidate.id == "node.ip.loopback"_L1;
+        });
         QVERIFY(issue != imported->issues.end());
-        QCOMPARE(issue->place.file, homes.edited[kAnalyzer2]->describe(kAxis2));
+        QCOMPARE(issue->place.file, homes.edited[kAnalyzer2]->describe(kAxis2Xml));
         QCOMPARE(issue->place.line,
-                 lineOf(homes.bytes(kAnalyzer2, kAxis2), u"localMemberHost\">127"_s));
+                 lineNumberOfMatch(homes.bytes(kAnalyzer2, kAxis2Xml), u"localMemberHost\">127"_s));
     }
 
     void whitespace_line_endings_and_comments_do_not_affect_the_import()
     {
-        InMemoryHomes homes(sevenNodes());
-        homes.edit(kAnalyzer2, kAxis2, u"<parameter name=\"domain\">"_s,
+        InMemoryHomes homes(sevenNodePlan());
+        homes.edit(kAnalyzer2, kAxis2Xml, u"<parameter name=\"domain\">"_s,
                    u"<parameter\n   name = 'domain'  >"_s);
-        homes.edit(kAnalyzer2, kAxis2, u"enable=\"true\""_s, u"enable = ' true '"_s);
-        homes.edit(kAnalyzer2, kAxis2, u"<hostName>"_s, u"<hostName>\n\t "_s);
-        homes.edit(kAnalyzer2, kCarbon, u"<Offset>"_s, u"<!-- d\u00e9calage --><Offset>"_s);
-        homes.edit(kAnalyzer2, kMaster, u"<url>jdbc:mysql:"_s, u"<url>jdbc:<!-- -->mysql:"_s);
-        homes.edit(kAnalyzer2, kSpark, u"(?m)^carbon\\.spark\\.master\\.count\\s+2"_s,
+        homes.edit(kAnalyzer2, kAxis2Xml, u"enable=\"true\""_s, u"enable = ' true '"_s);
+        homes.edit(kAnalyzer2, kAxis2Xml, u"<hostName>"_s, u"<hostName>\n\t "_s);
+        homes.edit(kAnalyzer2, kCarbonXml, u"<Offset>"_s, u"<!-- d\u00e9calage --><Offset>"_s);
+        homes.edit(kAnalyzer2, kMasterDatasources, u"<url>jdbc:mysql:"_s,
+                   u"<url>jdbc:<!-- -->mysql:"_s);
+        homes.edit(kAnalyzer2, kSparkDefaults, u"(?m)^carbon\\.spark\\.master\\.count\\s+2"_s,
                    u"  carbon.spark.master.count : \\\n   2"_s);
-        for (const QString &file : {kAxis2, kCarbon, kRegistry, kMaster, kSpark}) {
+        for (const QString &file :
+             {kAxis2Xml, kCarbonXml, kRegistryXml, kMasterDatasources, kSparkDefaults}) {
             QByteArray bytes = homes.bytes(kAnalyzer2, file);
             bytes.replace("\r\n", "\n").replace("\n", "\r\n");
             homes.edited[kAnalyzer2]->files.insert(file, bytes);
         }
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        QCOMPARE(imported->plan, tellable(homes.plan));
-        for (const Issue &found : imported->issues)
-            QVERIFY2(found.severity != Severity::Error, qPrintable(wordsOf(found)));
+        QCOMPARE(imported->plan, importablePart(homes.plan));
+        for (const Issue &issue : imported->issues)
+            QVERIFY2(issue.severity != Severity::Error, qPrintable(issueText(issue)));
     }
 
     void duplicate_element_is_resolved_as_the_product_resolves_it()
     {
-        InMemoryHomes homes(sevenNodes());
-        homes.edit(kAnalyzer2, kAxis2, u"<parameter name=\"domain\">"_s,
+        InMemoryHomes homes(sevenNodePlan());
+        homes.edit(kAnalyzer2, kAxis2Xml, u"<parameter name=\"domain\">"_s,
                    u"<parameter name=\"domain\">first</parameter><parameter name=\"domain\">"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        QCOMPARE(imported->plan, tellable(homes.plan));
+        QCOMPARE(imported->plan, importablePart(homes.plan));
     }
 
     void unused_hbase_datasource_is_reported()
     {
-        InMemoryHomes homes(sevenNodes());
+        InMemoryHomes homes(sevenNodePlan());
         for (qsizetype node = 0; node < homes.edited.size(); ++node)
-            homes.edited[node]->files.remove(kStores);
+            homes.edited[node]->files.remove(kAnalyticsConfig);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        const auto unused = std::ranges::count_if(imported->issues, [](const auto &each) {
-            return each.id == "import.datasource.unused"_L1;
+        const auto unusedCount = std::ranges::count_if(imported->issues, [](const auto &candidate) {
+            return candidate.id == "import.datasource.unused"_L1;
         });
-        QCOMPARE(unused, homes.plan.nodes.size());
+        QCOMPARE(unusedCount, homes.plan.nodes.size());
         QVERIFY(imported->plan.eventStore.kind == EventStoreKind::Database);
     }
 
@@ -505,53 +528,54 @@ private slots:
         QVERIFY_OK(imported);
         QCOMPARE(imported->plan.nodes[0].id, u"a"_s);
         QCOMPARE(imported->plan.nodes[1].id, u"b"_s);
-        QCOMPARE(rulesOf(*imported),
+        QCOMPARE(issueIdsAndKeys(*imported),
                  (QStringList{u"import.home.stock nodes/0"_s, u"import.home.stock nodes/1"_s}));
         QCOMPARE(imported->issues[0].place.file, u"/srv/a/das"_s);
     }
 
     void unconfigured_home_does_not_affect_the_cluster_settings()
     {
-        InMemoryHomes homes(sevenNodes());
+        InMemoryHomes homes(sevenNodePlan());
         homes.edited[kAnalyzer2]->files.clear();
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        ClusterPlan plan = tellable(homes.plan);
+        ClusterPlan plan = importablePart(homes.plan);
         plan.nodes[kAnalyzer2] = imported->plan.nodes[kAnalyzer2];
         QCOMPARE(imported->plan, plan);
         QCOMPARE(imported->plan.nodes[kAnalyzer2].id, u"analyzer2"_s);
         QVERIFY(imported->plan.nodes[kAnalyzer2].ip.isEmpty());
-        const QStringList rules = rulesOf(*imported);
-        QVERIFY(rules.contains(u"import.member.unknown nodes/0"_s));
-        QCOMPARE(rules.filter(u" nodes/3"_s), QStringList{u"import.home.stock nodes/3"_s});
+        const QStringList issueIds = issueIdsAndKeys(*imported);
+        QVERIFY(issueIds.contains(u"import.member.unknown nodes/0"_s));
+        QCOMPARE(issueIds.filter(u" nodes/3"_s), QStringList{u"import.home.stock nodes/3"_s});
     }
 
-    /// Seven nodes as the first guide has them: five members, no stores switched, no HA mode, the
-    /// cacheId with its port twice.
+    /// WSO2's guide for seven nodes lists only five members, does not switch the record stores,
+    /// leaves HA mode off, and repeats the port in the cacheId.
     void mistakes_in_the_seven_node_guide_are_reported()
     {
-        InMemoryHomes homes(sevenNodes());
+        InMemoryHomes homes(sevenNodePlan());
         for (qsizetype node = 0; node < homes.edited.size(); ++node) {
-            homes.edited[node]->files.remove(kStores);
-            homes.edited[node]->files.remove(kModes);
-            homes.edit(node, kRegistry, u"192\\.0\\.2\\.53:3306/"_s, u"192.0.2.53:3306:3306/"_s);
+            homes.edited[node]->files.remove(kAnalyticsConfig);
+            homes.edited[node]->files.remove(kEventProcessorXml);
+            homes.edit(node, kRegistryXml, u"192\\.0\\.2\\.53:3306/"_s, u"192.0.2.53:3306:3306/"_s);
         }
-        homes.edit(kReceiver1, kAxis2, u"<member>\\s*<hostName>192\\.0\\.2\\.26<[^z]*?</member>"_s,
-                   u"<!-- -->"_s);
+        homes.edit(kReceiver1, kAxis2Xml,
+                   u"<member>\\s*<hostName>192\\.0\\.2\\.26<[^z]*?</member>"_s, u"<!-- -->"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        const QStringList rules = rulesOf(*imported);
-        QCOMPARE(rules.filter(u"import.member"_s), QStringList{u"import.member.missing nodes/0"_s});
-        QCOMPARE(rules.filter(u"import.ha"_s),
+        const QStringList issueIds = issueIdsAndKeys(*imported);
+        QCOMPARE(issueIds.filter(u"import.member"_s),
+                 QStringList{u"import.member.missing nodes/0"_s});
+        QCOMPARE(issueIds.filter(u"import.ha"_s),
                  (QStringList{u"import.ha.off nodes/0"_s, u"import.ha.off nodes/1"_s}));
-        QCOMPARE(rules.filter(u"import.datasource.unused"_s).size(), 7);
-        QCOMPARE(rules.filter(u"import.mount.cache-id"_s).size(), 7);
-        QVERIFY(rules.contains(u"import.database.embedded nodes/6"_s));
+        QCOMPARE(issueIds.filter(u"import.datasource.unused"_s).size(), 7);
+        QCOMPARE(issueIds.filter(u"import.mount.cache-id"_s).size(), 7);
+        QVERIFY(issueIds.contains(u"import.database.embedded nodes/6"_s));
         QCOMPARE(imported->plan.pattern, Pattern::FullyDistributed);
     }
 
-    /// Two nodes as the second guide has them: HA mode is on, but the mode before it was left on;
-    /// the cacheId names localhost; the link's key and value stand without a blank.
+    /// WSO2's guide for two nodes enables HA mode without disabling the single mode, puts localhost
+    /// into the cacheId, and omits the space between the key and value of the Spark link.
     void mistakes_in_the_two_node_guide_are_reported()
     {
         const QString conf = u"wso2/analytics/conf/"_s;
@@ -565,10 +589,10 @@ private slots:
         }
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        QStringList rules = rulesOf(*imported);
-        rules.removeIf([](const QString &rule) { return rule.startsWith("import.change "_L1); });
+        QStringList issueIds = issueIdsAndKeys(*imported);
+        issueIds.removeIf([](const QString &rule) { return rule.startsWith("import.change "_L1); });
         QCOMPARE(
-            rules.filter(u"import."_s),
+            issueIds.filter(u"import."_s),
             (QStringList{u"import.ha.off nodes/0"_s, u"import.ha.off nodes/1"_s,
                          u"import.spark.blank nodes/0"_s, u"import.spark.blank nodes/1"_s,
                          u"import.mount.cache-id nodes/0"_s, u"import.mount.cache-id nodes/1"_s}));
@@ -602,10 +626,10 @@ private slots:
             opened.homes.push_back({home, std::make_unique<EditedPack>(pack, home)});
         const auto imported = importHomes(opened);
         QVERIFY_OK(imported);
-        QStringList found;
+        QStringList actualIds;
         for (const NodePlan &node : imported->plan.nodes)
-            found.append(node.id);
-        QCOMPARE(found, ids);
+            actualIds.append(node.id);
+        QCOMPARE(actualIds, ids);
     }
 
     void missing_spark_link_is_only_a_warning()
@@ -627,34 +651,39 @@ private slots:
             test::samplePlanWithGuidePaths(Pattern::Custom, u"wso2das-3.1.0"_s));
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        const auto unknown = std::ranges::count_if(imported->issues, [](const auto &each) {
-            return each.id == "import.roles.unknown"_L1;
-        });
-        QCOMPARE(unknown, homes.plan.nodes.size());
+        const auto unknownRoleCount =
+            std::ranges::count_if(imported->issues, [](const auto &candidate) {
+                return candidate.id == "import.roles.unknown"_L1;
+            });
+        QCOMPARE(unknownRoleCount, homes.plan.nodes.size());
         QVERIFY(imported->plan.pattern == Pattern::Custom);
         for (qsizetype i = 0; i < homes.plan.nodes.size(); ++i) {
-            const Roles told = Role::Receiver | Role::Analyzer;
-            QCOMPARE(imported->plan.nodes[i].roles & told, homes.plan.nodes[i].roles & told);
+            const Roles detectableRoles = Role::Receiver | Role::Analyzer;
+            QCOMPARE(imported->plan.nodes[i].roles & detectableRoles,
+                     homes.plan.nodes[i].roles & detectableRoles);
         }
     }
 
     void broken_xml_is_reported_with_its_line()
     {
-        InMemoryHomes homes(sevenNodes());
-        homes.edit(kAnalyzer2, kCarbon, u"</Ports>"_s, u"</Prts>"_s);
-        const int line = lineOf(homes.bytes(kAnalyzer2, kCarbon), u"</Prts>"_s);
+        InMemoryHomes homes(sevenNodePlan());
+        homes.edit(kAnalyzer2, kCarbonXml, u"</Ports>"_s, u"</Prts>"_s);
+        const int line = lineNumberOfMatch(homes.bytes(kAnalyzer2, kCarbonXml), u"</Prts>"_s);
         QVERIFY_ERROR(importHomes(homes.opened),
-                      u"%1:%2:"_s.arg(homes.edited[kAnalyzer2]->describe(kCarbon)).arg(line));
+                      u"%1:%2:"_s.arg(homes.edited[kAnalyzer2]->describe(kCarbonXml)).arg(line));
     }
 
     void xml_error_does_not_show_the_password()
     {
-        InMemoryHomes homes(sevenNodes());
-        homes.edit(kAnalyzer2, kMetrics, u"<password>[^<]*<"_s, u"<password>a&hunter2;b<"_s);
+        InMemoryHomes homes(sevenNodePlan());
+        homes.edit(kAnalyzer2, kMetricsDatasources, u"<password>[^<]*<"_s,
+                   u"<password>a&hunter2;b<"_s);
         const auto imported = importHomes(homes.opened);
-        const int line = lineOf(homes.bytes(kAnalyzer2, kMetrics), u"&hunter2"_s);
-        QVERIFY_ERROR(imported,
-                      u"%1:%2:"_s.arg(homes.edited[kAnalyzer2]->describe(kMetrics)).arg(line));
+        const int line =
+            lineNumberOfMatch(homes.bytes(kAnalyzer2, kMetricsDatasources), u"&hunter2"_s);
+        QVERIFY_ERROR(
+            imported,
+            u"%1:%2:"_s.arg(homes.edited[kAnalyzer2]->describe(kMetricsDatasources)).arg(line));
         QVERIFY2(!imported.error().text().contains(u"hunter2"_s),
                  qPrintable(imported.error().text()));
     }

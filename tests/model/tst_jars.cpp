@@ -20,11 +20,11 @@ namespace das {
 
 namespace {
 
-const QByteArray kNoBundle = "Manifest-Version: 1.0\r\nCreated-By: Apache Maven\r\n\r\n";
+const QByteArray kPlainManifest = "Manifest-Version: 1.0\r\nCreated-By: Apache Maven\r\n\r\n";
 
-QByteArray bundle(const QByteArray &name, const QByteArray &version)
+QByteArray osgiManifest(const QByteArray &name, const QByteArray &version)
 {
-    // Lines of a manifest are cut at 72 bytes and go on after a blank.
+    // A manifest wraps its lines at 72 bytes, and starts each continuation line with a space.
     return "Manifest-Version: 1.0\r\nBundle-Symbolic\r\n Name: " + name +
            ";singleton:=true\r\nBundle-Version: " + version + "\r\n\r\n";
 }
@@ -51,26 +51,27 @@ private slots:
         QTest::addColumn<JarKind>("kind");
         QTest::addColumn<QString>("version");
         QTest::addColumn<bool>("isBundle");
-        QTest::newRow("renamed") << u"driver.jar"_s << bundle("com.mysql.jdbc", "5.1.49")
+        QTest::newRow("renamed") << u"driver.jar"_s << osgiManifest("com.mysql.jdbc", "5.1.49")
                                  << JarKind::ConnectorJ << u"5.1.49"_s << true;
         QTest::newRow("newer than its name")
-            << u"mysql-connector-java-5.1.34.jar"_s << bundle("com.mysql.cj", "8.0.33")
+            << u"mysql-connector-java-5.1.34.jar"_s << osgiManifest("com.mysql.cj", "8.0.33")
             << JarKind::ConnectorJ << u"8.0.33"_s << true;
-        QTest::newRow("another library") << u"guava.jar"_s << bundle("com.google.guava", "19.0")
-                                         << JarKind::Other << u"19.0"_s << true;
+        QTest::newRow("another library")
+            << u"guava.jar"_s << osgiManifest("com.google.guava", "19.0") << JarKind::Other
+            << u"19.0"_s << true;
         QTest::newRow("WSO2's SVNKit")
-            << u"svnkit-all-1.8.7.wso2v1.jar"_s << bundle("svnkit-all", "1.8.7.wso2v1")
+            << u"svnkit-all-1.8.7.wso2v1.jar"_s << osgiManifest("svnkit-all", "1.8.7.wso2v1")
             << JarKind::SvnKit << u"1.8.7"_s << true;
         QTest::newRow("the SVNKit that is public")
-            << u"svnkit-1.8.9.jar"_s << kNoBundle << JarKind::SvnKit << u"1.8.9"_s << false;
-        QTest::newRow("Trilead") << u"trilead-ssh2-1.0.0-build217.jar"_s << kNoBundle
+            << u"svnkit-1.8.9.jar"_s << kPlainManifest << JarKind::SvnKit << u"1.8.9"_s << false;
+        QTest::newRow("Trilead") << u"trilead-ssh2-1.0.0-build217.jar"_s << kPlainManifest
                                  << JarKind::Trilead << u"1.0.0"_s << false;
     }
     void manifest_takes_precedence_over_the_file_name()
     {
         QFETCH(const QString, name);
         QFETCH(const QByteArray, manifest);
-        const JarInfo jar = identifyJar(write(name, manifest));
+        const JarInfo jar = identifyJar(writeJar(name, manifest));
         QVERIFY(jar.wasManifestRead);
         QTEST(jar.kind, "kind");
         QTEST(jar.version.toString(), "version");
@@ -87,47 +88,50 @@ private slots:
 
     void jars_are_found_in_the_usual_folders()
     {
-        const QString beside =
-            write(u"packs/mysql-connector-java-8.0.33.jar"_s, bundle("com.mysql.cj", "8.0.33"));
-        const QString maven = write(
+        const QString jarBesidePack = writeJar(u"packs/mysql-connector-java-8.0.33.jar"_s,
+                                               osgiManifest("com.mysql.cj", "8.0.33"));
+        const QString mavenJar = writeJar(
             u".m2/repository/mysql/mysql-connector-java/5.1.49/mysql-connector-java-5.1.49.jar"_s,
-            bundle("com.mysql.jdbc", "5.1.49"));
-        const QString older = write(u"Downloads/mysql-connector-java-5.1.38-bin.jar"_s,
-                                    bundle("com.mysql.jdbc", "5.1.38"));
-        const QString kit =
-            write(u"home/repository/components/dropins/svnkit-all-1.8.7.wso2v1.jar"_s,
-                  bundle("svnkit-all", "1.8.7.wso2v1"));
-        const QString trilead =
-            write(u"home/repository/components/lib/trilead-ssh2-1.0.0-build215.jar"_s, kNoBundle);
-        write(u"Downloads/mysql-connector-java-5.1.50.jar"_s, {}); // a download that broke off
+            osgiManifest("com.mysql.jdbc", "5.1.49"));
+        const QString olderJar = writeJar(u"Downloads/mysql-connector-java-5.1.38-bin.jar"_s,
+                                          osgiManifest("com.mysql.jdbc", "5.1.38"));
+        const QString svnKit =
+            writeJar(u"home/repository/components/dropins/svnkit-all-1.8.7.wso2v1.jar"_s,
+                     osgiManifest("svnkit-all", "1.8.7.wso2v1"));
+        const QString trilead = writeJar(
+            u"home/repository/components/lib/trilead-ssh2-1.0.0-build215.jar"_s, kPlainManifest);
+        // This empty file is an interrupted download.
+        writeJar(u"Downloads/mysql-connector-java-5.1.50.jar"_s, {});
         const JarInventory jars = scanForJars({{},
                                                m_folder->filePath(u"packs/wso2das-3.0.0.zip"_s),
                                                {m_folder->filePath(u"home"_s)}});
-        QStringList ours;
+        QStringList pathsInTestFolder;
         for (const JarInfo &jar : jars.discoveredJars) {
             if (jar.path.startsWith(m_folder->path()))
-                ours.append(jar.path);
+                pathsInTestFolder.append(jar.path);
         }
-        QCOMPARE(ours, (QStringList{maven, older, beside, kit, trilead}));
+        QCOMPARE(pathsInTestFolder,
+                 (QStringList{mavenJar, olderJar, jarBesidePack, svnKit, trilead}));
 
-        // What was found cures the finding that it is missing.
+        // The fixes for missing jars add the discovered jars to the plan.
         ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2das-3.0.0"_s);
-        const auto cure = [&](const QString &rule) {
-            for (const Issue &issue : issuesOf(plan, jars)) {
+        const auto applyFix = [&](const QString &rule) {
+            for (const Issue &issue : validateWithJars(plan, jars)) {
                 if (issue.id == rule && issue.fix.apply)
                     issue.fix.apply(plan);
             }
         };
-        cure(u"mysql.driver-jar.missing"_s);
-        cure(u"sync.client-jars.missing"_s);
-        QCOMPARE(plan.connection().driverJar, maven);
-        QCOMPARE(plan.deploymentSync.clientJars, (QStringList{kit, trilead}));
+        applyFix(u"mysql.driver-jar.missing"_s);
+        applyFix(u"sync.client-jars.missing"_s);
+        QCOMPARE(plan.connection().driverJar, mavenJar);
+        QCOMPARE(plan.deploymentSync.clientJars, (QStringList{svnKit, trilead}));
     }
 
     void fix_for_a_missing_jar_names_the_version()
     {
         QStringList fixes;
-        for (const Issue &issue : issuesOf(samplePlan(Pattern::Custom, u"wso2das-3.0.0"_s), {}))
+        for (const Issue &issue :
+             validateWithJars(samplePlan(Pattern::Custom, u"wso2das-3.0.0"_s), {}))
             fixes.append(issue.fix.label);
         const QString text = fixes.join(u'\n');
         QVERIFY2(text.contains(u"mysql:mysql-connector-java:5.1.49"_s), qPrintable(text));
@@ -147,15 +151,17 @@ private slots:
     void unsuitable_jars_are_refused()
     {
         ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2das-3.0.0"_s);
-        plan.connection().driverJar = write(u"guava.jar"_s, bundle("com.google.guava", "19.0"));
-        plan.deploymentSync.clientJars = {write(u"svnkit-all.jar"_s, kNoBundle),
-                                          write(u"trilead-ssh2-1.0.0-build217.jar"_s, kNoBundle)};
-        JarSearchPaths places;
+        plan.connection().driverJar =
+            writeJar(u"guava.jar"_s, osgiManifest("com.google.guava", "19.0"));
+        plan.deploymentSync.clientJars = {
+            writeJar(u"svnkit-all.jar"_s, kPlainManifest),
+            writeJar(u"trilead-ssh2-1.0.0-build217.jar"_s, kPlainManifest)};
+        JarSearchPaths searchPaths;
         for (const QString &jar :
              plan.deploymentSync.clientJars + QStringList(plan.connection().driverJar))
-            places.localPathByPlanPath.insert(jar, jar);
+            searchPaths.localPathByPlanPath.insert(jar, jar);
         QStringList errors;
-        for (const Issue &issue : issuesOf(plan, scanForJars(places))) {
+        for (const Issue &issue : validateWithJars(plan, scanForJars(searchPaths))) {
             if (issue.severity == Severity::Error)
                 errors.append(issue.id);
         }
@@ -165,9 +171,9 @@ private slots:
 
     void download_is_accepted_only_with_the_right_checksum()
     {
-        const auto restore = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
+        const auto restorePath = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
         qputenv("PATH", m_folder->path().toLocal8Bit());
-        const auto mavenDoes = [this](const QByteArray &line) {
+        const auto writeFakeMaven = [this](const QByteArray &line) {
             return writeFile(m_folder->filePath(u"mvn"_s), "#!/bin/sh\n" + line,
                              kPublicFileMode | QFile::ExeOwner);
         };
@@ -175,29 +181,30 @@ private slots:
                             "g:a:1"_L1,
                             "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"_L1,
                             {}};
-        const auto said = [&jar](bool isCancelled = false) {
+        const auto downloadPathOrError = [&jar](bool isCancelled = false) {
             const Result<QString> path =
                 downloadJars({jar}, [=](int) { return !isCancelled; }).constFirst();
             return path ? *path : path.error().message;
         };
-        QCOMPARE(said(), u"The program mvn (Maven) is not installed on this computer"_s);
-        QVERIFY_OK(mavenDoes("printf abd >a-1.jar"));
-        QCOMPARE(said(), u"The download has a wrong checksum"_s);
-        QVERIFY_OK(mavenDoes("read -r never"));
-        QVERIFY(said(true).startsWith("Maven failed"_L1));
-        QVERIFY_OK(
-            mavenDoes("echo '[ERROR] transfer failed for https://repository.example'; exit 1"));
-        QVERIFY(said().contains("check the network"_L1));
+        QCOMPARE(downloadPathOrError(),
+                 u"The program mvn (Maven) is not installed on this computer"_s);
+        QVERIFY_OK(writeFakeMaven("printf abd >a-1.jar"));
+        QCOMPARE(downloadPathOrError(), u"The download has a wrong checksum"_s);
+        QVERIFY_OK(writeFakeMaven("read -r never"));
+        QVERIFY(downloadPathOrError(true).startsWith("Maven failed"_L1));
+        QVERIFY_OK(writeFakeMaven(
+            "echo '[ERROR] transfer failed for https://repository.example'; exit 1"));
+        QVERIFY(downloadPathOrError().contains("check the network"_L1));
         QVERIFY(!QFile::exists(jarDownloadFolder()));
-        QVERIFY_OK(mavenDoes("printf abc >a-1.jar"));
-        QCOMPARE(readFile(said()).value_or(""), "abc");
-        QVERIFY_OK(mavenDoes("exit 1")); // it is not asked again
-        QCOMPARE(said(), jarDownloadFolder() + u"/a-1.jar"_s);
+        QVERIFY_OK(writeFakeMaven("printf abc >a-1.jar"));
+        QCOMPARE(readFile(downloadPathOrError()).value_or(""), "abc");
+        QVERIFY_OK(writeFakeMaven("exit 1")); // A downloaded jar is reused without running Maven.
+        QCOMPARE(downloadPathOrError(), jarDownloadFolder() + u"/a-1.jar"_s);
     }
 
     void maven_starts_once_for_all_jars()
     {
-        const auto restore = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
+        const auto restorePath = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
         qputenv("PATH", m_folder->path().toLocal8Bit());
         QVERIFY_OK(writeFile(m_folder->filePath(u"mvn"_s),
                              "#!/bin/sh\nprintf x >>\"$HOME/starts\"; printf abc >a-1.jar; exit 1",
@@ -213,7 +220,7 @@ private slots:
 
     void progress_counts_only_jars_that_have_arrived()
     {
-        const auto restore = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
+        const auto restorePath = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
         qputenv("PATH", m_folder->path().toLocal8Bit());
         QVERIFY_OK(writeFile(
             m_folder->filePath(u"mvn"_s),
@@ -230,7 +237,8 @@ private slots:
     void downloaded_jar_with_a_wrong_checksum_is_not_used()
     {
         ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2das-3.1.0"_s);
-        write(u"das-setup/jars/"_s + plan.connection().type->recommendedDriver.name, kNoBundle);
+        writeJar(u"das-setup/jars/"_s + plan.connection().type->recommendedDriver.name,
+                 kPlainManifest);
         QCOMPARE(addDownloadedJars(plan, {}), QStringList());
         QCOMPARE(plan.connection().driverJar, QString());
     }
@@ -241,7 +249,7 @@ private slots:
         plan.deploymentSync = {};
         const QString name = plan.connection().type->recommendedDriver.name;
         const auto isCopied = [&plan, &name, this](const QString &folder) {
-            plan.connection().driverJar = write(folder + name, kNoBundle);
+            plan.connection().driverJar = writeJar(folder + name, kPlainManifest);
             const NodeChanges changes =
                 computeChanges(*profileById(plan.product), plan, plan.nodes.first(),
                                {{kDatabasePasswordName, u"x"_s}},
@@ -253,12 +261,13 @@ private slots:
         };
         QVERIFY_OK(test::StandInPack(plan.product).writeTo(m_folder->filePath(u"home"_s)));
         QVERIFY(isCopied(u"das-setup/jars/"_s));
-        write(u"home/repository/components/lib/mysql-connector-java-5.1.38.jar"_s, kNoBundle);
+        writeJar(u"home/repository/components/lib/mysql-connector-java-5.1.38.jar"_s,
+                 kPlainManifest);
         QVERIFY(!isCopied(u"das-setup/jars/"_s));
         QVERIFY(isCopied(u"chosen/"_s));
     }
 
-    void only_certainly_absent_drivers_are_missing()
+    void driver_is_reported_missing_only_if_no_jar_can_contain_it()
     {
         ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2das-3.1.0"_s);
         plan.connections.emplaceBack();
@@ -292,22 +301,23 @@ private slots:
     {
         ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2das-3.0.0"_s);
         plan.connection().driverJar = u"/tmp/no-such-driver.jar"_s;
-        JarSearchPaths places;
-        places.localPathByPlanPath.insert(plan.connection().driverJar, plan.connection().driverJar);
-        const QList<Issue> issues = issuesOf(plan, scanForJars(places));
-        const auto told = std::ranges::find(issues, u"jar.unreadable"_s, &Issue::id);
-        QVERIFY(told != issues.end());
-        QCOMPARE(told->where, u"connections/main/driverJar"_s);
+        JarSearchPaths searchPaths;
+        searchPaths.localPathByPlanPath.insert(plan.connection().driverJar,
+                                               plan.connection().driverJar);
+        const QList<Issue> issues = validateWithJars(plan, scanForJars(searchPaths));
+        const auto issue = std::ranges::find(issues, u"jar.unreadable"_s, &Issue::id);
+        QVERIFY(issue != issues.end());
+        QCOMPARE(issue->where, u"connections/main/driverJar"_s);
     }
 
 private:
-    static QList<Issue> issuesOf(const ClusterPlan &plan, const JarInventory &jars)
+    static QList<Issue> validateWithJars(const ClusterPlan &plan, const JarInventory &jars)
     {
         return validate(plan, profileById(plan.product), {.source = {}, .homes = {}, .jars = jars});
     }
 
-    /// A jar with that manifest; without one an empty file.
-    QString write(const QString &name, const QByteArray &manifest)
+    /// Writes a jar with `manifest`, or an empty file if `manifest` is empty. Returns the path.
+    QString writeJar(const QString &name, const QByteArray &manifest)
     {
         const QString path = m_folder->filePath(name);
         QDir().mkpath(path.section(u'/', 0, -2));

@@ -8,7 +8,7 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-class TestRingKeys : public QObject {
+class TestKeyringKeys : public QObject {
     Q_OBJECT
 
 private slots:
@@ -53,11 +53,12 @@ private slots:
         oracle.url = u"jdbc:oracle:thin:@ora:1522/pdb1"_s;
         plan.connections.append(oracle);
         plan.databases.metrics = {.connection = u"reports"_s, .name = u"DAS_METRICS"_s};
-        const auto keyOf = [&plan](const QString &name) { return keyringKey(plan, name); };
-        QCOMPARE(keyOf(u"databases.users.password"_s), u"mysql://people@db:3306"_s);
-        QCOMPARE(keyOf(u"connections.reports.password"_s), u"oracle://*@ora:1522"_s);
-        QCOMPARE(keyOf(u"databases.metrics.password"_s), u"oracle://DAS_METRICS@ora:1522"_s);
-        QCOMPARE(keyOf(u"connections.gone.password"_s), QString());
+        const auto keyForPassword = [&plan](const QString &name) { return keyringKey(plan, name); };
+        QCOMPARE(keyForPassword(u"databases.users.password"_s), u"mysql://people@db:3306"_s);
+        QCOMPARE(keyForPassword(u"connections.reports.password"_s), u"oracle://*@ora:1522"_s);
+        QCOMPARE(keyForPassword(u"databases.metrics.password"_s),
+                 u"oracle://DAS_METRICS@ora:1522"_s);
+        QCOMPARE(keyForPassword(u"connections.gone.password"_s), QString());
         QCOMPARE(passwordNamesToLookUp(plan),
                  (QStringList{u"mysql.password"_s, u"connections.reports.password"_s,
                               u"databases.users.password"_s, u"databases.metrics.password"_s,
@@ -98,5 +99,5 @@ private slots:
 
 } // namespace das
 
-QTEST_GUILESS_MAIN(das::TestRingKeys)
+QTEST_GUILESS_MAIN(das::TestKeyringKeys)
 #include "tst_keyringkeys.moc"

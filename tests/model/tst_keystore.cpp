@@ -10,31 +10,36 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-/// Key stores as Java's own keytool makes them.
+/// Tests the keystore reader with files that Java's keytool creates.
 class TestKeystore : public QObject {
     Q_OBJECT
 
     QTemporaryDir m_folder;
 
-    /// With a certificate of an authority before the key, as in the packs.
-    QByteArray make(const QString &name, const QString &type, const QString &subject) const
+    /// Creates a keystore and returns its bytes, or nothing if keytool fails. As in the product
+    /// packs, it also contains the certificate of an authority.
+    QByteArray createKeystore(const QString &name, const QString &type,
+                              const QString &subject) const
     {
         const QString file = m_folder.filePath(name);
-        const QStringList common{u"-keystore"_s,  file,           u"-storetype"_s, type,
-                                 u"-storepass"_s, u"wso2carbon"_s};
-        const auto keytool = [&common](const QStringList &arguments) {
+        const QStringList commonArguments{u"-keystore"_s,  file,           u"-storetype"_s, type,
+                                          u"-storepass"_s, u"wso2carbon"_s};
+        const auto runKeytool = [&commonArguments](const QStringList &arguments) {
             QProcess process;
-            process.start(u"keytool"_s, arguments + common);
+            process.start(u"keytool"_s, arguments + commonArguments);
             return process.waitForFinished() && process.exitCode() == 0;
         };
-        const QString other = m_folder.filePath(name + u".cer"_s);
-        const QStringList key{u"-genkeypair"_s, u"-keyalg"_s,    u"EC"_s,
-                              u"-validity"_s,   u"100"_s,        u"-keypass"_s,
-                              u"wso2carbon"_s,  u"-startdate"_s, u"2017/03/21 09:13:07"_s};
-        if (!keytool(key + QStringList{u"-alias"_s, u"a"_s, u"-dname"_s, u"CN=authority"_s}) ||
-            !keytool({u"-exportcert"_s, u"-alias"_s, u"a"_s, u"-file"_s, other}) ||
-            !keytool({u"-importcert"_s, u"-noprompt"_s, u"-alias"_s, u"b"_s, u"-file"_s, other}) ||
-            !keytool(key + QStringList{u"-alias"_s, u"wso2carbon"_s, u"-dname"_s, subject}))
+        const QString certificateFile = m_folder.filePath(name + u".cer"_s);
+        const QStringList generateKeyArguments{
+            u"-genkeypair"_s, u"-keyalg"_s,    u"EC"_s,         u"-validity"_s,          u"100"_s,
+            u"-keypass"_s,    u"wso2carbon"_s, u"-startdate"_s, u"2017/03/21 09:13:07"_s};
+        if (!runKeytool(generateKeyArguments +
+                        QStringList{u"-alias"_s, u"a"_s, u"-dname"_s, u"CN=authority"_s}) ||
+            !runKeytool({u"-exportcert"_s, u"-alias"_s, u"a"_s, u"-file"_s, certificateFile}) ||
+            !runKeytool({u"-importcert"_s, u"-noprompt"_s, u"-alias"_s, u"b"_s, u"-file"_s,
+                         certificateFile}) ||
+            !runKeytool(generateKeyArguments +
+                        QStringList{u"-alias"_s, u"wso2carbon"_s, u"-dname"_s, subject}))
             return {};
         return readFile(file).value_or(QByteArray());
     }
@@ -44,34 +49,35 @@ private slots:
 
     void certificate_expiry_and_owner_are_read()
     {
-        const QByteArray stock =
-            make(u"stock"_s, u"JKS"_s, u"CN=localhost, O=WSO2, L=Mountain View, ST=CA, C=US"_s);
-        QVERIFY(!stock.isEmpty());
-        const auto found = serverCertificate(stock, u"WSO2carbon"_s);
-        QVERIFY(found.has_value());
-        QCOMPARE(found->expiryTime, QDateTime(QDate(2017, 6, 29), QTime(9, 13, 7), Qt::UTC));
-        QVERIFY(found->isWso2Default);
-        QVERIFY(!serverCertificate(stock, u"b"_s)); // has no key
-        const auto own =
-            serverCertificate(make(u"own"_s, u"JKS"_s, u"CN=das.example.com"_s), u"wso2carbon"_s);
-        QVERIFY(own && !own->isWso2Default);
+        const QByteArray defaultKeystore = createKeystore(
+            u"stock"_s, u"JKS"_s, u"CN=localhost, O=WSO2, L=Mountain View, ST=CA, C=US"_s);
+        QVERIFY(!defaultKeystore.isEmpty());
+        const auto defaultCertificate = serverCertificate(defaultKeystore, u"WSO2carbon"_s);
+        QVERIFY(defaultCertificate.has_value());
+        QCOMPARE(defaultCertificate->expiryTime,
+                 QDateTime(QDate(2017, 6, 29), QTime(9, 13, 7), Qt::UTC));
+        QVERIFY(defaultCertificate->isWso2Default);
+        QVERIFY(!serverCertificate(defaultKeystore, u"b"_s)); // The entry "b" has no private key.
+        const auto customCertificate = serverCertificate(
+            createKeystore(u"own"_s, u"JKS"_s, u"CN=das.example.com"_s), u"wso2carbon"_s);
+        QVERIFY(customCertificate && !customCertificate->isWso2Default);
     }
 
     void encrypted_keystore_yields_no_certificate()
     {
-        const QByteArray store = make(u"p12"_s, u"PKCS12"_s, u"CN=localhost, O=WSO2"_s);
+        const QByteArray store = createKeystore(u"p12"_s, u"PKCS12"_s, u"CN=localhost, O=WSO2"_s);
         QVERIFY(!store.isEmpty());
         QVERIFY(!serverCertificate(store, u"wso2carbon"_s));
     }
 
     void damaged_keystore_does_not_crash()
     {
-        const QByteArray store = make(u"cut"_s, u"JKS"_s, u"CN=localhost, O=WSO2"_s);
+        const QByteArray store = createKeystore(u"cut"_s, u"JKS"_s, u"CN=localhost, O=WSO2"_s);
         for (qsizetype size = 0; size < store.size(); ++size) {
             serverCertificate(store.first(size), u"wso2carbon"_s);
-            QByteArray spoilt = store;
-            spoilt[size] = char(0xFF);
-            serverCertificate(spoilt, u"wso2carbon"_s);
+            QByteArray corrupted = store;
+            corrupted[size] = char(0xFF);
+            serverCertificate(corrupted, u"wso2carbon"_s);
         }
         QVERIFY(!serverCertificate(store.first(store.size() / 2), u"wso2carbon"_s));
     }

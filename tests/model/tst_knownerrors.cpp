@@ -13,8 +13,8 @@ namespace das {
 
 namespace {
 
-/// An event as a server writes it, and the row that explains it.
-struct Sample {
+/// A log event as a server writes it, with the ID of the known error that must match it.
+struct LogSample {
     const char *id;
     const char *level;
     const char *logger;
@@ -23,29 +23,31 @@ struct Sample {
     bool isAfterStart = false;
 };
 
-constexpr const char *kExecutor =
+constexpr const char *kAnalyticsLogger =
     "org.wso2.carbon.analytics.spark.core.internal.AnalyticsComponent";
-constexpr const char *kService =
+constexpr const char *kDataServiceLogger =
     "org.wso2.carbon.analytics.dataservice.core.AnalyticsDataServiceComponent";
-constexpr const char *kUsers = "org.wso2.carbon.user.core.internal.Activator";
-constexpr const char *kSources =
+constexpr const char *kUserCoreLogger = "org.wso2.carbon.user.core.internal.Activator";
+constexpr const char *kDatasourceLogger =
     "org.wso2.carbon.ndatasource.core.internal.DataSourceServiceComponent";
-constexpr const char *kRegistry =
+constexpr const char *kRegistryLogger =
     "org.wso2.carbon.registry.core.config.RegistryConfigurationProcessor";
-constexpr const char *kAgent = "org.wso2.carbon.core.clustering.hazelcast.HazelcastClusteringAgent";
-constexpr const char *kSvn =
+constexpr const char *kHazelcastLogger =
+    "org.wso2.carbon.core.clustering.hazelcast.HazelcastClusteringAgent";
+constexpr const char *kSvnLogger =
     "org.wso2.carbon.deployment.synchronizer.subversion.SVNBasedArtifactRepository";
-constexpr const char *kScheduler = "org.wso2.carbon.core.deployment.CarbonDeploymentSchedulerTask";
-constexpr const char *kSparkExecutor =
+constexpr const char *kSchedulerLogger =
+    "org.wso2.carbon.core.deployment.CarbonDeploymentSchedulerTask";
+constexpr const char *kSparkExecutorLogger =
     "org.wso2.carbon.analytics.spark.core.internal.SparkAnalyticsExecutor";
-constexpr const char *kHa = "org.wso2.carbon.event.processor.manager.core.internal.HAManager";
-constexpr const char *kTcp =
+constexpr const char *kHaLogger = "org.wso2.carbon.event.processor.manager.core.internal.HAManager";
+constexpr const char *kTcpPublisherLogger =
     "org.wso2.carbon.event.processor.manager.commons.transport.client.TCPEventPublisher";
 
-/// Built from the texts of the products (facts: logs, known errors).
-const Sample kSamples[] = {
+/// The samples use the products' own message texts (facts: logs, known errors).
+const LogSample kSamples[] = {
     {"server.memory", "ERROR", "a.B", "x", "java.lang.OutOfMemoryError: Java heap space"},
-    {"database.binary-log", "ERROR", kUsers, "Cannot start User Manager Core bundle",
+    {"database.binary-log", "ERROR", kUserCoreLogger, "Cannot start User Manager Core bundle",
      "java.sql.SQLException: Cannot execute statement: impossible to write to binary log since "
      "BINLOG_FORMAT = STATEMENT and at least one table uses a storage engine limited to row-based "
      "logging."},
@@ -162,12 +164,12 @@ const Sample kSamples[] = {
      "SQLException: something else"},
     {.id = "ha.plans-missing",
      .level = "ERROR",
-     .logger = kHa,
+     .logger = kHaLogger,
      .message = "CEP HA State syncing failed, No execution plans exist for tenant  -1234",
      .isAfterStart = true},
-    {"ha.no-plans", "ERROR", kHa,
+    {"ha.no-plans", "ERROR", kHaLogger,
      "CEP HA State syncing failed, No execution plans exist for tenant  -1234"},
-    {"spark.key-alias", "ERROR", kExecutor,
+    {"spark.key-alias", "ERROR", kAnalyticsLogger,
      "Error initializing analytics executor: Cannot process Carbon datasources during Spark "
      "executor initialization: null"},
     {"cluster.member-retry", "WARN", "a.AnalyticsClusterManagerImpl",
@@ -175,119 +177,127 @@ const Sample kSamples[] = {
      "\tat com.hazelcast.executor.impl.ExecutorServiceProxy.submitToMember"},
     {"server.files", "ERROR", "a.B", "x", "java.net.SocketException: Too many open files"},
     {"server.disk", "ERROR", "a.B", "x", "java.io.IOException: No space left on device"},
-    {"statistics.key-too-long", "ERROR", kExecutor,
+    {"statistics.key-too-long", "ERROR", kAnalyticsLogger,
      "Error in executing task: Error while creating table 'API_FAULT_SUMMARY' in WSO2AM_STATS_DB: "
      "Specified key was too long; max key length is 3072 bytes"},
-    {"statistics.missing", "ERROR", kExecutor,
+    {"statistics.missing", "ERROR", kAnalyticsLogger,
      "Error in executing task: Datasource WSO2AM_STATS_DB not found for tenant -1234"},
-    {"database.key-too-long", "ERROR", kUsers, "Cannot start User Manager Core bundle",
+    {"database.key-too-long", "ERROR", kUserCoreLogger, "Cannot start User Manager Core bundle",
      "Caused by: x.Y: Specified key was too long; max key length is 767 bytes"},
-    {"database.zero-date", "ERROR", kUsers, "Error occurred while executing : CREATE TABLE A",
+    {"database.zero-date", "ERROR", kUserCoreLogger,
+     "Error occurred while executing : CREATE TABLE A",
      "Caused by: Invalid default value for 'REG_CREATED_TIME'"},
     {"database.pool", "ERROR", "org.wso2.carbon.registry.core.dataaccess.TransactionManager",
      "Failed to start new registry transaction.",
      "org.apache.tomcat.jdbc.pool.PoolExhaustedException: [http-1] Timeout: Pool empty. Unable to "
      "fetch a connection in 60 seconds, none available[size:50; busy:50; idle:0; lastwait:60000]."},
-    {"database.row-size", "ERROR", kService, "x",
+    {"database.row-size", "ERROR", kDataServiceLogger, "x",
      "Caused by: x.Y: Row size too large. The maximum row size for the used table type, not "
      "counting BLOBs, is 65535"},
-    {"database.public-key", "ERROR", kUsers, "x",
+    {"database.public-key", "ERROR", kUserCoreLogger, "x",
      "Caused by: x.Y: Public Key Retrieval is not allowed"},
     {"database.log-table", "ERROR", "org.wso2.carbon.registry.core.jdbc.dao.JDBCLogsDAO",
      "Failed to update log batch records . Table 'regdb.REG_LOG' doesn't exist"},
-    {"database.table", "ERROR", kUsers, "x",
+    {"database.table", "ERROR", kUserCoreLogger, "x",
      "Caused by: x.Y: Table 'userdb.UM_DOMAIN' doesn't exist"},
-    {"database.connections", "ERROR", kUsers, "x", "Caused by: y.Z: Too many connections"},
-    {"database.url-options", "ERROR", kUsers, "x",
+    {"database.connections", "ERROR", kUserCoreLogger, "x", "Caused by: y.Z: Too many connections"},
+    {"database.url-options", "ERROR", kUserCoreLogger, "x",
      "Caused by: Unknown database 'userdbautoReconnect=true'"},
-    {"database.unknown", "ERROR", kUsers, "x", "Caused by: Unknown database 'userdb'"},
-    {"database.denied", "ERROR", kUsers, "Access denied for user 'a'@'b' (using password: YES)"},
-    {"database.unreachable", "ERROR", kUsers, "x", "Caused by: Communications link failure"},
+    {"database.unknown", "ERROR", kUserCoreLogger, "x", "Caused by: Unknown database 'userdb'"},
+    {"database.denied", "ERROR", kUserCoreLogger,
+     "Access denied for user 'a'@'b' (using password: YES)"},
+    {"database.unreachable", "ERROR", kUserCoreLogger, "x",
+     "Caused by: Communications link failure"},
     {"database.driver", "ERROR", "org.apache.tomcat.jdbc.pool.ConnectionPool",
      "Unable to load class: com.mysql.jdbc.Driver from ClassLoader"},
-    {"database.driver", "ERROR", kUsers, "x",
+    {"database.driver", "ERROR", kUserCoreLogger, "x",
      "java.lang.ClassNotFoundException: com.mysql.jdbc.Driver"},
-    {"database.statement", "ERROR", kUsers, "Error occurred while executing : CREATE TABLE A"},
-    {"database.tables", "ERROR", kRegistry, "Error occurred while creating the database"},
-    {"database.tables", "ERROR", kUsers, "Error in creating the database"},
-    {"database.tables", "FATAL", kRegistry,
+    {"database.statement", "ERROR", kUserCoreLogger,
+     "Error occurred while executing : CREATE TABLE A"},
+    {"database.tables", "ERROR", kRegistryLogger, "Error occurred while creating the database"},
+    {"database.tables", "ERROR", kUserCoreLogger, "Error in creating the database"},
+    {"database.tables", "FATAL", kRegistryLogger,
      "Failed to create database tables for registry resource store. x"},
     {"datasource.reader", "ERROR", "org.wso2.carbon.ndatasource.core.DataSourceRepository",
      "A data source reader cannot be found for the type 'HBASE'"},
-    {"datasource.xml", "ERROR", kSources,
+    {"datasource.xml", "ERROR", kDatasourceLogger,
      "Error in initializing system data sources at 'a-datasources.xml' - Error in creating an XML "
      "document from file: null"},
-    {"datasource.twice", "ERROR", kSources,
+    {"datasource.twice", "ERROR", kDatasourceLogger,
      "Error in initializing system data sources at 'a' - System datasource Xcan not be updated."},
-    {"datasource.provider", "ERROR", kSources, "Error in loading data source provider: a.B"},
-    {"datasource.files", "ERROR", kSources, "Error in intializing system data sources: x"},
-    {"datasource.files", "ERROR", kSources, "Error in initializing system data sources at 'x' - y"},
-    {"store.hdfs-account", "ERROR", kService, "x",
+    {"datasource.provider", "ERROR", kDatasourceLogger,
+     "Error in loading data source provider: a.B"},
+    {"datasource.files", "ERROR", kDatasourceLogger, "Error in intializing system data sources: x"},
+    {"datasource.files", "ERROR", kDatasourceLogger,
+     "Error in initializing system data sources at 'x' - y"},
+    {"store.hdfs-account", "ERROR", kDataServiceLogger, "x",
      "Caused by: x.Y: Permission denied: user=wso2, access=WRITE, "
      "inode=\"/\":hdfs:hdfs:drwxr-xr-x"},
-    {"store.hdfs-data", "ERROR", kService, "x",
+    {"store.hdfs-data", "ERROR", kDataServiceLogger, "x",
      "Caused by: x.Y: File /a could only be replicated to 0 nodes instead of minReplication (=1)."},
-    {"store.hdfs-standby", "ERROR", kService, "x",
+    {"store.hdfs-standby", "ERROR", kDataServiceLogger, "x",
      "Caused by: x.Y: Operation category READ is not supported in state standby"},
-    {"store.hbase-starting", "ERROR", kService, "x",
+    {"store.hbase-starting", "ERROR", kDataServiceLogger, "x",
      "Caused by: org.apache.hadoop.hbase.ipc.ServerNotRunningYetException: Server is not running "
      "yet"},
-    {"store.safe-mode", "ERROR", kService,
+    {"store.safe-mode", "ERROR", kDataServiceLogger,
      "Error in activating analytics data service: Name node is in safe mode."},
-    {"store.safe-mode", "ERROR", kService, "x",
+    {"store.safe-mode", "ERROR", kDataServiceLogger, "x",
      "org.apache.hadoop.hdfs.server.namenode.SafeModeException: y"},
-    {"store.database-section", "ERROR", kService,
+    {"store.database-section", "ERROR", kDataServiceLogger,
      "Error in activating analytics data service: Cannot find a database section in the RDBMS "
      "configuration for the database: x"},
-    {"store.database-lookup", "ERROR", kService,
+    {"store.database-lookup", "ERROR", kDataServiceLogger,
      "Error in activating analytics data service: Error in looking up database type: x"},
-    {"store.hbase-definition", "ERROR", kService,
+    {"store.hbase-definition", "ERROR", kDataServiceLogger,
      "Error in activating analytics data service: Failed to initialize HBase configuration based "
      "on data source definition"},
-    {"store.hbase", "ERROR", kService,
+    {"store.hbase", "ERROR", kDataServiceLogger,
      "Error in activating analytics data service: Error establishing connection to HBase instance "
      "based on data source definition"},
-    {"store.hbase", "ERROR", kService,
+    {"store.hbase", "ERROR", kDataServiceLogger,
      "Error in activating analytics data service: Error checking existence of table a for tenant 1 "
      ": b"},
-    {"store.hdfs-definition", "ERROR", kService,
+    {"store.hdfs-definition", "ERROR", kDataServiceLogger,
      "Error in activating analytics data service: Failed to initialize HDFS configuration based on "
      "data source definition"},
-    {"store.hdfs", "ERROR", kService,
+    {"store.hdfs", "ERROR", kDataServiceLogger,
      "Error in activating analytics data service: Error establishing connection to HDFS instance "
      "x"},
-    {"store.class", "ERROR", kService,
+    {"store.class", "ERROR", kDataServiceLogger,
      "Error in activating analytics data service: Error in creating analytics record store with "
      "name 'A': b.C"},
-    {"store.primary", "ERROR", kService,
+    {"store.primary", "ERROR", kDataServiceLogger,
      "Error in activating analytics data service: The primary record store with name 'A' cannot be "
      "found."},
-    {"store.datasource", "ERROR", kService, "Error in activating analytics data service: null"},
-    {"store.failed", "ERROR", kService, "Error in activating analytics data service: x"},
-    {"registry.data-source", "ERROR", kRegistry, "Couldn't find dataSource 'jdbc/A'"},
-    {"registry.jndi", "WARN", kRegistry, "Unable to look-up JNDI name jdbc/A"},
-    {"registry.same-instance", "ERROR", kRegistry, "Two remote instances can't have the same id."},
-    {"registry.same-instance", "ERROR", kRegistry,
+    {"store.datasource", "ERROR", kDataServiceLogger,
+     "Error in activating analytics data service: null"},
+    {"store.failed", "ERROR", kDataServiceLogger, "Error in activating analytics data service: x"},
+    {"registry.data-source", "ERROR", kRegistryLogger, "Couldn't find dataSource 'jdbc/A'"},
+    {"registry.jndi", "WARN", kRegistryLogger, "Unable to look-up JNDI name jdbc/A"},
+    {"registry.same-instance", "ERROR", kRegistryLogger,
+     "Two remote instances can't have the same id."},
+    {"registry.same-instance", "ERROR", kRegistryLogger,
      "Two remote instances can't have the same path."},
-    {"registry.mount-exists", "ERROR", kRegistry,
+    {"registry.mount-exists", "ERROR", kRegistryLogger,
      "Unable to create remote mount. A resource already exists at the given location: /a"},
-    {"registry.mount-instance", "WARN", kRegistry,
+    {"registry.mount-instance", "WARN", kRegistryLogger,
      "The instance identifier was not specified for the mount: /a"},
-    {"users.together", "ERROR", kUsers,
+    {"users.together", "ERROR", kUserCoreLogger,
      "Cannot start User Manager Core bundle org.wso2.carbon.user.core.UserStoreException: Cannot "
      "initialize the realm.",
      "Caused by: com.mysql.jdbc.exceptions.jdbc4.MySQLIntegrityConstraintViolationException: "
      "#23000"},
-    {"users.store", "ERROR", kUsers, "Cannot start User Manager Core bundle"},
+    {"users.store", "ERROR", kUserCoreLogger, "Cannot start User Manager Core bundle"},
     {"cluster.member-gone", "ERROR", "org.wso2.carbon.ntask.core.impl.TaskQuartzJobAdapter",
      "Error in executing task: null",
      "java.lang.NullPointerException\n"
      "\tat com.hazelcast.executor.impl.ExecutorServiceProxy.submitToMember(E.java:298)\n"
      "\tat org.wso2.carbon.ntask.core.impl.TaskQuartzJobAdapter.execute(T.java:67)"},
-    {"cluster.loopback", "WARN", kAgent,
+    {"cluster.loopback", "WARN", kHazelcastLogger,
      "localMemberHost is configured to use the loopback address. Hazelcast Clustering needs ip "
      "addresses for localMemberHost and well-known members."},
-    {"cluster.scheme", "ERROR", kAgent,
+    {"cluster.scheme", "ERROR", kHazelcastLogger,
      "Invalid membership scheme 'x'. Supported schemes are multicast, wka & aws"},
     {"cluster.failed", "ERROR", "org.wso2.carbon.core.internal.StartupFinalizerServiceComponent",
      "Cannot initialize cluster"},
@@ -312,7 +322,7 @@ const Sample kSamples[] = {
     {"port.binary", "ERROR", "a.BinaryDataReceiver", "Error while starting binary data receiver"},
     {"port.event-sync", "ERROR", "a.EventHandler",
      "Unable to start TCPEventServer for EventReceiver started on port 11224"},
-    {"port.ha-management", "ERROR", kHa,
+    {"port.ha-management", "ERROR", kHaLogger,
      "Cannot start CEP HA Snapshot Server on port 10.0.0.1:10005"},
     {"port.taken", "ERROR", "a.B", "x", "java.net.BindException: Address already in use"},
     {"ha.no-mode", "ERROR", "a.B",
@@ -321,36 +331,36 @@ const Sample kSamples[] = {
     {"ha.host-name", "ERROR", "a.B",
      "Hostname : localhost defined for eventSync configuration is invalid. Please add proper IP "
      "address of the node. "},
-    {"ha.sync-failed", "ERROR", kHa, "CEP HA State syncing failed, x"},
-    {"ha.connection", "ERROR", kTcp, "Error connection to 10.0.0.1:11224"},
-    {"ha.connection", "WARN", kTcp, "Ping failed to 10.0.0.1:11224 with error: x"},
-    {"spark.bind", "ERROR", kExecutor,
+    {"ha.sync-failed", "ERROR", kHaLogger, "CEP HA State syncing failed, x"},
+    {"ha.connection", "ERROR", kTcpPublisherLogger, "Error connection to 10.0.0.1:11224"},
+    {"ha.connection", "WARN", kTcpPublisherLogger, "Ping failed to 10.0.0.1:11224 with error: x"},
+    {"spark.bind", "ERROR", kAnalyticsLogger,
      "Error initializing analytics executor: Unable to create analytics client. Cannot assign "
      "requested address: Service 'sparkDriver' failed after 16 retries!"},
     {"spark.meta-table", "ERROR", "a.AnalyticsPersistenceEngine",
      "Error in writing data to spark meta table: Error in adding records: SQL String can not be "
      "NULL"},
-    {"spark.mode", "ERROR", kExecutor,
+    {"spark.mode", "ERROR", kAnalyticsLogger,
      "Error initializing analytics executor: Unknown mode for Spark Server start up: x"},
-    {"spark.mode", "ERROR", kExecutor,
+    {"spark.mode", "ERROR", kAnalyticsLogger,
      "Error initializing analytics executor: Unknown cluster mode for Spark : x"},
-    {"spark.mode", "ERROR", kExecutor,
+    {"spark.mode", "ERROR", kAnalyticsLogger,
      "Error initializing analytics executor: \"yarn-cluster\" mode is not supported in DAS."},
-    {"spark.no-clustering", "ERROR", kExecutor,
+    {"spark.no-clustering", "ERROR", kAnalyticsLogger,
      "Error initializing analytics executor: Using Carbon Clustering without enabling clustering "
      "in "
      "axis2. Please refer axis2 settings."},
-    {"spark.class-path", "ERROR", kExecutor,
+    {"spark.class-path", "ERROR", kAnalyticsLogger,
      "Error initializing analytics executor: Unable to create the extra spark classpath with "
      "CarbonHome specified, does not exist : /a"},
-    {"spark.no-master", "ERROR", kSparkExecutor,
+    {"spark.no-master", "ERROR", kSparkExecutorLogger,
      "No Spark master is available in the cluster to be elected as the leader"},
-    {"spark.executor", "ERROR", kExecutor, "Error initializing analytics executor: x"},
+    {"spark.executor", "ERROR", kAnalyticsLogger, "Error initializing analytics executor: x"},
     {"spark.wrong-node", "ERROR", "a.CarbonAnalyticsProcessorService",
      "Analytics query execution is disabled in this node. Therefore cannot executed the script x"},
-    {"spark.not-local", "WARN", kSparkExecutor,
+    {"spark.not-local", "WARN", kSparkExecutorLogger,
      "Carbon clustering enabled without having carbon.spark.master as 'local'"},
-    {"spark.local-deprecated", "WARN", kSparkExecutor,
+    {"spark.local-deprecated", "WARN", kSparkExecutorLogger,
      "[Spark init - clustered] Using 'local' with Carbon clustering is deprecated. Please use "
      "'carbon.spark.master carbon' instead!"},
     {"spark.context", "ERROR", "a.B",
@@ -361,29 +371,31 @@ const Sample kSamples[] = {
      "Error in creating index writer: Lock obtain timed out: NativeFSLock@/a/write.lock"},
     {"index.unreachable", "WARN", "a.IndexNodeCoordinator",
      "Error in sending remote record batch put to member: x"},
-    {"sync.two-committers", "WARN", kSvn,
+    {"sync.two-committers", "WARN", kSvnLogger,
      "Working copy is out of date. Forcing a svn update. Tenant: -1234"},
     {"sync.no-client", "ERROR", "a.DeploymentSynchronizerComponent",
      "Error while initializing a deployment synchronizer for the super tenant Carbon repository",
      "a.B: No Repository found for type svn"},
-    {"sync.url", "ERROR", kSvn, "x", "a.B: Provided SVN URL is malformed: x"},
-    {"sync.url", "ERROR", kSvn, "x", "a.B: SVN URL must be specified"},
-    {"sync.home", "ERROR", kSvn, "Error while attempting to create the directory: svn://a/-1234",
+    {"sync.url", "ERROR", kSvnLogger, "x", "a.B: Provided SVN URL is malformed: x"},
+    {"sync.url", "ERROR", kSvnLogger, "x", "a.B: SVN URL must be specified"},
+    {"sync.home", "ERROR", kSvnLogger,
+     "Error while attempting to create the directory: svn://a/-1234",
      "Caused by: org.tmatesoft.svn.core.SVNException: svn: E204899: Cannot create directory "
      "'/usr/sbin/.subversion/auth/svn.simple'"},
-    {"sync.directory", "ERROR", kSvn, "Error while attempting to create the directory: http://a"},
-    {"sync.checkout", "ERROR", kSvn,
+    {"sync.directory", "ERROR", kSvnLogger,
+     "Error while attempting to create the directory: http://a"},
+    {"sync.checkout", "ERROR", kSvnLogger,
      "Error while checking out or updating artifacts from the SVN repository"},
-    {"sync.commit", "ERROR", kSvn, "Error while committing artifacts to the SVN repository"},
+    {"sync.commit", "ERROR", kSvnLogger, "Error while committing artifacts to the SVN repository"},
     {"sync.start", "ERROR", "a.DeploymentSynchronizerComponent",
      "Error while initializing a deployment synchronizer for the super tenant Carbon repository"},
-    {"sync.cycle", "ERROR", kScheduler,
+    {"sync.cycle", "ERROR", kSchedulerLogger,
      "Deployment synchronization update for tenant -1234 failed"},
-    {"sync.cycle", "ERROR", kScheduler,
+    {"sync.cycle", "ERROR", kSchedulerLogger,
      "Deployment synchronization commit for tenant -1234 failed"},
-    {"sync.half-checkout", "ERROR", kScheduler,
+    {"sync.half-checkout", "ERROR", kSchedulerLogger,
      "Deployment synchronization update for tenant -1234 failed", "java.lang.NullPointerException"},
-    {"sync.half-checkout", "ERROR", kScheduler,
+    {"sync.half-checkout", "ERROR", kSchedulerLogger,
      "Deployment synchronization commit for tenant -1234 failed", "java.lang.NullPointerException"},
     {"java.too-new", "FATAL", "java",
      "-Djava.endorsed.dirs=/srv/das/lib/endorsed is not supported."},
@@ -401,8 +413,8 @@ const Sample kSamples[] = {
      "Error in cluster execute all: com.hazelcast.spi.exception.TargetNotMemberException: Not "
      "Member!"},
     {"cluster.member-gone", "ERROR", "a.B", "x", "com.hazelcast.core.MemberLeftException"},
-    {"ha.connection", "ERROR", kTcp, "Error on sending to 192.0.2.11:11224"},
-    {"ha.connection", "ERROR", kTcp, "Error on reconnection to 192.0.2.11:11224"},
+    {"ha.connection", "ERROR", kTcpPublisherLogger, "Error on sending to 192.0.2.11:11224"},
+    {"ha.connection", "ERROR", kTcpPublisherLogger, "Error on reconnection to 192.0.2.11:11224"},
     {"spark.peer-lost", "ERROR", "a.Worker",
      "Connection to master failed! Waiting for master to reconnect..."},
     {"spark.peer-lost", "ERROR", "a.TransportClient",
@@ -431,10 +443,10 @@ const Sample kSamples[] = {
      "Error while trying to connect to the endpoint. Cannot borrow client for ssl://das:7712"},
     {"artifacts.reverted", "INFO", "a.ApplicationManager",
      "Reverting successfully deployed artifcats in this CApp : Orders_1.0.0"},
-    {"sync.unversioned", "INFO", kSvn, "Unversioned file problem. Retrying 1"},
+    {"sync.unversioned", "INFO", kSvnLogger, "Unversioned file problem. Retrying 1"},
 };
 
-LogFacts factsOf(const QByteArray &log)
+LogFacts parseLogFacts(const QByteArray &log)
 {
     NodeLog node;
     node.beginFile(u"a.log"_s);
@@ -442,17 +454,17 @@ LogFacts factsOf(const QByteArray &log)
     return node.facts();
 }
 
-QByteArray lineOf(const char *level, const char *logger, const QString &message)
+QByteArray makeLogLine(const char *level, const char *logger, const QString &message)
 {
     return test::logLine(u"2016-09-21 11:15:25,984"_s, QString::fromLatin1(level),
                          QString::fromLatin1(logger), message);
 }
 
-LogFacts factsOf(const Sample &sample, const QByteArray &event)
+LogFacts parseLogFacts(const LogSample &sample, const QByteArray &event)
 {
-    const QByteArray started =
-        lineOf("INFO", "a.StartupFinalizerServiceComponent", u"WSO2 Carbon started in 9 sec"_s);
-    return factsOf(sample.isAfterStart ? started + event : event);
+    const QByteArray startedLine = makeLogLine("INFO", "a.StartupFinalizerServiceComponent",
+                                               u"WSO2 Carbon started in 9 sec"_s);
+    return parseLogFacts(sample.isAfterStart ? startedLine + event : event);
 }
 
 } // namespace
@@ -465,16 +477,16 @@ private slots:
     {
         QTest::addColumn<QByteArray>("row");
         QTest::addColumn<QString>("message");
-        const QByteArray start = "<error id='a' signs='abc' means='m' ";
+        const QByteArray elementStart = "<error id='a' signs='abc' means='m' ";
         QTest::newRow("unknown element") << "<warning/>"_ba << u"unknown element <warning>"_s;
-        QTest::newRow("unknown attribute")
-            << QByteArray(start + "cure='c' loger='L'/>") << u"<error> has no attribute loger"_s;
+        QTest::newRow("unknown attribute") << QByteArray(elementStart + "cure='c' loger='L'/>")
+                                           << u"<error> has no attribute loger"_s;
         QTest::newRow("missing attribute")
-            << QByteArray(start + "/>") << u"<error> needs the attribute cure"_s;
-        QTest::newRow("unknown severity") << QByteArray(start + "cure='c' severity='warn'/>")
+            << QByteArray(elementStart + "/>") << u"<error> needs the attribute cure"_s;
+        QTest::newRow("unknown severity") << QByteArray(elementStart + "cure='c' severity='warn'/>")
                                           << u"there is no severity \"warn\""_s;
         QTest::newRow("unknown kind")
-            << QByteArray(start + "cure='c' kind='odd'/>") << u"there is no kind \"odd\""_s;
+            << QByteArray(elementStart + "cure='c' kind='odd'/>") << u"there is no kind \"odd\""_s;
         QTest::newRow("broken XML") << "<error></warning>"_ba << QString();
     }
 
@@ -490,7 +502,7 @@ private slots:
     {
         QTest::addColumn<int>("index");
         int index = 0;
-        for (const Sample &sample : kSamples) {
+        for (const LogSample &sample : kSamples) {
             QTest::addRow("%d %s", index, sample.id) << index;
             ++index;
         }
@@ -498,9 +510,9 @@ private slots:
     void each_known_error_is_recognised()
     {
         QFETCH(const int, index);
-        const Sample &sample = kSamples[index];
-        const LogFacts facts = factsOf(
-            sample, lineOf(sample.level, sample.logger, QString::fromLatin1(sample.message)) +
+        const LogSample &sample = kSamples[index];
+        const LogFacts facts = parseLogFacts(
+            sample, makeLogLine(sample.level, sample.logger, QString::fromLatin1(sample.message)) +
                         sample.more + '\n');
         QCOMPARE(facts.errors.size(), 1);
         QCOMPARE(facts.errors[0].known->id, QLatin1StringView(sample.id));
@@ -508,15 +520,16 @@ private slots:
         QCOMPARE(facts.unknownErrors.size(), 0);
     }
 
-    /// Also where kernel 4.4.2 writes a message of several lines as one (facts: logs, lines).
+    /// Carbon kernel 4.4.2 writes a message of several lines on one line (facts: logs, lines).
     void each_known_error_is_recognised_when_logged_on_one_line()
     {
-        for (const Sample &sample : kSamples) {
+        for (const LogSample &sample : kSamples) {
             QString message = QString::fromLatin1(sample.message);
             if (*sample.more != '\0')
                 message += u'_' + QString::fromLatin1(sample.more).replace(u'\n', u'_') +
                            u" (Sanitized)"_s;
-            const LogFacts facts = factsOf(sample, lineOf(sample.level, sample.logger, message));
+            const LogFacts facts =
+                parseLogFacts(sample, makeLogLine(sample.level, sample.logger, message));
             QVERIFY2(facts.errors.size() == 1 &&
                          facts.errors[0].known->id == QLatin1StringView(sample.id),
                      sample.id);
@@ -534,11 +547,12 @@ private slots:
                      id.constData());
             QVERIFY2(!row.translatedMeaning().endsWith(u'.'), id.constData());
             for (const QString &sign : row.signs) {
-                const auto shows = [&](const Sample &sample) {
+                const auto containsSign = [&](const LogSample &sample) {
                     return sample.id == id &&
                            (QByteArray(sample.message) + sample.more).contains(sign.toLatin1());
                 };
-                QVERIFY2(!sign.isEmpty() && std::ranges::any_of(kSamples, shows), qPrintable(sign));
+                QVERIFY2(!sign.isEmpty() && std::ranges::any_of(kSamples, containsSign),
+                         qPrintable(sign));
             }
         }
     }
@@ -562,7 +576,7 @@ private slots:
             << u"broken: null Caused by: NullPointerException"_s;
         QTest::newRow("said already")
             << u"broken: why"_s << QByteArray("a.b.CException: why\n") << u"broken: why"_s;
-        // As kernel 4.5.1 writes it, where the cause stands behind a thousand characters.
+        // In this message of Carbon kernel 4.5.1, the cause follows a very long description.
         QTest::newRow("of the framework")
             << u"[SCR] Error while trying to bind reference Reference[name = configuration."
                "contextService.service, interface = org.wso2.carbon.utils.ConfigurationContext"
@@ -581,22 +595,28 @@ private slots:
         QFETCH(const QString, message);
         QFETCH(const QByteArray, more);
         QFETCH(const QString, text);
-        QCOMPARE(factsOf(lineOf("ERROR", "a.B", message) + more).unknownErrors.at(0).text(), text);
+        QCOMPARE(
+            parseLogFacts(makeLogLine("ERROR", "a.B", message) + more).unknownErrors.at(0).text(),
+            text);
     }
 
     void low_level_events_match_only_errors_that_name_a_logger_class()
     {
-        QCOMPARE(factsOf(lineOf("INFO", "a.B", u"Address already in use"_s)).errors.size(), 0);
-        QCOMPARE(factsOf(lineOf("INFO", "a.Master", u"Quorum is not satisfied"_s)).errors.size(),
+        QCOMPARE(
+            parseLogFacts(makeLogLine("INFO", "a.B", u"Address already in use"_s)).errors.size(),
+            0);
+        QCOMPARE(parseLogFacts(makeLogLine("INFO", "a.Master", u"Quorum is not satisfied"_s))
+                     .errors.size(),
                  0);
-        QCOMPARE(factsOf(lineOf("WARN", "a.B", u"Ping failed to x"_s)).errors.size(), 0);
+        QCOMPARE(parseLogFacts(makeLogLine("WARN", "a.B", u"Ping failed to x"_s)).errors.size(), 0);
     }
 
     void different_unknown_errors_are_listed_separately()
     {
-        const LogFacts facts = factsOf(
-            lineOf("WARN", "a.B", u"w"_s) + lineOf("ERROR", "a.B", u"order 17 failed"_s) +
-            lineOf("FATAL", "a.B", u"two"_s) + lineOf("ERROR", "a.B", u"order 4f2 failed"_s));
+        const LogFacts facts = parseLogFacts(makeLogLine("WARN", "a.B", u"w"_s) +
+                                             makeLogLine("ERROR", "a.B", u"order 17 failed"_s) +
+                                             makeLogLine("FATAL", "a.B", u"two"_s) +
+                                             makeLogLine("ERROR", "a.B", u"order 4f2 failed"_s));
         QCOMPARE(facts.unknownErrors.size(), 2);
         QCOMPARE(facts.unknownErrors[0].count, 2);
         QCOMPARE(facts.unknownErrors[0].place.line, 2);
@@ -607,23 +627,23 @@ private slots:
     void each_failed_event_store_is_reported_until_it_is_deployed()
     {
         const char *deployer = "a.AnalyticsEventStoreDeployer";
-        const QString failed = u"Unable to deploy the event store: "_s;
-        const QByteArray log = lineOf("ERROR", deployer, failed + u"BIG_A.xml"_s) +
-                               lineOf("ERROR", deployer, failed + u"A.xml"_s);
-        QCOMPARE(factsOf(log).errors.size(), 2);
-        const LogFacts facts =
-            factsOf(log + lineOf("INFO", deployer,
-                                 u"Deployed successfully analytics event store: A.xml"_s));
+        const QString failureMessage = u"Unable to deploy the event store: "_s;
+        const QByteArray log = makeLogLine("ERROR", deployer, failureMessage + u"BIG_A.xml"_s) +
+                               makeLogLine("ERROR", deployer, failureMessage + u"A.xml"_s);
+        QCOMPARE(parseLogFacts(log).errors.size(), 2);
+        const LogFacts facts = parseLogFacts(
+            log +
+            makeLogLine("INFO", deployer, u"Deployed successfully analytics event store: A.xml"_s));
         QCOMPARE(facts.errors.size(), 1);
         QCOMPARE(facts.errors[0].signature, u"BIG_A.xml"_s);
     }
 
     void flood_of_different_errors_does_not_hide_a_repeated_one()
     {
-        QByteArray log = lineOf("ERROR", "a.B", u"again"_s).repeated(2);
+        QByteArray log = makeLogLine("ERROR", "a.B", u"again"_s).repeated(2);
         for (int i = 1; i < 100; ++i)
-            log += lineOf("ERROR", "a.B", QString(i, u'x'));
-        const LogFacts facts = factsOf(log);
+            log += makeLogLine("ERROR", "a.B", QString(i, u'x'));
+        const LogFacts facts = parseLogFacts(log);
         QCOMPARE(facts.unknownErrors.size(), 20);
         QCOMPARE(facts.unknownErrors[0].count, 2);
     }
@@ -631,8 +651,10 @@ private slots:
     void repeated_error_is_merged_with_first_line_and_last_text()
     {
         const LogFacts facts =
-            factsOf(lineOf("ERROR", kService, u"Error in activating analytics data service: a"_s) +
-                    lineOf("ERROR", kService, u"Error in activating analytics data service: b"_s));
+            parseLogFacts(makeLogLine("ERROR", kDataServiceLogger,
+                                      u"Error in activating analytics data service: a"_s) +
+                          makeLogLine("ERROR", kDataServiceLogger,
+                                      u"Error in activating analytics data service: b"_s));
         QCOMPARE(facts.errors.size(), 1);
         QCOMPARE(facts.errors[0].count, 2);
         QCOMPARE(facts.errors[0].place.line, 1);
@@ -642,7 +664,7 @@ private slots:
     void using_password_hint_is_not_masked()
     {
         const QString text = u"Access denied for user 'a'@'b' (using password: YES)"_s;
-        QCOMPARE(factsOf(lineOf("ERROR", "a.B", text)).errors.at(0).text(), text);
+        QCOMPARE(parseLogFacts(makeLogLine("ERROR", "a.B", text)).errors.at(0).text(), text);
     }
 
     void passwords_are_not_quoted_data()
@@ -667,7 +689,7 @@ private slots:
     void passwords_are_not_quoted()
     {
         QFETCH(const QString, text);
-        const LogFacts facts = factsOf(lineOf("ERROR", "a.B", text));
+        const LogFacts facts = parseLogFacts(makeLogLine("ERROR", "a.B", text));
         const QString quoted = QList(facts.errors + facts.unknownErrors).at(0).text();
         QVERIFY2(!quoted.contains("s3c"_L1), qPrintable(quoted));
     }

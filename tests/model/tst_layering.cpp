@@ -11,12 +11,13 @@ namespace das {
 
 namespace {
 
-/// The folders of model/; each uses only itself and those before it. The first are linked in this
-/// order.
-const QStringList kOrder = QStringLiteral(DAS_MODEL_FOLDERS " probe sandbox keyring").split(u' ');
+/// The folders of model/, from the lowest layer to the highest. A folder may include only itself
+/// and earlier folders. DAS_MODEL_FOLDERS gives the link order.
+const QStringList kModelLayers =
+    QStringLiteral(DAS_MODEL_FOLDERS " probe sandbox keyring").split(u' ');
 
-/// The same of wizard/.
-const QStringList kWizardOrder =
+/// The folders of wizard/, from the lowest layer to the highest.
+const QStringList kWizardLayers =
     u"look session steps widgets connections page product diagram review cluster deploy "
     "start databases eventstore nodes deploymentsync window"_s.split(u' ');
 
@@ -31,8 +32,8 @@ QStringList sourcesBelow(const QString &folder)
     return files;
 }
 
-/// What the #include lines of a file name.
-QStringList includesOf(const QString &path)
+/// Returns the header names in the #include lines of a file.
+QStringList includedHeaders(const QString &path)
 {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
@@ -56,8 +57,8 @@ private slots:
     {
         QTest::addColumn<QString>("top");
         QTest::addColumn<QStringList>("order");
-        QTest::newRow("model") << u"model"_s << kOrder;
-        QTest::newRow("wizard") << u"wizard"_s << kWizardOrder;
+        QTest::newRow("model") << u"model"_s << kModelLayers;
+        QTest::newRow("wizard") << u"wizard"_s << kWizardLayers;
     }
     void folders_include_only_lower_layers()
     {
@@ -65,14 +66,14 @@ private slots:
         QFETCH(QStringList, order);
         QVERIFY(sourcesBelow(top).size() > 20);
         for (const QString &path : sourcesBelow(top)) {
-            const qsizetype own =
+            const qsizetype ownLayer =
                 order.indexOf(path.section(u'/' + top + u'/', -1).section(u'/', 0, 0));
-            QVERIFY2(own >= 0,
+            QVERIFY2(ownLayer >= 0,
                      qPrintable(path + u" is in a folder that the order does not name"_s));
-            for (const QString &name : includesOf(path)) {
+            for (const QString &name : includedHeaders(path)) {
                 // The model and the wizard both have the folders "cluster" and "deploy".
                 if (QFile::exists(test::projectRootFolder() + u'/' + top + u'/' + name))
-                    QVERIFY2(order.indexOf(name.section(u'/', 0, 0)) <= own,
+                    QVERIFY2(order.indexOf(name.section(u'/', 0, 0)) <= ownLayer,
                              qPrintable(path + u" includes "_s + name));
             }
         }
@@ -80,13 +81,14 @@ private slots:
 
     void model_and_cli_include_no_gui_headers()
     {
-        static const QRegularExpression gui(
+        static const QRegularExpression guiHeader(
             u"^(Q(Widget|Wizard|Dialog|Painter|Graphics|Icon|Pixmap|Image|Palette|Font|Color|"
             u"GuiApplication|Application)|"
             "QtGui|QtWidgets|QtSvg)"_s);
         for (const QString &path : sourcesBelow(u"model"_s) + sourcesBelow(u"app/cli"_s)) {
-            for (const QString &name : includesOf(path))
-                QVERIFY2(!gui.match(name).hasMatch(), qPrintable(path + u" includes "_s + name));
+            for (const QString &name : includedHeaders(path))
+                QVERIFY2(!guiHeader.match(name).hasMatch(),
+                         qPrintable(path + u" includes "_s + name));
         }
     }
 };

@@ -14,7 +14,7 @@ namespace das {
 
 namespace {
 
-FileChange changeOf(const QByteArray &before, const QByteArray &after)
+FileChange makeFileChange(const QByteArray &before, const QByteArray &after)
 {
     FileChange change;
     change.path = u"conf/a.txt"_s;
@@ -31,14 +31,15 @@ class TestLineDiff : public QObject {
 private slots:
     void equal_files_have_no_diff()
     {
-        QCOMPARE(unifiedDiff(u"n"_s, changeOf("a\n", "a\n"), PasswordVisibility::Masked).unified,
-                 QString());
+        QCOMPARE(
+            unifiedDiff(u"n"_s, makeFileChange("a\n", "a\n"), PasswordVisibility::Masked).unified,
+            QString());
     }
 
     void diff_lists_and_counts_the_changed_lines()
     {
-        const FileDiff diff =
-            unifiedDiff(u"n"_s, changeOf("a\nb\nc\n", "a\nB\nc\nd\n"), PasswordVisibility::Masked);
+        const FileDiff diff = unifiedDiff(u"n"_s, makeFileChange("a\nb\nc\n", "a\nB\nc\nd\n"),
+                                          PasswordVisibility::Masked);
         QCOMPARE(
             diff.unified,
             u"--- a/n/conf/a.txt\n+++ b/n/conf/a.txt\n@@ -1,3 +1,4 @@\n a\n-b\n+B\n c\n+d\n"_s);
@@ -54,12 +55,13 @@ private slots:
         for (int i = 0; i < 60; ++i)
             numbers += QByteArray::number(i) + '\n';
         QByteArray ordered;
-        QByteArray mixed;
-        for (int i = 0; i < 4001; ++i) { // a prime: each number once in both
+        QByteArray shuffled;
+        // 4001 is prime, so `shuffled` also contains each number once.
+        for (int i = 0; i < 4001; ++i) {
             ordered += QByteArray::number(i) + '\n';
-            mixed += QByteArray::number(i * 1234 % 4001) + '\n';
+            shuffled += QByteArray::number(i * 1234 % 4001) + '\n';
         }
-        QTest::newRow("thousands of lines elsewhere") << ordered << mixed;
+        QTest::newRow("thousands of lines elsewhere") << ordered << shuffled;
         QTest::newRow("two far hunks")
             << numbers << QByteArray(numbers).replace("\n5\n", "\nfive\n").replace("\n50\n", "\n");
         QTest::newRow("hunks that touch")
@@ -87,7 +89,7 @@ private slots:
         QProcess patch;
         patch.setWorkingDirectory(folder.path());
         patch.start(u"patch"_s, {u"-p2"_s, u"--binary"_s});
-        patch.write(unifiedDiff(u"n"_s, changeOf(before, after), PasswordVisibility::Masked)
+        patch.write(unifiedDiff(u"n"_s, makeFileChange(before, after), PasswordVisibility::Masked)
                         .unified.toUtf8());
         patch.closeWriteChannel();
         QVERIFY2(patch.waitForFinished(), qPrintable(patch.errorString()));
@@ -98,10 +100,10 @@ private slots:
 
     void changed_password_shows_as_a_masked_change()
     {
-        const FileDiff diff = unifiedDiff(
-            u"n"_s,
-            changeOf("<password>old-secret</password>\n", "<password>new-secret</password>\n"),
-            PasswordVisibility::Masked);
+        const FileDiff diff = unifiedDiff(u"n"_s,
+                                          makeFileChange("<password>old-secret</password>\n",
+                                                         "<password>new-secret</password>\n"),
+                                          PasswordVisibility::Masked);
         QVERIFY(diff.unified.contains(
             u"-<password>********</password>\n+<password>********</password>\n"_s));
         QVERIFY(!diff.unified.contains(u"secret"_s));
@@ -123,7 +125,7 @@ private slots:
             return begin + "\n1\n2\n3\n4\nsecret\n" + last + end + "\n";
         };
         const FileDiff diff =
-            unifiedDiff(u"n"_s, changeOf(text("a"), text("b")), PasswordVisibility::Masked);
+            unifiedDiff(u"n"_s, makeFileChange(text("a"), text("b")), PasswordVisibility::Masked);
         QVERIFY2(!diff.unified.contains(u"secret"_s), qPrintable(diff.unified));
         QCOMPARE(diff.addedLineCount, 1);
     }
@@ -131,27 +133,27 @@ private slots:
     void cached_diff_is_shown_under_the_new_node_name()
     {
         NodeDiffs diffs;
-        const FileChange change = changeOf("a\nb\n", "a\nc\n");
+        const FileChange change = makeFileChange("a\nb\n", "a\nc\n");
         QCOMPARE(diffs.cachedUnifiedDiff(u"n"_s, change).unified,
                  unifiedDiff(u"n"_s, change, PasswordVisibility::Masked).unified);
         QCOMPARE(diffs.cachedUnifiedDiff(u"m"_s, change).unified,
                  unifiedDiff(u"m"_s, change, PasswordVisibility::Masked).unified);
-        const FileChange other = changeOf("a\nb\n", "a\nd\n");
-        QCOMPARE(diffs.cachedUnifiedDiff(u"m"_s, other).unified,
-                 unifiedDiff(u"m"_s, other, PasswordVisibility::Masked).unified);
+        const FileChange otherChange = makeFileChange("a\nb\n", "a\nd\n");
+        QCOMPARE(diffs.cachedUnifiedDiff(u"m"_s, otherChange).unified,
+                 unifiedDiff(u"m"_s, otherChange, PasswordVisibility::Masked).unified);
     }
 
-    void passwords_show_when_asked()
+    void passwords_are_shown_on_request()
     {
-        const FileDiff diff =
-            unifiedDiff(u"n"_s, changeOf("<password>a</password>\n", "<password>b</password>\n"),
-                        PasswordVisibility::Shown);
+        const FileDiff diff = unifiedDiff(
+            u"n"_s, makeFileChange("<password>a</password>\n", "<password>b</password>\n"),
+            PasswordVisibility::Shown);
         QVERIFY(diff.unified.contains(u"+<password>b</password>"_s));
     }
 
     void binary_files_are_not_shown()
     {
-        FileChange change = changeOf("", QByteArray("\0\1", 2));
+        FileChange change = makeFileChange("", QByteArray("\0\1", 2));
         change.isNew = true;
         change.isBinary = true;
         QCOMPARE(unifiedDiff(u"n"_s, change, PasswordVisibility::Masked).unified,

@@ -10,8 +10,9 @@ namespace das {
 
 using test::BundleScriptFixture;
 
-/// Root works in a home in which its owner put a link to a folder or a file of root: nothing
-/// changes there. `home/PATH` is the link; what lies in its place before goes into the folder.
+/// Tests that root never writes through a symbolic link that the owner of an installation folder
+/// has pointed at root's files. Each row replaces one path by such a link, and moves the files from
+/// that path to the link's target.
 class TestLinksInHomes : public QObject {
     Q_OBJECT
 
@@ -33,63 +34,68 @@ private slots:
 
     void init()
     {
-        m = std::make_unique<BundleScriptFixture>();
+        m_fixture = std::make_unique<BundleScriptFixture>();
         QFETCH_GLOBAL(QString, link);
         QFETCH_GLOBAL(QString, target);
-        const QString roots = m->folder.filePath(u"outside/folder"_s);
-        BundleScriptFixture::createFile(roots + u"/file"_s, "WSO2 Data Analytics Server v3.0.0\n",
-                                        0600);
-        const QString place = m->home + u'/' + link;
-        QVERIFY(QDir().mkpath(QFileInfo(place).path()));
-        if (QFileInfo(place).isDir()) {
-            for (const QString &name : QDir(place).entryList(QDir::Files))
-                QVERIFY(QFile::rename(place + u'/' + name, roots + u'/' + name));
-            QVERIFY(QDir(place).removeRecursively());
+        const QString rootOwnedFolder = m_fixture->folder.filePath(u"outside/folder"_s);
+        BundleScriptFixture::createFile(rootOwnedFolder + u"/file"_s,
+                                        "WSO2 Data Analytics Server v3.0.0\n", 0600);
+        const QString linkPath = m_fixture->home + u'/' + link;
+        QVERIFY(QDir().mkpath(QFileInfo(linkPath).path()));
+        if (QFileInfo(linkPath).isDir()) {
+            for (const QString &name : QDir(linkPath).entryList(QDir::Files))
+                QVERIFY(QFile::rename(linkPath + u'/' + name, rootOwnedFolder + u'/' + name));
+            QVERIFY(QDir(linkPath).removeRecursively());
         }
-        QFile::remove(place);
-        QVERIFY(QFile::link(m->folder.filePath(target), place));
-        m->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
-        QCOMPARE(::chmod(qPrintable(roots), 0700), 0);
-        m_before = outside();
+        QFile::remove(linkPath);
+        QVERIFY(QFile::link(m_fixture->folder.filePath(target), linkPath));
+        m_fixture->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
+        QCOMPARE(::chmod(qPrintable(rootOwnedFolder), 0700), 0);
+        m_outsideBefore = filesOutsideHome();
     }
 
     void scripts_do_not_follow_links_out_of_the_home()
     {
         for (const QString &command : {u"install"_s, u"install"_s, u"undo"_s}) {
-            const test::ScriptRun run = m->run({u"dash"_s}, command);
-            QVERIFY2(isUntouched(), qPrintable(run.output));
+            const test::ScriptRun run = m_fixture->run({u"dash"_s}, command);
+            QVERIFY2(isOutsideUnchanged(), qPrintable(run.output));
         }
     }
 
     void apply_and_restore_do_not_follow_links_out_of_the_home()
     {
         const Result<QList<AppliedHome>> applied =
-            applyToHomes({{m->node.id, m->home, m->changes.files}}, "{}");
-        QVERIFY2(isUntouched(), qPrintable(applied ? QString() : applied.error().text()));
-        const Result<RestoreOutcome> restored = restoreHomes({m->home}, EditedFilePolicy::Replace);
-        QVERIFY2(isUntouched(), qPrintable(restored ? QString() : restored.error().text()));
+            applyToHomes({{m_fixture->node.id, m_fixture->home, m_fixture->changes.files}}, "{}");
+        QVERIFY2(isOutsideUnchanged(), qPrintable(applied ? QString() : applied.error().text()));
+        const Result<RestoreOutcome> restored =
+            restoreHomes({m_fixture->home}, EditedFilePolicy::Replace);
+        QVERIFY2(isOutsideUnchanged(), qPrintable(restored ? QString() : restored.error().text()));
         QCOMPARE(::geteuid(), 0U);
-        QVERIFY(readFile(m->folder.filePath(u"outside/folder/file"_s))); // this is root again
+        // The process has root's permissions again.
+        QVERIFY(readFile(m_fixture->folder.filePath(u"outside/folder/file"_s)));
     }
 
     void history_and_job_are_not_written_through_links_out_of_the_home()
     {
         for (const QString &command : {u"lock"_s, u"stop"_s, u"unlock"_s}) {
-            const test::ScriptRun run =
-                m->run({u"dash"_s}, command, {u"--run"_s, u"1"_s, u"--acquire"_s, u"--finished"_s});
-            QVERIFY2(isUntouched(), qPrintable(run.output));
+            const test::ScriptRun run = m_fixture->run(
+                {u"dash"_s}, command, {u"--run"_s, u"1"_s, u"--acquire"_s, u"--finished"_s});
+            QVERIFY2(isOutsideUnchanged(), qPrintable(run.output));
         }
     }
 
 private:
-    test::FolderSnapshot outside() const
+    test::FolderSnapshot filesOutsideHome() const
     {
-        return test::snapshotTree(m->folder.filePath(u"outside"_s));
+        return test::snapshotTree(m_fixture->folder.filePath(u"outside"_s));
     }
-    bool isUntouched() const { return test::firstDifference(outside(), m_before).isEmpty(); }
+    bool isOutsideUnchanged() const
+    {
+        return test::firstDifference(filesOutsideHome(), m_outsideBefore).isEmpty();
+    }
 
-    std::unique_ptr<BundleScriptFixture> m;
-    test::FolderSnapshot m_before;
+    std::unique_ptr<BundleScriptFixture> m_fixture;
+    test::FolderSnapshot m_outsideBefore;
 };
 
 } // namespace das

@@ -13,22 +13,23 @@ using test::logLine;
 namespace {
 
 const QString kTime = QStringLiteral("2016-09-21 11:15:25,984");
-const QString kOther = QStringLiteral("2016-09-21 11:15:26,001");
+const QString kLaterTime = QStringLiteral("2016-09-21 11:15:26,001");
 
-/// All events, those that wait included.
-QList<LogEvent> eventsOf(const QByteArray &bytes, qsizetype piece = 1 << 20)
+/// Feeds `bytes` to a LogReader in chunks, and returns all events, including the pending ones.
+QList<LogEvent> parseEvents(const QByteArray &bytes, qsizetype chunkSize = 1 << 20)
 {
     QList<LogEvent> events;
-    const auto take = [&events](const LogEvent &event) { events.append(event); };
+    const auto collectEvent = [&events](const LogEvent &event) { events.append(event); };
     LogReader reader;
-    reader.beginFile(u"a.log"_s, take);
-    for (qsizetype at = 0; at < bytes.size(); at += piece)
-        reader.feed(QByteArrayView(bytes).sliced(at, qMin(piece, bytes.size() - at)), take);
+    reader.beginFile(u"a.log"_s, collectEvent);
+    for (qsizetype offset = 0; offset < bytes.size(); offset += chunkSize)
+        reader.feed(QByteArrayView(bytes).sliced(offset, qMin(chunkSize, bytes.size() - offset)),
+                    collectEvent);
     return events + reader.pending();
 }
 
-/// What tells events apart.
-QStringList textsOf(const QList<LogEvent> &events)
+/// Returns the line, level, logger and text of each event as a string for comparisons.
+QStringList eventTexts(const QList<LogEvent> &events)
 {
     QStringList texts;
     for (const LogEvent &event : events)
@@ -46,7 +47,8 @@ class TestLogReader : public QObject {
 private slots:
     void event_line_is_parsed_into_its_fields()
     {
-        const QList<LogEvent> events = eventsOf(logLine(kTime, u"WARN"_s, u"a.b.C"_s, u"text"_s));
+        const QList<LogEvent> events =
+            parseEvents(logLine(kTime, u"WARN"_s, u"a.b.C"_s, u"text"_s));
         QCOMPARE(events.size(), 1);
         QCOMPARE(events[0].place, (FileLocation{u"a.log"_s, 1}));
         QCOMPARE(events[0].level, LogLevel::Warn);
@@ -55,7 +57,8 @@ private slots:
         QCOMPARE(events[0].message, u"text"_s);
     }
 
-    /// The expression that stands with the facts, over whole lines (facts: logs, lines).
+    /// The test compares the parser with the documented regular expression for a log line
+    /// (facts: logs, lines).
     void parser_agrees_with_the_log_pattern_of_the_product_data()
     {
         QTest::addColumn<QByteArray>("line");
@@ -93,7 +96,7 @@ private slots:
             "\\[(\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d,\\d{3})\\] "
             ".*?(TRACE|DEBUG|INFO|WARN|ERROR|FATAL) \\{([^}]+)\\} - (.*?)( \\{\\5\\})?$"_s);
         const QRegularExpressionMatch match = pattern.match(QString::fromUtf8(line.chopped(1)));
-        const QList<LogEvent> events = eventsOf(line);
+        const QList<LogEvent> events = parseEvents(line);
         QCOMPARE(!events.isEmpty(), match.hasMatch());
         if (events.isEmpty())
             return;
@@ -102,7 +105,7 @@ private slots:
         QCOMPARE(events[0].message, match.captured(6).trimmed());
     }
 
-    /// What the console of a container shows is read as the file is.
+    /// Container tools add prefixes to the console output, which must not affect the events.
     void console_output_gives_the_same_events_as_the_file_data()
     {
         QTest::addColumn<QByteArray>("prefix");
@@ -126,18 +129,19 @@ private slots:
     {
         QFETCH(const QByteArray, prefix);
         QFETCH(const QByteArray, server);
-        const QByteArray below = "a.B: outer\n\tat a.B.c(B.java:1)\n\tat a.B.d(B.java:2)\nend Ω\n";
-        const QByteArray file = logLine(kTime, u"ERROR"_s, u"a.B"_s, u"broken Ω"_s) + below +
-                                logLine(kOther, u"INFO"_s, u"c.D"_s, u"next"_s);
+        const QByteArray stackTrace =
+            "a.B: outer\n\tat a.B.c(B.java:1)\n\tat a.B.d(B.java:2)\nend Ω\n";
+        const QByteArray file = logLine(kTime, u"ERROR"_s, u"a.B"_s, u"broken Ω"_s) + stackTrace +
+                                logLine(kLaterTime, u"INFO"_s, u"c.D"_s, u"next"_s);
         const QByteArray console = '[' + kTime.toLatin1() + ']' + server +
-                                   "ERROR {a.B} -  broken Ω\n" + below + '[' + kOther.toLatin1() +
-                                   ']' + server + " INFO {c.D} -  next";
+                                   "ERROR {a.B} -  broken Ω\n" + stackTrace + '[' +
+                                   kLaterTime.toLatin1() + ']' + server + " INFO {c.D} -  next";
         QByteArray prefixed;
         for (const QByteArray &line : console.split('\n'))
             prefixed += prefix + line + "\r\n";
-        QCOMPARE(textsOf(eventsOf(prefixed)), textsOf(eventsOf(file)));
-        QCOMPARE(textsOf(eventsOf(prefixed.chopped(2))), textsOf(eventsOf(file)));
-        QCOMPARE(eventsOf(prefixed)[0].time, kTime);
+        QCOMPARE(eventTexts(parseEvents(prefixed)), eventTexts(parseEvents(file)));
+        QCOMPARE(eventTexts(parseEvents(prefixed.chopped(2))), eventTexts(parseEvents(file)));
+        QCOMPARE(parseEvents(prefixed)[0].time, kTime);
     }
 
     void continuation_lines_belong_to_the_previous_event()
@@ -146,8 +150,8 @@ private slots:
                                logLine(kTime, u"ERROR"_s, u"a.B"_s, u"broken"_s) +
                                "java.lang.Exception: outer\n\tat a.B.c(B.java:1)\n\t... 12 more\n"
                                "Caused by: inner\n\n" +
-                               logLine(kOther, u"INFO"_s, u"a.B"_s, u"next"_s);
-        const QList<LogEvent> events = eventsOf(log);
+                               logLine(kLaterTime, u"INFO"_s, u"a.B"_s, u"next"_s);
+        const QList<LogEvent> events = parseEvents(log);
         QCOMPARE(events.size(), 2);
         QCOMPARE(events[0].place.line, 2);
         QCOMPARE(events[0].more,
@@ -158,47 +162,48 @@ private slots:
     void windows_line_endings_are_stripped()
     {
         QByteArray log = logLine(kTime, u"ERROR"_s, u"a.B"_s, u"one"_s) + "below\n" +
-                         logLine(kOther, u"INFO"_s, u"a.B"_s, u"two"_s);
+                         logLine(kLaterTime, u"INFO"_s, u"a.B"_s, u"two"_s);
         log.replace("\n", "\r\n");
-        QCOMPARE(textsOf(eventsOf(log)),
+        QCOMPARE(eventTexts(parseEvents(log)),
                  (QStringList{u"1 4 a.B one below\n"_s, u"3 2 a.B two "_s}));
     }
 
     void byte_order_mark_is_skipped()
     {
-        QCOMPARE(eventsOf("\xEF\xBB\xBF" + logLine(kTime, u"INFO"_s, u"a.B"_s, u"x"_s)).size(), 1);
+        QCOMPARE(parseEvents("\xEF\xBB\xBF" + logLine(kTime, u"INFO"_s, u"a.B"_s, u"x"_s)).size(),
+                 1);
     }
 
     void chunks_of_any_size_give_the_same_events()
     {
         const QByteArray log = logLine(kTime, u"ERROR"_s, u"a.B"_s, u"ä"_s) + "one\r\ntwo\n" +
-                               logLine(kOther, u"INFO"_s, u"c.D"_s, u"y"_s);
-        const QStringList whole = textsOf(eventsOf(log));
-        QCOMPARE(whole.size(), 2);
-        for (qsizetype piece = 1; piece < log.size(); ++piece)
-            QCOMPARE(textsOf(eventsOf(log, piece)), whole);
+                               logLine(kLaterTime, u"INFO"_s, u"c.D"_s, u"y"_s);
+        const QStringList expectedTexts = eventTexts(parseEvents(log));
+        QCOMPARE(expectedTexts.size(), 2);
+        for (qsizetype chunkSize = 1; chunkSize < log.size(); ++chunkSize)
+            QCOMPARE(eventTexts(parseEvents(log, chunkSize)), expectedTexts);
     }
 
     void last_line_is_used_only_when_complete()
     {
         const QByteArray log = logLine(kTime, u"INFO"_s, u"a.B"_s, u"first"_s) +
-                               logLine(kOther, u"INFO"_s, u"a.B"_s, u"second"_s);
-        QCOMPARE(eventsOf(log.chopped(1)).size(), 2); // only the line break is missing
-        for (qsizetype cut = 2; cut < 60; ++cut)
-            QCOMPARE(eventsOf(log.chopped(cut)).size(), 1);
+                               logLine(kLaterTime, u"INFO"_s, u"a.B"_s, u"second"_s);
+        QCOMPARE(parseEvents(log.chopped(1)).size(), 2); // Only the final line break is missing.
+        for (qsizetype missingBytes = 2; missingBytes < 60; ++missingBytes)
+            QCOMPARE(parseEvents(log.chopped(missingBytes)).size(), 1);
     }
 
     void events_do_not_span_files()
     {
         QStringList messages;
-        const auto take = [&](const LogEvent &event) {
+        const auto collectEvent = [&](const LogEvent &event) {
             messages.append(event.place.text() + u' ' + event.message + u' ' + event.more);
         };
         LogReader reader;
-        reader.beginFile(u"old"_s, take);
-        reader.feed(logLine(kTime, u"INFO"_s, u"a.B"_s, u"x"_s) + "cut of", take);
-        reader.beginFile(u"new"_s, take);
-        reader.feed("stray\n" + logLine(kOther, u"INFO"_s, u"a.B"_s, u"y"_s), take);
+        reader.beginFile(u"old"_s, collectEvent);
+        reader.feed(logLine(kTime, u"INFO"_s, u"a.B"_s, u"x"_s) + "cut of", collectEvent);
+        reader.beginFile(u"new"_s, collectEvent);
+        reader.feed("stray\n" + logLine(kLaterTime, u"INFO"_s, u"a.B"_s, u"y"_s), collectEvent);
         QCOMPARE(messages, QStringList{u"old:1 x "_s});
         QCOMPARE(reader.pending().at(0).place, (FileLocation{u"new"_s, 2}));
     }
@@ -220,19 +225,19 @@ private slots:
     void garbage_yields_no_event()
     {
         QFETCH(const QByteArray, bytes);
-        QCOMPARE(eventsOf(bytes).size(), 0);
+        QCOMPARE(parseEvents(bytes).size(), 0);
         const QList<LogEvent> events =
-            eventsOf(bytes + '\n' + logLine(kTime, u"INFO"_s, u"a.B"_s, u"x"_s));
+            parseEvents(bytes + '\n' + logLine(kTime, u"INFO"_s, u"a.B"_s, u"x"_s));
         QCOMPARE(events.size(), 1);
         QCOMPARE(events[0].message, u"x"_s);
     }
 
     void long_lines_and_events_are_truncated()
     {
-        const QByteArray head = logLine(kTime, u"ERROR"_s, u"a.B"_s, u"x"_s);
+        const QByteArray shortLine = logLine(kTime, u"ERROR"_s, u"a.B"_s, u"x"_s);
         const QList<LogEvent> events =
-            eventsOf(logLine(kTime, u"ERROR"_s, u"a.B"_s, QString(5'000'000, u'x')) +
-                     QByteArray("more\n").repeated(100'000) + head);
+            parseEvents(logLine(kTime, u"ERROR"_s, u"a.B"_s, QString(5'000'000, u'x')) +
+                        QByteArray("more\n").repeated(100'000) + shortLine);
         QCOMPARE(events.size(), 2);
         QVERIFY(events[0].message.size() < 20'000);
         QVERIFY(events[0].more.size() < 20'000);

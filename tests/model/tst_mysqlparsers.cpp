@@ -12,11 +12,11 @@ namespace das {
 
 namespace {
 
-/// The body of a greeting as MySQL from 5.6 on sends it.
-QByteArray greeting(const QByteArray &version, bool tls, const QByteArray &plugin)
+/// Returns the payload of the handshake packet that MySQL 5.6 and later send.
+QByteArray greetingPayload(const QByteArray &version, bool offersTls, const QByteArray &plugin)
 {
     return "\x0a" + version + '\0' + "\x09\0\0\0"_ba + "abcdefgh" + '\0' +
-           (tls ? "\xff\xff"_ba : "\xff\xf7"_ba) + "\x21\x02\0"_ba + "\xff\xc1"_ba + "\x15" +
+           (offersTls ? "\xff\xff"_ba : "\xff\xf7"_ba) + "\x21\x02\0"_ba + "\xff\xc1"_ba + "\x15" +
            QByteArray(10, '\0') + "ijklmnopqrst" + '\0' + plugin + '\0';
 }
 
@@ -47,37 +47,37 @@ private slots:
 
     void greeting_is_parsed()
     {
-        const Result<MySqlGreeting> read =
-            parseGreeting(greeting("8.0.36", true, "caching_sha2_password"));
-        QVERIFY_OK(read);
-        QCOMPARE(read->versionText, u"8.0.36"_s);
-        QCOMPARE(read->authPlugin, u"caching_sha2_password"_s);
-        QVERIFY(read->offersTls);
-        QVERIFY(read->version.isMySqlAtLeast(8, 0));
-        QVERIFY(!parseGreeting(greeting("8.0.36", false, "x"))->offersTls);
+        const Result<MySqlGreeting> parsed =
+            parseGreeting(greetingPayload("8.0.36", true, "caching_sha2_password"));
+        QVERIFY_OK(parsed);
+        QCOMPARE(parsed->versionText, u"8.0.36"_s);
+        QCOMPARE(parsed->authPlugin, u"caching_sha2_password"_s);
+        QVERIFY(parsed->offersTls);
+        QVERIFY(parsed->version.isMySqlAtLeast(8, 0));
+        QVERIFY(!parseGreeting(greetingPayload("8.0.36", false, "x"))->offersTls);
     }
 
     void connection_refusal_is_parsed()
     {
-        const Result<MySqlGreeting> read =
+        const Result<MySqlGreeting> parsed =
             parseGreeting("\xff\x69\x04Host '10.0.0.9' is blocked"_ba);
-        QVERIFY_OK(read);
-        QCOMPARE(read->serverErrorCode, 1129U);
-        QCOMPARE(read->refusalReason, u"Host '10.0.0.9' is blocked"_s);
+        QVERIFY_OK(parsed);
+        QCOMPARE(parsed->serverErrorCode, 1129U);
+        QCOMPARE(parsed->refusalReason, u"Host '10.0.0.9' is blocked"_s);
         QCOMPARE(parseGreeting("\xff\x10\x04#08004Too many connections"_ba)->refusalReason,
                  u"Too many connections"_s);
     }
 
     void truncated_or_corrupted_greeting_does_not_crash()
     {
-        const QByteArray whole = greeting("8.0.36", true, "caching_sha2_password");
-        for (qsizetype size = 0; size < whole.size(); ++size) {
-            const Result<MySqlGreeting> cut = parseGreeting(whole.first(size));
-            QVERIFY(!cut || cut->version.major == 8);
+        const QByteArray payload = greetingPayload("8.0.36", true, "caching_sha2_password");
+        for (qsizetype size = 0; size < payload.size(); ++size) {
+            const Result<MySqlGreeting> truncated = parseGreeting(payload.first(size));
+            QVERIFY(!truncated || truncated->version.major == 8);
             for (const char byte : {'\0', '\x7f', '\xff'}) {
-                QByteArray other = whole;
-                other[size] = byte;
-                const Result<MySqlGreeting> changed = parseGreeting(other);
+                QByteArray corrupted = payload;
+                corrupted[size] = byte;
+                const Result<MySqlGreeting> changed = parseGreeting(corrupted);
                 QVERIFY(!changed || changed->authPlugin.size() < 100);
             }
         }
@@ -104,9 +104,9 @@ private slots:
         QTest::addColumn<QStringList>("lines");
         QTest::addColumn<QString>("database");
         QTest::addColumn<QString>("missing");
-        const QString all = requiredTablePrivileges().join(u',');
+        const QString allPrivileges = requiredTablePrivileges().join(u',');
         QTest::newRow("nothing but a login")
-            << QStringList{u"GRANT USAGE ON *.* TO `das`@`%`"_s} << u"regdb"_s << all;
+            << QStringList{u"GRANT USAGE ON *.* TO `das`@`%`"_s} << u"regdb"_s << allPrivileges;
         QTest::newRow("everything") << QStringList{u"GRANT ALL PRIVILEGES ON *.* TO `r`@`%` WITH "
                                                    "GRANT OPTION"_s}
                                     << u"regdb"_s << QString();
@@ -120,7 +120,7 @@ private slots:
             << QString();
         QTest::newRow("another database")
             << QStringList{u"GRANT ALL PRIVILEGES ON `regdb`.* TO `das`@`%`"_s} << u"regdb2"_s
-            << all;
+            << allPrivileges;
         QTest::newRow("wildcards") << QStringList{u"GRANT ALL PRIVILEGES ON `das%`.* TO `d`@`%`"_s}
                                    << u"dasreceiver1"_s << QString();
         QTest::newRow("one character")
@@ -128,7 +128,7 @@ private slots:
             << QString();
         QTest::newRow("escaped wildcard")
             << QStringList{u"GRANT ALL PRIVILEGES ON `das\\_1`.* TO `d`@`%`"_s} << u"dasX1"_s
-            << all;
+            << allPrivileges;
         QTest::newRow("escaped wildcard, the name itself")
             << QStringList{u"GRANT ALL PRIVILEGES ON `das\\_1`.* TO `d`@`%`"_s} << u"das_1"_s
             << QString();
@@ -145,7 +145,7 @@ private slots:
                            u"GRANT SELECT (`a, b`, `c`), INSERT (`a`) ON `regdb`.`t` TO `d`@`%`"_s,
                            u"GRANT EXECUTE ON PROCEDURE `regdb`.`p` TO `d`@`%`"_s,
                            u"GRANT PROXY ON ''@'%' TO `d`@`%`"_s}
-            << u"regdb"_s << all;
+            << u"regdb"_s << allPrivileges;
         QTest::newRow("backtick, dot and quote in a name")
             << QStringList{u"GRANT ALL PRIVILEGES ON `a``b.c\"d`.* TO `d`@`%`"_s} << u"a`b.c\"d"_s
             << QString();
@@ -160,11 +160,12 @@ private slots:
                            u"REVOKE INSERT, DROP ON `regdb`.* FROM `d`@`%`"_s}
             << u"regdb"_s << u"INSERT,DROP"_s;
         QTest::newRow("case counts")
-            << QStringList{u"GRANT ALL PRIVILEGES ON `RegDb`.* TO `d`@`%`"_s} << u"regdb"_s << all;
-        QTest::newRow("no line at all") << QStringList() << u"regdb"_s << all;
+            << QStringList{u"GRANT ALL PRIVILEGES ON `RegDb`.* TO `d`@`%`"_s} << u"regdb"_s
+            << allPrivileges;
+        QTest::newRow("no line at all") << QStringList() << u"regdb"_s << allPrivileges;
         QTest::newRow("lines of nonsense")
             << QStringList{u"GRANT"_s, u"GRANT ALL ON"_s, u"GRANT ALL ON `"_s, u"ON ON ON"_s}
-            << u"regdb"_s << all;
+            << u"regdb"_s << allPrivileges;
     }
     void grants_are_evaluated_like_the_server_does()
     {
@@ -221,28 +222,28 @@ private slots:
         QTest::addColumn<unsigned>("code");
         QTest::addColumn<QString>("summary");
         QTest::addColumn<QString>("hint");
-        const auto row = [](unsigned code, const char *summary, const char *hint) {
+        const auto addRow = [](unsigned code, const char *summary, const char *hint) {
             QTest::addRow("%u", code)
                 << code << QString::fromLatin1(summary) << QString::fromLatin1(hint);
         };
-        row(1040, "has too many connections", "max_connections");
-        row(1044, "does not have the privileges", "GRANT ALL PRIVILEGES");
-        row(1045, "wrong user or password", "Response: SAID");
-        row(1129, "blocks this computer", "FLUSH HOSTS");
-        row(1130, "does not allow connections from this computer", "CREATE USER");
-        row(1203, "has too many connections", "limit of the user");
-        row(1251, "old format", "old_passwords");
-        row(1698, "cannot sign in to", "Create a user");
-        row(1820, "has expired", "ALTER USER");
-        row(2013, "closed the connection", "error log");
-        row(2026, "Cannot establish an encrypted connection", "useSSL=false");
-        row(2059, "method that is not available here", "libmariadb3");
-        row(2061, "was interrupted: SAID", "allowPublicKeyRetrieval=true");
-        row(3118, "is locked", "UNLOCK");
-        row(3159, "only encrypted connections", "Remove useSSL=false");
-        row(4151, "is locked", "UNLOCK");
-        row(5010, "is not secure", "mysql_native_password");
-        row(7777, "Response of", "error 7777");
+        addRow(1040, "has too many connections", "max_connections");
+        addRow(1044, "does not have the privileges", "GRANT ALL PRIVILEGES");
+        addRow(1045, "wrong user or password", "Response: SAID");
+        addRow(1129, "blocks this computer", "FLUSH HOSTS");
+        addRow(1130, "does not allow connections from this computer", "CREATE USER");
+        addRow(1203, "has too many connections", "limit of the user");
+        addRow(1251, "old format", "old_passwords");
+        addRow(1698, "cannot sign in to", "Create a user");
+        addRow(1820, "has expired", "ALTER USER");
+        addRow(2013, "closed the connection", "error log");
+        addRow(2026, "Cannot establish an encrypted connection", "useSSL=false");
+        addRow(2059, "method that is not available here", "libmariadb3");
+        addRow(2061, "was interrupted: SAID", "allowPublicKeyRetrieval=true");
+        addRow(3118, "is locked", "UNLOCK");
+        addRow(3159, "only encrypted connections", "Remove useSSL=false");
+        addRow(4151, "is locked", "UNLOCK");
+        addRow(5010, "is not secure", "mysql_native_password");
+        addRow(7777, "Response of", "error 7777");
     }
     void each_error_code_has_a_summary_and_a_hint()
     {

@@ -17,7 +17,7 @@ const auto kPassed = ProbeStatus::Passed;
 const auto kWarned = ProbeStatus::Warned;
 const auto kFailed = ProbeStatus::Failed;
 
-ProbeInput inputOf(const QString &product, EventStoreKind kind = EventStoreKind::HBase)
+ProbeInput makeProbeInput(const QString &product, EventStoreKind kind = EventStoreKind::HBase)
 {
     ProbeInput input{samplePlan(Pattern::FullyDistributed, product), profileById(product), {}};
     input.plan.eventStore.kind = kind;
@@ -25,9 +25,9 @@ ProbeInput inputOf(const QString &product, EventStoreKind kind = EventStoreKind:
     return input;
 }
 
-/// A server that has every database, in `characterSet`.
-MySqlServer serverOf(const ProbeInput &input, const QString &version, const Variables &variables,
-                     const QString &characterSet = u"latin1"_s)
+/// Returns a server on which all databases of the plan exist with `characterSet`.
+MySqlServer makeServer(const ProbeInput &input, const QString &version, const Variables &variables,
+                       const QString &characterSet = u"latin1"_s)
 {
     MySqlServer server;
     server.version = mySqlVersion(version);
@@ -39,7 +39,7 @@ MySqlServer serverOf(const ProbeInput &input, const QString &version, const Vari
     return server;
 }
 
-/// What differs between the versions (facts: databases, mysql scripts).
+/// The server variables that differ between MySQL versions (facts: databases, mysql scripts).
 const Variables kMySql56{{u"innodb_large_prefix"_s, u"OFF"_s}};
 const Variables kMySql57{{u"innodb_large_prefix"_s, u"ON"_s},
                          {u"innodb_default_row_format"_s, u"dynamic"_s},
@@ -47,7 +47,7 @@ const Variables kMySql57{{u"innodb_large_prefix"_s, u"ON"_s},
 const Variables kMySql8{{u"innodb_default_row_format"_s, u"dynamic"_s},
                         {u"sql_mode"_s, u"STRICT_TRANS_TABLES,NO_ZERO_IN_DATE,NO_ZERO_DATE"_s}};
 
-Variables with(Variables variables, const QString &name, const QString &value)
+Variables withVariable(Variables variables, const QString &name, const QString &value)
 {
     variables.insert(name, value);
     return variables;
@@ -78,12 +78,12 @@ private slots:
         QTest::newRow("8 utf8mb4, 3.0.0")
             << das300 << kMySql8 << u"utf8mb4"_s << kWarned << u"expects latin1"_s;
         QTest::newRow("5.7 with short keys")
-            << das310 << with(kMySql57, u"innodb_large_prefix"_s, u"OFF"_s) << u"utf8mb4"_s
+            << das310 << withVariable(kMySql57, u"innodb_large_prefix"_s, u"OFF"_s) << u"utf8mb4"_s
             << kFailed << u"1071"_s;
         QTest::newRow("5.7 with compact rows")
-            << das310 << with(kMySql57, u"innodb_default_row_format"_s, u"compact"_s)
+            << das310 << withVariable(kMySql57, u"innodb_default_row_format"_s, u"compact"_s)
             << u"utf8mb4"_s << kFailed << u"1709"_s;
-        // Of EI's record tables one row alone would be too long.
+        // With utf8mb4, a row of EI's record tables exceeds MySQL's row size limit.
         QTest::newRow("8 utf8mb4, EI")
             << u"wso2ei-6.3.0"_s << kMySql8 << u"utf8mb4"_s << kFailed << u"1118"_s;
         QTest::newRow("8 latin1, EI")
@@ -95,9 +95,9 @@ private slots:
         QFETCH(const Variables, variables);
         QFETCH(const QString, characterSet);
         QFETCH(const QString, words);
-        const ProbeInput input = inputOf(product);
+        const ProbeInput input = makeProbeInput(product);
         const CheckResult verdict =
-            checkCharacterSets(input, serverOf(input, u"8.0.36"_s, variables, characterSet));
+            checkCharacterSets(input, makeServer(input, u"8.0.36"_s, variables, characterSet));
         QTEST(verdict.status, "status");
         QVERIFY2(verdict.summary.contains(words), qPrintable(verdict.summary));
         QVERIFY(verdict.status == kPassed || !verdict.hint.isEmpty());
@@ -108,9 +108,9 @@ private slots:
         QTest::addColumn<QString>("characterSet");
         QTest::addColumn<QString>("options");
         QTest::addColumn<QString>("hint");
-        const QString encoded = u"useSSL=false&characterEncoding=UTF-8"_s;
-        QTest::newRow("latin1") << u"latin1"_s << encoded << u"CHARACTER SET utf8"_s;
-        QTest::newRow("utf8") << u"utf8"_s << encoded << QString();
+        const QString utf8Parameters = u"useSSL=false&characterEncoding=UTF-8"_s;
+        QTest::newRow("latin1") << u"latin1"_s << utf8Parameters << u"CHARACTER SET utf8"_s;
+        QTest::newRow("utf8") << u"utf8"_s << utf8Parameters << QString();
         QTest::newRow("utf8, and a connection in the server's latin1")
             << u"utf8"_s << u"useSSL=false"_s << u"characterEncoding=UTF-8"_s;
     }
@@ -119,9 +119,9 @@ private slots:
         QFETCH(const QString, characterSet);
         QFETCH(const QString, options);
         QFETCH(const QString, hint);
-        ProbeInput input = inputOf(u"wso2das-3.1.0"_s);
+        ProbeInput input = makeProbeInput(u"wso2das-3.1.0"_s);
         input.plan.connection().urlOptions = options;
-        MySqlServer server = serverOf(input, u"5.7.42"_s, kMySql57);
+        MySqlServer server = makeServer(input, u"5.7.42"_s, kMySql57);
         server.schemas[u"userdb"_s].characterSet = characterSet;
         const CheckResult verdict = checkCharacterSets(input, server);
         QCOMPARE(verdict.status, kPassed);
@@ -131,8 +131,8 @@ private slots:
 
     void partly_created_tables_are_reported()
     {
-        const ProbeInput input = inputOf(u"wso2das-3.1.0"_s);
-        MySqlServer server = serverOf(input, u"8.0.36"_s, kMySql8);
+        const ProbeInput input = makeProbeInput(u"wso2das-3.1.0"_s);
+        MySqlServer server = makeServer(input, u"8.0.36"_s, kMySql8);
         server.tables[u"regdb"_s] = {u"REG_PATH"_s};
         const CheckResult verdict = checkServerSettings(input, server);
         QVERIFY2(verdict.summary.contains(u"regdb contains only some of its tables"_s),
@@ -150,8 +150,8 @@ private slots:
     void das_3_0_0_fails_with_a_utf8mb4_event_store()
     {
         QFETCH(const QString, characterSet);
-        const ProbeInput input = inputOf(u"wso2das-3.0.0"_s, EventStoreKind::Database);
-        MySqlServer server = serverOf(input, u"5.7.42"_s, kMySql57);
+        const ProbeInput input = makeProbeInput(u"wso2das-3.0.0"_s, EventStoreKind::Database);
+        MySqlServer server = makeServer(input, u"5.7.42"_s, kMySql57);
         server.schemas[u"events"_s].characterSet = characterSet;
         const CheckResult verdict = checkCharacterSets(input, server);
         QTEST(verdict.status, "status");
@@ -202,7 +202,7 @@ private slots:
         QTest::newRow("MyISAM disabled") << das300 << withoutMyIsam << kFailed
                                          << u"MyISAM is disabled"_s << u"eventStore/innoDb"_s;
         QTest::newRow("MyISAM disabled, but replaced")
-            << das300 << with(withoutMyIsam, u"sql_mode"_s, {}) << kPassed << QString()
+            << das300 << withVariable(withoutMyIsam, u"sql_mode"_s, {}) << kPassed << QString()
             << QString();
         QTest::newRow("MyISAM disabled, unused")
             << das310 << withoutMyIsam << kPassed << QString() << QString();
@@ -215,9 +215,9 @@ private slots:
         QFETCH(const Variables, variables);
         QFETCH(const QString, words);
         QFETCH(const QString, hint);
-        const ProbeInput input = inputOf(product);
+        const ProbeInput input = makeProbeInput(product);
         const CheckResult verdict =
-            checkServerSettings(input, serverOf(input, u"8.0.36"_s, variables));
+            checkServerSettings(input, makeServer(input, u"8.0.36"_s, variables));
         QTEST(verdict.status, "status");
         QVERIFY2(verdict.summary.contains(words), qPrintable(verdict.summary));
         QVERIFY2(verdict.hint.contains(hint), qPrintable(verdict.hint));
@@ -225,9 +225,9 @@ private slots:
 
     void table_script_is_reported_for_each_database()
     {
-        const ProbeInput input = inputOf(u"wso2das-3.1.0"_s);
+        const ProbeInput input = makeProbeInput(u"wso2das-3.1.0"_s);
         const QJsonValue tables =
-            checkServerSettings(input, serverOf(input, u"8.0.36"_s, kMySql8)).facts[u"tables"_s];
+            checkServerSettings(input, makeServer(input, u"8.0.36"_s, kMySql8)).facts[u"tables"_s];
         QCOMPARE(tables[u"regdb"_s].toString(), u"dbscripts/mysql5.7.sql"_s);
         QCOMPARE(tables[u"metrics"_s].toString(), u"dbscripts/metrics/mysql.sql"_s);
         QCOMPARE(tables[u"analytics_processed_data_store"_s].toString(), u"server"_s);
@@ -243,8 +243,8 @@ private slots:
     }
     void clock_difference_is_reported()
     {
-        const ProbeInput input = inputOf(u"wso2das-3.1.0"_s);
-        MySqlServer server = serverOf(input, u"5.6.51"_s, kMySql56);
+        const ProbeInput input = makeProbeInput(u"wso2das-3.1.0"_s);
+        MySqlServer server = makeServer(input, u"5.6.51"_s, kMySql56);
         QFETCH(const qint64, ahead);
         QFETCH(const QString, words);
         server.clockAheadSeconds = ahead;
@@ -262,7 +262,8 @@ private slots:
         QTest::addColumn<int>("advised");
         const QString das300 = u"wso2das-3.0.0"_s;
         const QString das310 = u"wso2das-3.1.0"_s;
-        // Seven nodes with pools of 50; 12 connections are open, one of them this test's.
+        // There are seven nodes with 50 connections per pool. The server has 12 open connections,
+        // including that of the connection test.
         QTest::newRow("HBase") << das310 << EventStoreKind::HBase << 151 << kWarned << 1750 << 1800;
         QTest::newRow("MySQL") << das310 << EventStoreKind::Database << 151 << kWarned << 2100
                                << 2200;
@@ -278,9 +279,9 @@ private slots:
         QFETCH(const QString, product);
         QFETCH(const EventStoreKind, kind);
         QFETCH(const int, allowed);
-        const ProbeInput input = inputOf(product, kind);
+        const ProbeInput input = makeProbeInput(product, kind);
         MySqlServer server =
-            serverOf(input, u"8.0.36"_s, {{u"max_connections"_s, QString::number(allowed)}});
+            makeServer(input, u"8.0.36"_s, {{u"max_connections"_s, QString::number(allowed)}});
         server.status.insert(u"threads_connected"_s, u"12"_s);
         const CheckResult verdict = checkConnectionLimits(input, server);
         QTEST(verdict.status, "status");
@@ -290,8 +291,8 @@ private slots:
         QCOMPARE(verdict.hint.contains(QString::number(advised)), verdict.status == kWarned);
     }
 
-    /// What each Connector/J did with each server (5.1.38 to 26.10.0; MySQL 5.7.22 to 9.7.4,
-    /// MariaDB 10.11 to 11.8), by what the server says of itself.
+    /// The rows record how real drivers behaved with real servers: Connector/J 5.1.38 to 26.10.0
+    /// with MySQL 5.7.22 to 9.7.4 and MariaDB 10.11 to 11.8.
     void driver_is_checked_against_the_server_version_data()
     {
         QTest::addColumn<QString>("greeting");
@@ -300,48 +301,58 @@ private slots:
         QTest::addColumn<QString>("options");
         QTest::addColumn<ProbeStatus>("status");
         QTest::addColumn<QString>("words");
-        const QString old = u"mysql-connector-java-5.1.38.jar"_s;
-        const QString middle = u"C:\\jars\\mysql-connector-java-5.1.46-bin.jar"_s;
-        const QString last = u"/jars/mysql-connector-java-5.1.49.jar"_s;
-        const QString eight = u"mysql-connector-j-8.0.33.jar"_s;
-        const QString off = u"useSSL=false"_s;
-        const QString on = u"useSSL=true&verifyServerCertificate=false"_s;
-        const QString told = on + u"&enabledTLSProtocols=TLSv1.2"_s;
-        const QString key = u"useSSL=false&allowPublicKeyRetrieval=true"_s;
-        const QString new12 = u"TLSv1.2,TLSv1.3"_s;
-        const QString all = u"TLSv1,TLSv1.1,TLSv1.2"_s;
-        const auto row = [](const char *name, const QString &greeting, const QString &tls,
-                            const QString &jar, const QString &options, ProbeStatus status,
-                            const QString &words = {}) {
+        const QString driver5138 = u"mysql-connector-java-5.1.38.jar"_s;
+        const QString driver5146 = u"C:\\jars\\mysql-connector-java-5.1.46-bin.jar"_s;
+        const QString driver5149 = u"/jars/mysql-connector-java-5.1.49.jar"_s;
+        const QString driver8 = u"mysql-connector-j-8.0.33.jar"_s;
+        const QString tlsOff = u"useSSL=false"_s;
+        const QString tlsOn = u"useSSL=true&verifyServerCertificate=false"_s;
+        const QString tlsOnWithProtocol = tlsOn + u"&enabledTLSProtocols=TLSv1.2"_s;
+        const QString tlsOffWithKeyRetrieval = u"useSSL=false&allowPublicKeyRetrieval=true"_s;
+        const QString modernTls = u"TLSv1.2,TLSv1.3"_s;
+        const QString legacyTls = u"TLSv1,TLSv1.1,TLSv1.2"_s;
+        const auto addRow = [](const char *name, const QString &greeting, const QString &tls,
+                               const QString &jar, const QString &options, ProbeStatus status,
+                               const QString &words = {}) {
             QTest::newRow(name) << greeting << tls << jar << options << status << words;
         };
-        row("5.7, told nothing, 5.1.38", u"5.7.44"_s, all, old, {}, kWarned, u"since 8u291"_s);
-        row("5.7, told nothing, 5.1.46", u"5.7.44"_s, all, middle, {}, kWarned, u"since 8u291"_s);
-        row("5.7, told nothing, 5.1.49", u"5.7.44"_s, all, last, {}, kPassed);
-        row("5.7, told nothing, 8", u"5.7.44"_s, all, eight, {}, kPassed);
-        row("5.7, told nothing, no jar", u"5.7.44"_s, all, {}, {}, kWarned,
-            u"Not every Connector/J can connect"_s);
-        row("5.7, off, 5.1.38", u"5.7.44"_s, all, old, off, kPassed);
-        row("5.7, off, no jar", u"5.7.44"_s, all, {}, off, kPassed);
-        row("8, 5.1.38", u"8.0.36"_s, new12, old, key, kFailed, u"too old for MySQL 8.0.36"_s);
-        row("8, 5.1.46", u"8.0.36"_s, new12, middle, {}, kPassed);
-        row("8, off, 5.1.49", u"8.0.36"_s, new12, last, off, kWarned, u"caching_sha2_password"_s);
-        row("8, off, 8", u"8.0.36"_s, new12, eight, off, kWarned, u"caching_sha2_password"_s);
-        row("8, off with the key, 5.1.49", u"8.0.36"_s, new12, last, key, kPassed);
-        row("9.7, off with the key, 8", u"9.7.4"_s, new12, eight, key, kPassed);
-        row("9.7, off with the key, no jar", u"9.7.4"_s, new12, {}, key, kWarned, u"every"_s);
-        row("MariaDB 10, told nothing, 5.1.38", u"5.5.5-10.11.6-MariaDB"_s, new12, old, {},
-            kPassed);
-        row("MariaDB 10, on, 5.1.49", u"5.5.5-10.11.6-MariaDB"_s, new12, last, on, kFailed,
-            u"too old"_s);
-        row("MariaDB 10, on and told, 5.1.49", u"5.5.5-10.11.6-MariaDB"_s, new12, last, told,
-            kPassed);
-        row("MariaDB 10, on and told, 5.1.38", u"5.5.5-10.11.6-MariaDB"_s, new12, old, told,
-            kFailed, u"too old"_s);
-        row("MariaDB 11, told nothing, 5.1.38", u"11.8.9-MariaDB"_s, new12, old, {}, kFailed,
-            u"too old for MariaDB 11.8.9"_s);
-        row("MariaDB 11, off, 5.1.38", u"11.8.9-MariaDB"_s, new12, old, off, kPassed);
-        row("MariaDB 11, told nothing, 5.1.46", u"11.8.9-MariaDB"_s, new12, middle, {}, kPassed);
+        addRow("5.7, told nothing, 5.1.38", u"5.7.44"_s, legacyTls, driver5138, {}, kWarned,
+               u"since 8u291"_s);
+        addRow("5.7, told nothing, 5.1.46", u"5.7.44"_s, legacyTls, driver5146, {}, kWarned,
+               u"since 8u291"_s);
+        addRow("5.7, told nothing, 5.1.49", u"5.7.44"_s, legacyTls, driver5149, {}, kPassed);
+        addRow("5.7, told nothing, 8", u"5.7.44"_s, legacyTls, driver8, {}, kPassed);
+        addRow("5.7, told nothing, no jar", u"5.7.44"_s, legacyTls, {}, {}, kWarned,
+               u"Not every Connector/J can connect"_s);
+        addRow("5.7, off, 5.1.38", u"5.7.44"_s, legacyTls, driver5138, tlsOff, kPassed);
+        addRow("5.7, off, no jar", u"5.7.44"_s, legacyTls, {}, tlsOff, kPassed);
+        addRow("8, 5.1.38", u"8.0.36"_s, modernTls, driver5138, tlsOffWithKeyRetrieval, kFailed,
+               u"too old for MySQL 8.0.36"_s);
+        addRow("8, 5.1.46", u"8.0.36"_s, modernTls, driver5146, {}, kPassed);
+        addRow("8, off, 5.1.49", u"8.0.36"_s, modernTls, driver5149, tlsOff, kWarned,
+               u"caching_sha2_password"_s);
+        addRow("8, off, 8", u"8.0.36"_s, modernTls, driver8, tlsOff, kWarned,
+               u"caching_sha2_password"_s);
+        addRow("8, off with the key, 5.1.49", u"8.0.36"_s, modernTls, driver5149,
+               tlsOffWithKeyRetrieval, kPassed);
+        addRow("9.7, off with the key, 8", u"9.7.4"_s, modernTls, driver8, tlsOffWithKeyRetrieval,
+               kPassed);
+        addRow("9.7, off with the key, no jar", u"9.7.4"_s, modernTls, {}, tlsOffWithKeyRetrieval,
+               kWarned, u"every"_s);
+        addRow("MariaDB 10, told nothing, 5.1.38", u"5.5.5-10.11.6-MariaDB"_s, modernTls,
+               driver5138, {}, kPassed);
+        addRow("MariaDB 10, on, 5.1.49", u"5.5.5-10.11.6-MariaDB"_s, modernTls, driver5149, tlsOn,
+               kFailed, u"too old"_s);
+        addRow("MariaDB 10, on and told, 5.1.49", u"5.5.5-10.11.6-MariaDB"_s, modernTls, driver5149,
+               tlsOnWithProtocol, kPassed);
+        addRow("MariaDB 10, on and told, 5.1.38", u"5.5.5-10.11.6-MariaDB"_s, modernTls, driver5138,
+               tlsOnWithProtocol, kFailed, u"too old"_s);
+        addRow("MariaDB 11, told nothing, 5.1.38", u"11.8.9-MariaDB"_s, modernTls, driver5138, {},
+               kFailed, u"too old for MariaDB 11.8.9"_s);
+        addRow("MariaDB 11, off, 5.1.38", u"11.8.9-MariaDB"_s, modernTls, driver5138, tlsOff,
+               kPassed);
+        addRow("MariaDB 11, told nothing, 5.1.46", u"11.8.9-MariaDB"_s, modernTls, driver5146, {},
+               kPassed);
     }
     void driver_is_checked_against_the_server_version()
     {
@@ -349,18 +360,18 @@ private slots:
         QFETCH(const QString, tlsVersions);
         QFETCH(const QString, jar);
         QFETCH(const QString, words);
-        ProbeInput input = inputOf(u"wso2das-3.1.0"_s);
+        ProbeInput input = makeProbeInput(u"wso2das-3.1.0"_s);
         DatabaseConnection &mysql = input.plan.connection();
         QFETCH(const QString, options);
         mysql.driverJar = jar;
         mysql.driverClass =
             jar.contains(u"-8."_s) ? u"com.mysql.cj.jdbc.Driver"_s : u"com.mysql.jdbc.Driver"_s;
         mysql.urlOptions = options;
-        MySqlServer server = serverOf(input, greeting, {{u"tls_version"_s, tlsVersions}});
-        MySqlGreeting said;
-        said.version = server.version;
-        said.offersTls = true;
-        server.isEncrypted = usesTls(mysql, said);
+        MySqlServer server = makeServer(input, greeting, {{u"tls_version"_s, tlsVersions}});
+        MySqlGreeting serverGreeting;
+        serverGreeting.version = server.version;
+        serverGreeting.offersTls = true;
+        server.isEncrypted = usesTls(mysql, serverGreeting);
         server.authPlugin = server.version.isMySqlAtLeast(8, 0) ? u"caching_sha2_password"_s
                                                                 : u"mysql_native_password"_s;
         const CheckResult verdict = checkJdbcDriver(input, server);
@@ -375,26 +386,26 @@ private slots:
         QTest::addColumn<QString>("jar");
         QTest::addColumn<QString>("options");
         QTest::addColumn<QString>("words");
-        const QString maria = u"org.mariadb.jdbc.Driver"_s;
-        const QString both = u"permitMysqlScheme=true&useMysqlMetadata=true"_s;
+        const QString mariaDbClass = u"org.mariadb.jdbc.Driver"_s;
+        const QString mariaDbParameters = u"permitMysqlScheme=true&useMysqlMetadata=true"_s;
         QTest::newRow("none") << QString() << QString() << QString() << u"has no driver class"_s;
         QTest::newRow("the new one in an old jar")
             << u"com.mysql.cj.jdbc.Driver"_s << u"mysql-connector-java-5.1.49.jar"_s << QString()
             << u"does not contain the class"_s;
         QTest::newRow("MySQL's in MariaDB's jar")
-            << u"com.mysql.jdbc.Driver"_s << u"mariadb-java-client-2.7.12.jar"_s << both
-            << u"does not contain the class"_s;
+            << u"com.mysql.jdbc.Driver"_s << u"mariadb-java-client-2.7.12.jar"_s
+            << mariaDbParameters << u"does not contain the class"_s;
         QTest::newRow("MariaDB's without its options")
-            << maria << u"mariadb-java-client-3.5.11.jar"_s << u"useMysqlMetadata=true"_s
+            << mariaDbClass << u"mariadb-java-client-3.5.11.jar"_s << u"useMysqlMetadata=true"_s
             << u"requires URL parameters"_s;
-        QTest::newRow("MariaDB's with them")
-            << maria << u"mariadb-java-client-3.5.11.jar"_s << both << QString();
+        QTest::newRow("MariaDB's with them") << mariaDbClass << u"mariadb-java-client-3.5.11.jar"_s
+                                             << mariaDbParameters << QString();
         QTest::newRow("an old one of MariaDB")
-            << maria << u"mariadb-java-client-2.3.0.jar"_s << QString() << QString();
-        QTest::newRow("one that never works")
-            << maria << u"mariadb-java-client-1.8.0.jar"_s << both << u"is not supported"_s;
-        QTest::newRow("one for Java 17")
-            << maria << u"mariadb-java-client-4.0.0.jar"_s << both << u"is not supported"_s;
+            << mariaDbClass << u"mariadb-java-client-2.3.0.jar"_s << QString() << QString();
+        QTest::newRow("one that never works") << mariaDbClass << u"mariadb-java-client-1.8.0.jar"_s
+                                              << mariaDbParameters << u"is not supported"_s;
+        QTest::newRow("one for Java 17") << mariaDbClass << u"mariadb-java-client-4.0.0.jar"_s
+                                         << mariaDbParameters << u"is not supported"_s;
     }
     void driver_jar_without_the_driver_class_fails()
     {
@@ -402,20 +413,20 @@ private slots:
         QFETCH(const QString, jar);
         QFETCH(const QString, options);
         QFETCH(const QString, words);
-        ProbeInput input = inputOf(u"wso2das-3.1.0"_s);
+        ProbeInput input = makeProbeInput(u"wso2das-3.1.0"_s);
         input.plan.connection().driverClass = driverClass;
         input.plan.connection().driverJar = jar;
         input.plan.connection().urlOptions = options;
         const CheckResult verdict =
-            checkJdbcDriver(input, serverOf(input, u"5.5.5-10.11.6-MariaDB"_s, {}));
+            checkJdbcDriver(input, makeServer(input, u"5.5.5-10.11.6-MariaDB"_s, {}));
         QCOMPARE(verdict.status, words.isEmpty() ? kPassed : kFailed);
         QVERIFY2(verdict.summary.contains(words), qPrintable(verdict.summary));
     }
 
     void database_name_differing_only_in_case_is_pointed_out()
     {
-        const ProbeInput input = inputOf(u"wso2das-3.1.0"_s);
-        MySqlServer server = serverOf(input, u"8.0.36"_s, kMySql8);
+        const ProbeInput input = makeProbeInput(u"wso2das-3.1.0"_s);
+        MySqlServer server = makeServer(input, u"8.0.36"_s, kMySql8);
         server.schemas.insert(u"UserDB"_s, server.schemas.take(u"userdb"_s));
         const CheckResult verdict = checkDatabasesExist(input, server);
         QCOMPARE(verdict.status, kFailed);

@@ -19,7 +19,7 @@ legacy_history= "ids": {"n1": "abc"}, "nodes": [{"address": "192.0.2.11", "home"
 const QByteArray kTwoBackups = "backup=20260101T100005Z-101\nbackup_file=- 11 lib/a b.jar\n"
                                "backup=20260202T100005Z-101\n";
 
-NodeHistory historyOf(const QByteArray &output, const NodeIdentity &identity = kNode)
+NodeHistory parseHistory(const QByteArray &output, const NodeIdentity &identity = kNode)
 {
     return readNodeHistory(parsePorcelain(output), identity);
 }
@@ -32,7 +32,7 @@ class TestNodeHistory : public QObject {
 private slots:
     void history_of_version_1_assigns_each_backup_to_its_deployment()
     {
-        const NodeHistory history = historyOf(kTwoBackups + kLegacyHistory);
+        const NodeHistory history = parseHistory(kTwoBackups + kLegacyHistory);
         QCOMPARE(history.backups.size(), 2);
         QCOMPARE(history.backups[0].deployment, u"20260101T100000000Z"_s);
         QCOMPARE(history.backups[0].startCommand, u"sh bin/wso2server.sh start"_s);
@@ -47,33 +47,33 @@ private slots:
 
     void empty_record_counts_as_damaged()
     {
-        QVERIFY(historyOf(kTwoBackups + "legacy_history=\n").isDamaged);
-        QVERIFY(historyOf(kTwoBackups + "backup_record=\n").isDamaged);
-        QVERIFY(!historyOf(kTwoBackups).isDamaged);
+        QVERIFY(parseHistory(kTwoBackups + "legacy_history=\n").isDamaged);
+        QVERIFY(parseHistory(kTwoBackups + "backup_record=\n").isDamaged);
+        QVERIFY(!parseHistory(kTwoBackups).isDamaged);
     }
 
     void copied_folder_has_no_history_of_its_own()
     {
-        const NodeHistory history = historyOf(kTwoBackups + kLegacyHistory,
-                                              {u"copy.domain"_s, u"192.0.2.40"_s, u"/opt/das"_s});
+        const NodeHistory history = parseHistory(
+            kTwoBackups + kLegacyHistory, {u"copy.domain"_s, u"192.0.2.40"_s, u"/opt/das"_s});
         QVERIFY(history.nodes.isEmpty());
         QVERIFY(history.backups.last().isForeign);
     }
 
     void node_is_recognized_after_changing_its_domain_and_then_its_address()
     {
-        const NodeHistory history = historyOf("history=own=old.domain\t192.0.2.9\t/opt/das\n"
-                                              "history=index=n1\tabc\n"
-                                              "history=own=das.domain\t192.0.2.9\t/opt/das\n");
+        const NodeHistory history = parseHistory("history=own=old.domain\t192.0.2.9\t/opt/das\n"
+                                                 "history=index=n1\tabc\n"
+                                                 "history=own=das.domain\t192.0.2.9\t/opt/das\n");
         QCOMPARE(history.indexIds.value(u"n1"_s), u"abc"_s);
     }
 
     void removed_node_is_no_longer_listed()
     {
         const NodeHistory history =
-            historyOf(kLegacyHistory + "history=own=das.domain\t192.0.2.11\t/opt/das\n"
-                                       "history=removed=n1\t192.0.2.11\t/opt/das\n"
-                                       "history=finished=20260303T100000000Z\n");
+            parseHistory(kLegacyHistory + "history=own=das.domain\t192.0.2.11\t/opt/das\n"
+                                          "history=removed=n1\t192.0.2.11\t/opt/das\n"
+                                          "history=finished=20260303T100000000Z\n");
         QVERIFY(history.nodes.isEmpty());
         QCOMPARE(history.removedNodes.value(history.lastFinished).size(), 1);
     }

@@ -18,40 +18,40 @@ namespace das {
 
 namespace {
 
-const QString kHazelcast =
+const QString kHazelcastLogger =
     QStringLiteral("org.wso2.carbon.core.clustering.hazelcast.HazelcastClusteringAgent");
-const QString kWka =
+const QString kWkaLogger =
     QStringLiteral("org.wso2.carbon.core.clustering.hazelcast.wka.WKABasedMembershipScheme");
-const QString kGroups = QStringLiteral(
+const QString kClusterManagerLogger = QStringLiteral(
     "org.wso2.carbon.analytics.dataservice.core.clustering.AnalyticsClusterManagerImpl");
-const QString kSpark =
+const QString kSparkLogger =
     QStringLiteral("org.wso2.carbon.analytics.spark.core.internal.SparkAnalyticsExecutor");
-const QString kTasks =
+const QString kTaskLogger =
     QStringLiteral("org.wso2.carbon.ntask.core.impl.clustered.ClusterGroupCommunicator");
 
-QByteArray info(const QString &logger, const QString &message)
+QByteArray infoLine(const QString &logger, const QString &message)
 {
     return test::logLine(u"2016-09-21 11:15:25,984"_s, u"INFO"_s, logger, message);
 }
 
-QByteArray runStart()
+QByteArray startingLine()
 {
-    return info(u"org.wso2.carbon.core.internal.CarbonCoreActivator"_s,
-                u"Starting WSO2 Carbon..."_s);
+    return infoLine(u"org.wso2.carbon.core.internal.CarbonCoreActivator"_s,
+                    u"Starting WSO2 Carbon..."_s);
 }
 
-QByteArray started(int seconds)
+QByteArray startedLine(int seconds)
 {
-    return info(u"org.wso2.carbon.core.internal.StartupFinalizerServiceComponent"_s,
-                u"WSO2 Carbon started in %1 sec"_s.arg(seconds));
+    return infoLine(u"org.wso2.carbon.core.internal.StartupFinalizerServiceComponent"_s,
+                    u"WSO2 Carbon started in %1 sec"_s.arg(seconds));
 }
 
-QByteArray error(const QString &message)
+QByteArray errorLine(const QString &message)
 {
     return test::logLine(u"2016-09-21 11:15:25,984"_s, u"ERROR"_s, u"a.B"_s, message);
 }
 
-LogFacts factsOf(const QByteArray &log)
+LogFacts parseLogFacts(const QByteArray &log)
 {
     NodeLog node;
     node.beginFile(u"a.log"_s);
@@ -77,75 +77,81 @@ private slots:
         QTest::addColumn<QByteArray>("log");
         QTest::addColumn<Member>("fact");
         QTest::addColumn<QString>("value");
-        QTest::newRow("started") << started(45) << &LogFacts::started << u"45"_s;
-        QTest::newRow("OSGi services") << info(u"a.AppDeployerServiceComponent"_s,
-                                               u"Waiting for required OSGi services: a.B,c.D,"_s)
-                                       << &LogFacts::waitsFor << u"a.B,c.D"_s;
-        QTest::newRow("delayed") << info(u"a.CarbonServerManager"_s,
-                                         u"Waiting for required Listener: https"_s)
+        QTest::newRow("started") << startedLine(45) << &LogFacts::started << u"45"_s;
+        QTest::newRow("OSGi services")
+            << infoLine(u"a.AppDeployerServiceComponent"_s,
+                        u"Waiting for required OSGi services: a.B,c.D,"_s)
+            << &LogFacts::waitsFor << u"a.B,c.D"_s;
+        QTest::newRow("delayed") << infoLine(u"a.CarbonServerManager"_s,
+                                             u"Waiting for required Listener: https"_s)
                                  << &LogFacts::waitsFor << u"Listener: https"_s;
-        QTest::newRow("stopped") << info(u"a.CarbonServerManager"_s, u"Halting JVM"_s)
+        QTest::newRow("stopped") << infoLine(u"a.CarbonServerManager"_s, u"Halting JVM"_s)
                                  << &LogFacts::stopped << QString();
         QTest::newRow("no clustering")
-            << info(u"a.ClusterBuilder"_s, u"Clustering has been disabled"_s)
+            << infoLine(u"a.ClusterBuilder"_s, u"Clustering has been disabled"_s)
             << &LogFacts::clusteringOff << QString();
         QTest::newRow("other configuration")
-            << info(kHazelcast, u"Loading hazelcast configuration from default path: /x"_s)
+            << infoLine(kHazelcastLogger,
+                        u"Loading hazelcast configuration from default path: /x"_s)
             << &LogFacts::configuration << u"default path: /x"_s;
-        QTest::newRow("scheme") << info(kHazelcast,
-                                        u"Using multicast based membership management scheme"_s)
+        QTest::newRow("scheme") << infoLine(kHazelcastLogger,
+                                            u"Using multicast based membership management scheme"_s)
                                 << &LogFacts::scheme << u"multicast"_s;
-        QTest::newRow("domain") << info(kHazelcast, u"Cluster domain: a.b"_s) << &LogFacts::domain
-                                << u"a.b"_s;
+        QTest::newRow("domain") << infoLine(kHazelcastLogger, u"Cluster domain: a.b"_s)
+                                << &LogFacts::domain << u"a.b"_s;
         const QByteArray local =
-            info(kHazelcast, u"Local member: [id-1] - Host:10.0.0.5, Remote Host:null, Port: 4001, "
-                             "HTTP:9763, HTTPS:9443, Domain: d, Sub-domain:worker, Active:true"_s);
+            infoLine(kHazelcastLogger,
+                     u"Local member: [id-1] - Host:10.0.0.5, Remote Host:null, Port: 4001, "
+                     "HTTP:9763, HTTPS:9443, Domain: d, Sub-domain:worker, Active:true"_s);
         QTest::newRow("bound port") << local << &LogFacts::localMember << u"10.0.0.5:4001"_s;
         QTest::newRow("own id") << local << &LogFacts::localId << u"id-1"_s;
         QTest::newRow("coordinator")
-            << info(kHazelcast, u"Elected this member [id-1] as the Coordinator node"_s)
+            << infoLine(kHazelcastLogger, u"Elected this member [id-1] as the Coordinator node"_s)
             << &LogFacts::coordinator << u"id-1"_s;
         const QString leader = u"Checking for leader of the Group : %1. This member = Member "
                                "[10.0.0.6]:4000 this , current leader = Member [10.0.0.5]:4000"_s;
-        QTest::newRow("leader") << info(kGroups, leader.arg(u"__ANALYTICS_DATASERVICE_GROUP__"_s))
+        QTest::newRow("leader") << infoLine(kClusterManagerLogger,
+                                            leader.arg(u"__ANALYTICS_DATASERVICE_GROUP__"_s))
                                 << &LogFacts::groupLeader << u"10.0.0.5:4000"_s;
         QTest::newRow("leader of another group")
-            << info(kGroups, leader.arg(u"__ANALYTICS_INDEXING_GROUP__"_s))
+            << infoLine(kClusterManagerLogger, leader.arg(u"__ANALYTICS_INDEXING_GROUP__"_s))
             << &LogFacts::groupLeader << QString();
-        QTest::newRow("master") << info(kSpark,
-                                        u"Started SPARK MASTER in spark://a:7077 with webUI "
-                                        "port : 8081"_s)
+        QTest::newRow("master") << infoLine(kSparkLogger,
+                                            u"Started SPARK MASTER in spark://a:7077 with webUI "
+                                            "port : 8081"_s)
                                 << &LogFacts::sparkMaster << u"spark://a:7077"_s;
         QTest::newRow("master of 1.3.25")
-            << info(kSpark, u"[Spark init - master] Started SPARK MASTER in spark://a:7077 with "
-                            "webUI port : 8081"_s)
+            << infoLine(kSparkLogger,
+                        u"[Spark init - master] Started SPARK MASTER in spark://a:7077 with "
+                        "webUI port : 8081"_s)
             << &LogFacts::sparkMaster << u"spark://a:7077"_s;
         QTest::newRow("worker")
-            << info(kSpark, u"Started SPARK WORKER in a:1 with webUI port 2 with Masters [x]"_s)
+            << infoLine(kSparkLogger,
+                        u"Started SPARK WORKER in a:1 with webUI port 2 with Masters [x]"_s)
             << &LogFacts::sparkWorker << u"a:1"_s;
-        QTest::newRow("passive") << info(u"a.HAManager"_s, u"Became CEP HA Passive Member"_s)
+        QTest::newRow("passive") << infoLine(u"a.HAManager"_s, u"Became CEP HA Passive Member"_s)
                                  << &LogFacts::haRole << u"Passive"_s;
         QTest::newRow("stores events")
-            << info(
+            << infoLine(
                    u"a.CarbonEventSinkManagementService"_s,
                    u"This has become the leader, hence this will be storing the incoming events."_s)
             << &LogFacts::eventSink << u"has become"_s;
         QTest::newRow("indexing, 3.0.0")
-            << info(u"a.AnalyticsDataIndexer"_s, u"Analytics Indexing Mode: CLUSTERED"_s)
+            << infoLine(u"a.AnalyticsDataIndexer"_s, u"Analytics Indexing Mode: CLUSTERED"_s)
             << &LogFacts::indexing << u"CLUSTERED"_s;
         QTest::newRow("indexing off")
-            << info(u"a.IndexNodeCoordinator"_s,
-                    u"Indexing Initialized: CLUSTERED [0] | Current Node Indexing: No"_s)
+            << infoLine(u"a.IndexNodeCoordinator"_s,
+                        u"Indexing Initialized: CLUSTERED [0] | Current Node Indexing: No"_s)
             << &LogFacts::indexing << u"No"_s;
-        QTest::newRow("mount") << info(u"a.EmbeddedRegistryService"_s,
-                                       u"Connected to mount at govregistry in 12ms"_s)
+        QTest::newRow("mount") << infoLine(u"a.EmbeddedRegistryService"_s,
+                                           u"Connected to mount at govregistry in 12ms"_s)
                                << &LogFacts::mount << u"govregistry"_s;
-        QTest::newRow("commit") << info(u"a.CarbonDeploymentSchedulerTask"_s,
-                                        u"Sent [SynchronizeRepositoryRequest{tenantId=-1234, "
-                                        "tenantDomain='carbon.super', messageId=0a-1b}]"_s)
+        QTest::newRow("commit") << infoLine(u"a.CarbonDeploymentSchedulerTask"_s,
+                                            u"Sent [SynchronizeRepositoryRequest{tenantId=-1234, "
+                                            "tenantDomain='carbon.super', messageId=0a-1b}]"_s)
                                 << &LogFacts::commit << u"0a-1b"_s;
         QTest::newRow("another class says the same")
-            << info(u"a.Other"_s, u"Cluster domain: a.b"_s) << &LogFacts::domain << QString();
+            << infoLine(u"a.Other"_s, u"Cluster domain: a.b"_s) << &LogFacts::domain << QString();
     }
     void log_lines_are_parsed_into_facts()
     {
@@ -153,7 +159,7 @@ private slots:
         QFETCH(const QByteArray, log);
         QFETCH(const Member, fact);
         QFETCH(const QString, value);
-        QCOMPARE((factsOf(log).*fact).value, value);
+        QCOMPARE((parseLogFacts(log).*fact).value, value);
     }
 
     void store_startup_is_recognised_in_each_version()
@@ -161,16 +167,17 @@ private slots:
         for (const QString &text :
              {u"Data purging is enabled in this node"_s, u"Data purging is disabled in this node"_s,
               u"Current Node Data Purging: No"_s})
-            QVERIFY(factsOf(info(u"a.AnalyticsDataServiceImpl"_s, text)).storesUp.isKnown());
+            QVERIFY(
+                parseLogFacts(infoLine(u"a.AnalyticsDataServiceImpl"_s, text)).storesUp.isKnown());
     }
 
     void members_are_recorded_with_address_and_name()
     {
-        const LogFacts facts =
-            factsOf(info(kWka, u"Member joined [id-1]: /10.0.0.5:4000"_s) +
-                    info(kWka, u"Member joined [id-2]: das-2/10.0.0.6:4001"_s) +
-                    info(kWka, u"Member left [id-1]: /10.0.0.5:4000"_s) +
-                    info(kWka, u"WKA member Host:10.0.0.5, Port: 4000 left cluster."_s));
+        const LogFacts facts = parseLogFacts(
+            infoLine(kWkaLogger, u"Member joined [id-1]: /10.0.0.5:4000"_s) +
+            infoLine(kWkaLogger, u"Member joined [id-2]: das-2/10.0.0.6:4001"_s) +
+            infoLine(kWkaLogger, u"Member left [id-1]: /10.0.0.5:4000"_s) +
+            infoLine(kWkaLogger, u"WKA member Host:10.0.0.5, Port: 4000 left cluster."_s));
         QCOMPARE(facts.members.keys(), (QStringList{u"10.0.0.5:4000"_s, u"10.0.0.6:4001"_s}));
         QVERIFY(!facts.members[u"10.0.0.5:4000"_s].isIn);
         QCOMPARE(facts.members[u"10.0.0.5:4000"_s].fact.place.line, 3);
@@ -181,35 +188,40 @@ private slots:
 
     void leader_is_cleared_when_it_leaves()
     {
-        const QByteArray leader = info(
-            kGroups, u"Checking for leader of the Group : __ANALYTICS_DATASERVICE_GROUP__. This "
+        const QByteArray leader =
+            infoLine(kClusterManagerLogger,
+                     u"Checking for leader of the Group : __ANALYTICS_DATASERVICE_GROUP__. This "
                      "member = Member [10.0.0.6]:4000 this , current leader = Member "
                      "[10.0.0.5]:4000"_s);
-        QVERIFY(!factsOf(leader + info(kWka, u"Member left [x]: /10.0.0.5:4000"_s))
+        QVERIFY(!parseLogFacts(leader + infoLine(kWkaLogger, u"Member left [x]: /10.0.0.5:4000"_s))
                      .groupLeader.isKnown());
-        QVERIFY(!factsOf(leader + info(kGroups, u"Member Removed Event : Member [10.0.0.5]:4000"_s))
-                     .groupLeader.isKnown());
-        QVERIFY(factsOf(leader + info(kWka, u"Member left [x]: /10.0.0.7:4000"_s))
+        QVERIFY(
+            !parseLogFacts(leader + infoLine(kClusterManagerLogger,
+                                             u"Member Removed Event : Member [10.0.0.5]:4000"_s))
+                 .groupLeader.isKnown());
+        QVERIFY(parseLogFacts(leader + infoLine(kWkaLogger, u"Member left [x]: /10.0.0.7:4000"_s))
                     .groupLeader.isKnown());
     }
 
     void task_waits_until_all_its_servers_are_activated()
     {
         const QByteArray waiting =
-            info(kTasks, u"Waiting for 2 [ANALYTICS_SPARK] task executor nodes..."_s) +
-            info(kTasks, u"Waiting for 2 [JMX_SERVICE_TASK] task executor nodes..."_s);
-        QCOMPARE(factsOf(waiting).waitingTasks.size(), 2);
-        const LogFacts facts = factsOf(
-            waiting + info(kTasks, u"All task servers activated for [JMX_SERVICE_TASK]."_s));
+            infoLine(kTaskLogger, u"Waiting for 2 [ANALYTICS_SPARK] task executor nodes..."_s) +
+            infoLine(kTaskLogger, u"Waiting for 2 [JMX_SERVICE_TASK] task executor nodes..."_s);
+        QCOMPARE(parseLogFacts(waiting).waitingTasks.size(), 2);
+        const LogFacts facts = parseLogFacts(
+            waiting +
+            infoLine(kTaskLogger, u"All task servers activated for [JMX_SERVICE_TASK]."_s));
         QCOMPARE(facts.waitingTasks.keys(), QStringList{u"ANALYTICS_SPARK"_s});
         QCOMPARE(facts.waitingTasks.first().value, u"2"_s);
     }
 
     void only_the_last_run_counts()
     {
-        const LogFacts facts = factsOf(error(u"before"_s) + runStart() + error(u"old"_s) +
-                                       info(kHazelcast, u"Cluster domain: old"_s) + started(1) +
-                                       runStart() + started(2));
+        const LogFacts facts =
+            parseLogFacts(errorLine(u"before"_s) + startingLine() + errorLine(u"old"_s) +
+                          infoLine(kHazelcastLogger, u"Cluster domain: old"_s) + startedLine(1) +
+                          startingLine() + startedLine(2));
         QCOMPARE(facts.run.place.line, 6);
         QCOMPARE(facts.started.value, u"2"_s);
         QCOMPARE(facts.unknownErrors.size(), 0);
@@ -220,21 +232,23 @@ private slots:
     {
         NodeLog log;
         log.beginFile(u"a.log"_s);
-        log.feed(runStart());
+        log.feed(startingLine());
         QVERIFY(log.facts().run.isKnown());
-        const QByteArray line = started(7);
+        const QByteArray line = startedLine(7);
         log.feed(line.first(80));
         QVERIFY(!log.facts().started.isKnown());
         log.feed(line.sliced(80));
         QVERIFY(log.facts().started.isKnown());
-        log.feed(error(u"x"_s));
+        log.feed(errorLine(u"x"_s));
         QCOMPARE(log.facts().unknownErrors.size(), 1);
         log.feed("Caused by: Too many connections\n");
-        QCOMPARE(log.facts().unknownErrors.size(), 0); // now it is a known one
+        // The cause turns the event into a known error.
+        QCOMPARE(log.facts().unknownErrors.size(), 0);
         QCOMPARE(log.facts().errors.size(), 1);
     }
 
-    /// Most events are never decoded.
+    /// NodeLog skips most events without decoding them. Decoding all events must give the same
+    /// facts.
     void skipped_events_do_not_affect_the_facts()
     {
         QDirIterator logs(test::testSourcesFolder() + u"/data/logs"_s, {u"*.log"_s}, QDir::Files,
@@ -244,50 +258,55 @@ private slots:
             const Result<QByteArray> log = readFile(logs.next());
             QVERIFY_OK(log);
             LogFacts facts;
-            const auto take = [&facts](const LogEvent &event) { collectFact(facts, event); };
-            LogReader all;
-            all.beginFile(u"a.log"_s, take);
-            all.feed(*log, take);
-            for (const LogEvent &event : all.pending())
-                take(event);
-            QVERIFY2(factsOf(*log) == facts, qPrintable(logs.filePath()));
+            const auto collectEvent = [&facts](const LogEvent &event) {
+                collectFact(facts, event);
+            };
+            LogReader unfilteredReader;
+            unfilteredReader.beginFile(u"a.log"_s, collectEvent);
+            unfilteredReader.feed(*log, collectEvent);
+            for (const LogEvent &event : unfilteredReader.pending())
+                collectEvent(event);
+            QVERIFY2(parseLogFacts(*log) == facts, qPrintable(logs.filePath()));
         }
     }
 
     void truncated_member_address_is_ignored()
     {
-        const QByteArray joined = info(kWka, u"Member joined [id-1]: /10.0.0.5:4000"_s);
+        const QByteArray joined = infoLine(kWkaLogger, u"Member joined [id-1]: /10.0.0.5:4000"_s);
         for (qsizetype size = 1; size < joined.size() - 1; ++size)
-            QVERIFY2(factsOf(joined.first(size)).members.isEmpty(),
+            QVERIFY2(parseLogFacts(joined.first(size)).members.isEmpty(),
                      qPrintable(QString::number(size)));
-        QCOMPARE(factsOf(joined.chopped(1)).members.size(), 1);
+        QCOMPARE(parseLogFacts(joined.chopped(1)).members.size(), 1);
     }
 
     void rotated_files_come_before_the_current_one()
     {
-        const QString current = file(u"wso2carbon.log"_s);
+        const QString current = pathInFolder(u"wso2carbon.log"_s);
         for (const QString &name :
              {u"wso2carbon.log"_s, u"wso2carbon.log.2016-09-21"_s, u"wso2carbon.log.2016-09-20"_s,
               u"wso2carbon.log.bak"_s, u"wso2carbon.log.2016-09-20.gz"_s, u"wso2carbon-x.log"_s,
               u"xwso2carbon.log.2016-09-20"_s})
-            write(name, "x\n");
-        QCOMPARE(logFilesOf(current), (QStringList{file(u"wso2carbon.log.2016-09-20"_s),
-                                                   file(u"wso2carbon.log.2016-09-21"_s), current}));
+            writeLogFile(name, "x\n");
+        QCOMPARE(logFilesOf(current),
+                 (QStringList{pathInFolder(u"wso2carbon.log.2016-09-20"_s),
+                              pathInFolder(u"wso2carbon.log.2016-09-21"_s), current}));
         QFile::remove(current);
         QCOMPARE(logFilesOf(current).size(), 2);
-        QCOMPARE(logFilesOf(file(u"none/wso2carbon.log"_s)), QStringList());
+        QCOMPARE(logFilesOf(pathInFolder(u"none/wso2carbon.log"_s)), QStringList());
     }
 
     void run_spanning_rotated_files_is_read_completely()
     {
-        write(u"wso2carbon.log.2016-09-19"_s, runStart() + error(u"old"_s));
-        write(u"wso2carbon.log.2016-09-20"_s, runStart() + started(3));
-        write(u"wso2carbon.log.2016-09-21"_s, info(kHazelcast, u"Cluster domain: d"_s));
-        write(u"wso2carbon.log"_s, info(kWka, u"Member joined [id-1]: /10.0.0.5:4000"_s));
-        const Result<LogFacts> facts = readLog(logFilesOf(file(u"wso2carbon.log"_s)));
+        writeLogFile(u"wso2carbon.log.2016-09-19"_s, startingLine() + errorLine(u"old"_s));
+        writeLogFile(u"wso2carbon.log.2016-09-20"_s, startingLine() + startedLine(3));
+        writeLogFile(u"wso2carbon.log.2016-09-21"_s,
+                     infoLine(kHazelcastLogger, u"Cluster domain: d"_s));
+        writeLogFile(u"wso2carbon.log"_s,
+                     infoLine(kWkaLogger, u"Member joined [id-1]: /10.0.0.5:4000"_s));
+        const Result<LogFacts> facts = readLog(logFilesOf(pathInFolder(u"wso2carbon.log"_s)));
         QVERIFY_OK(facts);
         QCOMPARE(facts->started.value, u"3"_s);
-        QCOMPARE(facts->run.place, (FileLocation{file(u"wso2carbon.log.2016-09-20"_s), 1}));
+        QCOMPARE(facts->run.place, (FileLocation{pathInFolder(u"wso2carbon.log.2016-09-20"_s), 1}));
         QCOMPARE(facts->domain.value, u"d"_s);
         QCOMPARE(facts->members.size(), 1);
         QCOMPARE(facts->unknownErrors.size(), 0);
@@ -296,24 +315,26 @@ private slots:
     void files_before_the_last_run_are_not_opened()
     {
         QVERIFY(QDir(m_folder->path()).mkdir(u"folder"_s));
-        write(u"wso2carbon.log"_s, runStart() + started(3));
-        QVERIFY_OK(readLog({file(u"folder"_s), file(u"wso2carbon.log"_s)}));
-        write(u"wso2carbon.log"_s, started(3));
-        QVERIFY_ERROR(readLog({file(u"folder"_s), file(u"wso2carbon.log"_s)}), file(u"folder"_s));
+        writeLogFile(u"wso2carbon.log"_s, startingLine() + startedLine(3));
+        QVERIFY_OK(readLog({pathInFolder(u"folder"_s), pathInFolder(u"wso2carbon.log"_s)}));
+        writeLogFile(u"wso2carbon.log"_s, startedLine(3));
+        QVERIFY_ERROR(readLog({pathInFolder(u"folder"_s), pathInFolder(u"wso2carbon.log"_s)}),
+                      pathInFolder(u"folder"_s));
     }
 
     void error_names_the_missing_file()
     {
-        QVERIFY_ERROR(readLog({file(u"none.log"_s)}), file(u"none.log"_s));
+        QVERIFY_ERROR(readLog({pathInFolder(u"none.log"_s)}), pathInFolder(u"none.log"_s));
     }
 
-    /// `docker compose logs` mixes them, and one node's verdict would be that of all.
+    /// `docker compose logs` mixes the logs of all containers, which would be mistaken for one
+    /// node.
     void log_of_several_containers_is_refused()
     {
-        write(u"all.log"_s, "das1-1  | " + started(3) + "das2-1  | " + started(4));
-        QVERIFY_ERROR(readLog({file(u"all.log"_s)}), u"das2-1"_s);
-        write(u"one.log"_s, "das1-1  | " + started(3) + "das1-1  | what | it prints\n");
-        QVERIFY_OK(readLog({file(u"one.log"_s)}));
+        writeLogFile(u"all.log"_s, "das1-1  | " + startedLine(3) + "das2-1  | " + startedLine(4));
+        QVERIFY_ERROR(readLog({pathInFolder(u"all.log"_s)}), u"das2-1"_s);
+        writeLogFile(u"one.log"_s, "das1-1  | " + startedLine(3) + "das1-1  | what | it prints\n");
+        QVERIFY_OK(readLog({pathInFolder(u"one.log"_s)}));
     }
 
     void facts_of_a_hostile_log_are_bounded()
@@ -321,58 +342,60 @@ private slots:
         QByteArray log;
         for (int i = 0; i < 20'000; ++i) {
             const QString number = QString::number(i);
-            log += info(kWka, u"Member joined [%1]: /10.0.0.5:%1"_s.arg(number));
-            log += info(kTasks, u"Waiting for 2 [%1] task executor nodes..."_s.arg(number));
-            log += info(u"a.SynchronizeRepositoryRequest"_s,
-                        u"Received [SynchronizeRepositoryRequest{messageId=%1}] "_s.arg(number));
+            log += infoLine(kWkaLogger, u"Member joined [%1]: /10.0.0.5:%1"_s.arg(number));
+            log +=
+                infoLine(kTaskLogger, u"Waiting for 2 [%1] task executor nodes..."_s.arg(number));
+            log +=
+                infoLine(u"a.SynchronizeRepositoryRequest"_s,
+                         u"Received [SynchronizeRepositoryRequest{messageId=%1}] "_s.arg(number));
         }
-        const LogFacts facts = factsOf(log);
+        const LogFacts facts = parseLogFacts(log);
         QVERIFY(facts.members.size() < 5'000);
         QVERIFY(facts.waitingTasks.size() < 5'000);
         QVERIFY(facts.receivedRequestIds.size() < 500);
         QCOMPARE(facts.receivedRequestIds.last(), u"19999"_s);
     }
 
-    /// 200 MB as a busy node writes them; a tenth of it stack traces.
+    /// The log has 200 MB of routine messages and stack traces, like that of a busy node.
     void big_log_is_read_in_little_memory()
     {
         constexpr qint64 kSize = DAS_HAS_SANITIZER ? 20'000'000 : 200'000'000;
-        QByteArray part =
-            info(u"org.wso2.carbon.databridge.core.DataBridge"_s, u"user admin connected"_s)
+        QByteArray chunk =
+            infoLine(u"org.wso2.carbon.databridge.core.DataBridge"_s, u"user admin connected"_s)
                 .repeated(4'000);
-        part += error(u"unheard of"_s) + QByteArray("\tat a.B.c(B.java:1)\n").repeated(4'000);
-        QFile log(file(u"wso2carbon.log"_s));
+        chunk += errorLine(u"unheard of"_s) + QByteArray("\tat a.B.c(B.java:1)\n").repeated(4'000);
+        QFile log(pathInFolder(u"wso2carbon.log"_s));
         QVERIFY(log.open(QIODevice::WriteOnly));
-        log.write(runStart());
-        int parts = 0;
-        for (; log.size() < kSize; ++parts)
-            log.write(part);
-        log.write(started(4));
+        log.write(startingLine());
+        int chunkCount = 0;
+        for (; log.size() < kSize; ++chunkCount)
+            log.write(chunk);
+        log.write(startedLine(4));
         log.close();
 
-        [[maybe_unused]] const long before = peakMemory();
+        [[maybe_unused]] const long before = peakMemoryKiB();
         const Result<LogFacts> facts = readLog(logFilesOf(log.fileName()));
         QVERIFY_OK(facts);
         QCOMPARE(facts->started.value, u"4"_s);
-        QCOMPARE(facts->unknownErrors.value(0).count, parts);
+        QCOMPARE(facts->unknownErrors.value(0).count, chunkCount);
 #if !DAS_HAS_SANITIZER
-        QCOMPARE_LT(peakMemory() - before, 16 * 1024);
+        QCOMPARE_LT(peakMemoryKiB() - before, 16 * 1024);
 #endif
     }
 
 private:
-    QString file(const QString &name) const
+    QString pathInFolder(const QString &name) const
     {
         return m_folder->filePath(name);
     }
 
-    void write(const QString &name, const QByteArray &bytes) const
+    void writeLogFile(const QString &name, const QByteArray &bytes) const
     {
-        QVERIFY_OK(writeFile(file(name), bytes, kPublicFileMode));
+        QVERIFY_OK(writeFile(pathInFolder(name), bytes, kPublicFileMode));
     }
 
-    /// In KiB.
-    [[maybe_unused]] static long peakMemory()
+    /// Returns the peak resident memory of this process in KiB.
+    [[maybe_unused]] static long peakMemoryKiB()
     {
         rusage usage{};
         getrusage(RUSAGE_SELF, &usage);

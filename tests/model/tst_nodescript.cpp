@@ -19,9 +19,9 @@ constexpr unsigned kDaemonUid = 1; ///< A user that every Debian has.
 /// Runs a command of node.sh, and verifies its exit code.
 #define VERIFY_EXIT(expected, ...)                                                                 \
     do {                                                                                           \
-        m_last = run(__VA_ARGS__);                                                                 \
-        QVERIFY2(m_last.exitCode == (expected),                                                    \
-                 qPrintable(u"%1: %2"_s.arg(m_last.exitCode).arg(m_last.output)));                 \
+        m_lastRun = run(__VA_ARGS__);                                                              \
+        QVERIFY2(m_lastRun.exitCode == (expected),                                                 \
+                 qPrintable(u"%1: %2"_s.arg(m_lastRun.exitCode).arg(m_lastRun.output)));           \
     } while (false)
 
 /// Tests what node.sh does for a deployment besides writing files: the product pack, the deployment
@@ -29,27 +29,28 @@ constexpr unsigned kDaemonUid = 1; ///< A user that every Debian has.
 class TestNodeScript : public QObject {
     Q_OBJECT
 
-    std::unique_ptr<BundleScriptFixture> m;
-    ScriptRun m_last;
+    std::unique_ptr<BundleScriptFixture> m_fixture;
+    ScriptRun m_lastRun;
 
     /// Runs `command` with --porcelain and the `options`, which are separated by spaces.
     ScriptRun run(const QString &command, const QString &options = {}) const
     {
         QFETCH_GLOBAL(const QStringList, shell);
-        return m->run(shell, command,
-                      options.split(u' ', Qt::SkipEmptyParts) + QStringList{u"--porcelain"_s});
+        return m_fixture->run(shell, command,
+                              options.split(u' ', Qt::SkipEmptyParts) +
+                                  QStringList{u"--porcelain"_s});
     }
 
-    QByteArray configuration() const
+    QByteArray configFileContent() const
     {
-        return readFile(m->home + u'/' + m->config).value_or(QByteArray());
+        return readFile(m_fixture->home + u'/' + m_fixture->config).value_or(QByteArray());
     }
 
     /// Archives the installation folder, and returns the options that unpack it for "daemon".
     QString createPack() const
     {
-        const QString pack = m->folder.filePath(u"pack.tar"_s);
-        QProcess::execute(u"tar"_s, {u"-cf"_s, pack, u"-C"_s, m->home, u"."_s});
+        const QString pack = m_fixture->folder.filePath(u"pack.tar"_s);
+        QProcess::execute(u"tar"_s, {u"-cf"_s, pack, u"-C"_s, m_fixture->home, u"."_s});
         return u"--owner daemon --run 1 --acquire --pack "_s + pack;
     }
 
@@ -62,86 +63,89 @@ private slots:
         QTest::newRow("busybox sh") << QStringList{u"busybox"_s, u"sh"_s};
     }
 
-    void init() { m = std::make_unique<BundleScriptFixture>(QDir::tempPath(), kDaemonUid); }
+    void init() { m_fixture = std::make_unique<BundleScriptFixture>(QDir::tempPath(), kDaemonUid); }
 
     void pack_is_unpacked_into_a_missing_folder_and_removed()
     {
         const QString options = createPack();
-        m->home = m->folder.filePath(u"new/it's das"_s);
+        m_fixture->home = m_fixture->folder.filePath(u"new/it's das"_s);
         VERIFY_EXIT(1, u"install"_s, options + u" --check"_s);
-        QVERIFY(!QFileInfo::exists(m->home));
+        QVERIFY(!QFileInfo::exists(m_fixture->home));
         VERIFY_EXIT(0, u"install"_s, options);
-        QCOMPARE(configuration(), QByteArray("changed\n"));
-        QCOMPARE(QFileInfo(m->home + u"/bin/version.txt"_s).ownerId(), kDaemonUid);
+        QCOMPARE(configFileContent(), QByteArray("changed\n"));
+        QCOMPARE(QFileInfo(m_fixture->home + u"/bin/version.txt"_s).ownerId(), kDaemonUid);
         VERIFY_EXIT(0, u"stop"_s, u"--undo --run 1"_s);
-        QVERIFY2(!QFileInfo::exists(m->folder.filePath(u"new"_s)), qPrintable(m_last.output));
+        QVERIFY2(!QFileInfo::exists(m_fixture->folder.filePath(u"new"_s)),
+                 qPrintable(m_lastRun.output));
     }
 
     void pack_is_unpacked_into_an_empty_folder_that_stays()
     {
         const QString options = createPack();
-        m->home = m->folder.filePath(u"empty"_s);
-        QVERIFY(QDir().mkpath(m->home + u"/lost+found"_s));
+        m_fixture->home = m_fixture->folder.filePath(u"empty"_s);
+        QVERIFY(QDir().mkpath(m_fixture->home + u"/lost+found"_s));
         VERIFY_EXIT(0, u"install"_s, options);
-        QCOMPARE(configuration(), QByteArray("changed\n"));
+        QCOMPARE(configFileContent(), QByteArray("changed\n"));
         VERIFY_EXIT(0, u"stop"_s, u"--undo --run 1"_s);
-        QCOMPARE(QDir(m->home).entryList(QDir::AllEntries | QDir::NoDotAndDotDot),
+        QCOMPARE(QDir(m_fixture->home).entryList(QDir::AllEntries | QDir::NoDotAndDotDot),
                  QStringList{u"lost+found"_s});
     }
 
     void unpacked_folder_with_new_data_is_renamed_instead_of_removed()
     {
         const QString options = createPack();
-        m->home = m->folder.filePath(u"das"_s);
+        m_fixture->home = m_fixture->folder.filePath(u"das"_s);
         VERIFY_EXIT(0, u"install"_s, options);
-        BundleScriptFixture::createFile(m->home + u"/data"_s, "events");
+        BundleScriptFixture::createFile(m_fixture->home + u"/data"_s, "events");
         VERIFY_EXIT(0, u"stop"_s, u"--undo --run 1"_s);
-        QVERIFY(!QFileInfo::exists(m->home));
-        const QString kept = m_last.output.section(u"kept_folder="_s, 1).trimmed();
-        QVERIFY2(QFileInfo::exists(kept + u"/data"_s), qPrintable(m_last.output));
+        QVERIFY(!QFileInfo::exists(m_fixture->home));
+        const QString keptFolder = m_lastRun.output.section(u"kept_folder="_s, 1).trimmed();
+        QVERIFY2(QFileInfo::exists(keptFolder + u"/data"_s), qPrintable(m_lastRun.output));
     }
 
     void damaged_pack_leaves_no_folder()
     {
         const QString options = createPack();
-        BundleScriptFixture::createFile(m->folder.filePath(u"pack.tar"_s), QByteArray(2000, 'x'));
-        m->home = m->folder.filePath(u"das"_s);
+        BundleScriptFixture::createFile(m_fixture->folder.filePath(u"pack.tar"_s),
+                                        QByteArray(2000, 'x'));
+        m_fixture->home = m_fixture->folder.filePath(u"das"_s);
         VERIFY_EXIT(2, u"install"_s, options);
-        QVERIFY(!QFileInfo::exists(m->home));
+        QVERIFY(!QFileInfo::exists(m_fixture->home));
     }
 
     void deployment_lock_admits_one_run_at_a_time()
     {
         VERIFY_EXIT(0, u"lock"_s, u"--run first --by alice --acquire"_s);
         VERIFY_EXIT(2, u"install"_s, u"--run second --by bob --acquire"_s);
-        QVERIFY2(m_last.output.contains("(alice)"_L1), qPrintable(m_last.output));
+        QVERIFY2(m_lastRun.output.contains("(alice)"_L1), qPrintable(m_lastRun.output));
         VERIFY_EXIT(2, u"lock"_s, u"--run second --acquire --take-over third"_s);
         VERIFY_EXIT(0, u"lock"_s, u"--run second --by bob --acquire --take-over first"_s);
 
         VERIFY_EXIT(2, u"install"_s, u"--run first"_s);
         VERIFY_EXIT(2, u"stop"_s, u"--run first"_s);
-        QCOMPARE(configuration(), QByteArray("stock\n"));
+        QCOMPARE(configFileContent(), QByteArray("stock\n"));
         VERIFY_EXIT(0, u"unlock"_s, u"--run first"_s);
         VERIFY_EXIT(0, u"status"_s);
-        QVERIFY2(m_last.output.contains("lock=second bob\n"_L1), qPrintable(m_last.output));
+        QVERIFY2(m_lastRun.output.contains("lock=second bob\n"_L1), qPrintable(m_lastRun.output));
 
         VERIFY_EXIT(0, u"install"_s, u"--run second --seen-backup -"_s);
         VERIFY_EXIT(0, u"unlock"_s, u"--run second --finished --deployment d1"_s);
         VERIFY_EXIT(0, u"status"_s);
-        QVERIFY2(m_last.output.contains("history=finished=d1\n"_L1), qPrintable(m_last.output));
+        QVERIFY2(m_lastRun.output.contains("history=finished=d1\n"_L1),
+                 qPrintable(m_lastRun.output));
         VERIFY_EXIT(2, u"lock"_s, u"--run third --acquire --seen-backup -"_s);
         VERIFY_EXIT(0, u"lock"_s, u"--run third --acquire"_s);
     }
 
     void hosts_block_is_added_replaced_and_removed()
     {
-        const QString hosts = m->folder.filePath(u"hosts"_s);
+        const QString hosts = m_fixture->folder.filePath(u"hosts"_s);
         const QString option = u"--hosts-file "_s + hosts;
         const QByteArray original = "127.0.0.1 localhost\n";
         BundleScriptFixture::createFile(hosts, original);
         for (const QString &address : {u"192.0.2.1"_s, u"192.0.2.2"_s}) {
-            m->plan.hosts = {{u"db.example.com"_s, address}};
-            m->regenerateBundle();
+            m_fixture->plan.hosts = {{u"db.example.com"_s, address}};
+            m_fixture->regenerateBundle();
             VERIFY_EXIT(0, u"install"_s, option);
             const QByteArray lines = readFile(hosts).value_or(QByteArray());
             QVERIFY2(lines.startsWith(original + "# BEGIN das-setup "), lines.constData());
@@ -149,43 +153,45 @@ private slots:
             QCOMPARE(lines.count("db.example.com"), 1);
         }
         VERIFY_EXIT(0, u"install"_s, option);
-        QVERIFY2(!m_last.output.contains("changed=yes"_L1), qPrintable(m_last.output));
+        QVERIFY2(!m_lastRun.output.contains("changed=yes"_L1), qPrintable(m_lastRun.output));
         VERIFY_EXIT(0, u"stop"_s, option + u" --undo"_s);
         QCOMPARE(readFile(hosts).value_or(QByteArray()), original);
     }
 
     void copy_of_the_script_works_without_the_bundle()
     {
-        const FolderSnapshot before = test::snapshotTree(m->home);
+        const FolderSnapshot before = test::snapshotTree(m_fixture->home);
         VERIFY_EXIT(0, u"install"_s);
-        QVERIFY(QDir(m->bundle).removeRecursively());
-        m->bundle = m->home;
+        QVERIFY(QDir(m_fixture->bundle).removeRecursively());
+        m_fixture->bundle = m_fixture->home;
         VERIFY_EXIT(0, u"status"_s);
         VERIFY_EXIT(0, u"install"_s, u"--check"_s);
         VERIFY_EXIT(0, u"undo"_s);
-        QCOMPARE(test::firstDifference(test::snapshotTree(m->home), before), QString());
+        QCOMPARE(test::firstDifference(test::snapshotTree(m_fixture->home), before), QString());
     }
 
     void restart_restores_the_files_with_which_the_server_does_not_start()
     {
-        m->addServerLauncher();
-        const QString launcher = m->home + u"/bin/wso2server.sh"_s;
+        m_fixture->addServerLauncher();
+        const QString launcher = m_fixture->home + u"/bin/wso2server.sh"_s;
         BundleScriptFixture::createFile(launcher, "! grep changed repository/conf/* || exit 1\n" +
                                                       readFile(launcher).value_or(QByteArray()));
-        m->chownInstallationFolder(kDaemonUid);
+        m_fixture->chownInstallationFolder(kDaemonUid);
         VERIFY_EXIT(0, u"start"_s);
         VERIFY_EXIT(1, u"restart"_s, u"--install"_s);
-        QCOMPARE(configuration(), QByteArray("stock\n"));
+        QCOMPARE(configFileContent(), QByteArray("stock\n"));
 
-        m->changes.files.first().after = "better\n";
-        m->regenerateBundle();
+        m_fixture->changes.files.first().after = "better\n";
+        m_fixture->regenerateBundle();
         VERIFY_EXIT(0, u"restart"_s, u"--install --job 1"_s);
-        QCOMPARE(configuration(), QByteArray("better\n"));
-        const QByteArray process = readFile(m->home + u"/wso2carbon.pid"_s).value_or(QByteArray());
+        QCOMPARE(configFileContent(), QByteArray("better\n"));
+        const QByteArray pidBefore =
+            readFile(m_fixture->home + u"/wso2carbon.pid"_s).value_or(QByteArray());
         VERIFY_EXIT(0, u"restart"_s, u"--install --job 1"_s); // The same job does not run twice.
-        QCOMPARE(readFile(m->home + u"/wso2carbon.pid"_s).value_or(QByteArray()), process);
+        QCOMPARE(readFile(m_fixture->home + u"/wso2carbon.pid"_s).value_or(QByteArray()),
+                 pidBefore);
         VERIFY_EXIT(0, u"restart"_s, u"--undo"_s);
-        QCOMPARE(configuration(), QByteArray("stock\n"));
+        QCOMPARE(configFileContent(), QByteArray("stock\n"));
     }
 };
 

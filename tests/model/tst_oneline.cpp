@@ -9,11 +9,12 @@ namespace das {
 
 namespace {
 
-/// Escape, bell, the one-character CSI of C1, a turn of direction, both separators, NUL.
-const QString kTricks =
+/// Characters that can manipulate a terminal: escape, bell, the C1 control CSI, bidirectional
+/// controls, the line and paragraph separators, delete and NUL.
+const QString kControlCharacters =
     u"a\x1b[2J\a\u009b31m\u202eb\u2066\u2028\u2029\u200f\u061c\x7f"_s + QChar() + u"c"_s;
 
-bool isPlain(const QString &text)
+bool hasNoControlCharacters(const QString &text)
 {
     return std::ranges::none_of(
         text, [](QChar c) { return isControlOrBidiCharacter(c) && c != u'\n' && c != u'\t'; });
@@ -27,11 +28,11 @@ class TestOneLine : public QObject {
 private slots:
     void control_characters_are_replaced_in_a_line()
     {
-        const QString line = oneLine(u"x\r\ny\t"_s + kTricks);
-        QVERIFY(isPlain(line));
+        const QString line = oneLine(u"x\r\ny\t"_s + kControlCharacters);
+        QVERIFY(hasNoControlCharacters(line));
         QVERIFY(!line.contains(u'\n'));
         QVERIFY(line.startsWith(u"x  y\ta [2J  31m b"_s));
-        QCOMPARE(line.size(), kTricks.size() + 5);
+        QCOMPARE(line.size(), kControlCharacters.size() + 5);
     }
 
     void harmless_unicode_is_kept()
@@ -45,15 +46,16 @@ private slots:
     void multiline_text_keeps_line_breaks_and_tabs()
     {
         QCOMPARE(terminalSafeText(u"a\tb\r\nc\rd\n"_s), u"a\tb\r\nc\ufffdd\n"_s);
-        QVERIFY(isPlain(terminalSafeText(kTricks)));
+        QVERIFY(hasNoControlCharacters(terminalSafeText(kControlCharacters)));
     }
 
     void json_is_escaped_without_changing_its_values()
     {
-        const QJsonObject object{{u"key\u202e"_s, kTricks}, {u"list"_s, QJsonArray{kTricks, 1.5}}};
-        const QByteArray plain = terminalSafeJson(QJsonDocument(object).toJson());
-        QVERIFY(isPlain(QString::fromUtf8(plain)));
-        QCOMPARE(QJsonDocument::fromJson(plain).object(), object);
+        const QJsonObject object{{u"key\u202e"_s, kControlCharacters},
+                                 {u"list"_s, QJsonArray{kControlCharacters, 1.5}}};
+        const QByteArray safeJson = terminalSafeJson(QJsonDocument(object).toJson());
+        QVERIFY(hasNoControlCharacters(QString::fromUtf8(safeJson)));
+        QCOMPARE(QJsonDocument::fromJson(safeJson).object(), object);
     }
 };
 

@@ -16,7 +16,7 @@ namespace das {
 
 namespace {
 
-/// A pack of bin/version.txt and, maybe, the configuration of a server.
+/// A product pack that contains at most bin/version.txt and a minimal carbon.xml.
 class FakePack : public PackSource {
 public:
     FakePack(std::optional<QByteArray> version, QString configuration)
@@ -59,9 +59,9 @@ private slots:
     void every_profile_is_recognised()
     {
         for (const ProductProfile &profile : builtInProfiles()) {
-            for (const char *end : {"", "\n", "\r\n", "\nsecond line\n"}) {
+            for (const char *lineEnding : {"", "\n", "\r\n", "\nsecond line\n"}) {
                 const auto pack = recognisePack(
-                    FakePack(profile.versionLine.toUtf8() + end, profile.configuration));
+                    FakePack(profile.versionLine.toUtf8() + lineEnding, profile.configuration));
                 QVERIFY_OK(pack);
                 QVERIFY2(pack->profile != nullptr, qPrintable(pack->errorMessage));
                 QCOMPARE(pack->profile->id, profile.id);
@@ -76,31 +76,32 @@ private slots:
         QTest::addColumn<QByteArray>("version");
         QTest::addColumn<QString>("configuration");
         QTest::addColumn<QString>("part");
-        const auto row = [](const char *name, const char *version, const QString &part,
-                            const QString &configuration = u"repository/conf"_s) {
+        const auto addRow = [](const char *name, const char *version, const QString &part,
+                               const QString &configuration = u"repository/conf"_s) {
             QTest::newRow(name) << QByteArray(version) << configuration << part;
         };
-        row("first of the Stream Processor kind", "WSO2 Enterprise Integrator v6.4.0",
-            u"based on Stream Processor"_s);
-        row("a later one", "WSO2 Enterprise Integrator v6.10.0", u"based on Stream Processor"_s);
-        row("Stream Processor", "WSO2 Stream Processor v4.4.0", u"the successor of"_s);
-        row("unknown version of DAS", "WSO2 Data Analytics Server v2.9.9",
-            u"this version of WSO2 Data Analytics Server v2.9.9 is not supported"_s);
-        row("unknown version of EI", "WSO2 Enterprise Integrator v5.0.0",
-            u"this version of WSO2 Enterprise Integrator v5.0.0 is not supported"_s);
-        row("API Manager Analytics of that kind", "WSO2 API Manager Analytics v2.6.0",
-            u"from version 2.6 on, it is based on Stream Processor"_s);
-        row("Identity Server Analytics of that kind", "WSO2 Identity Server Analytics v5.7.0",
-            u"from version 5.7 on, it is based on Stream Processor"_s);
-        row("another product", "WSO2 API Manager v2.1.0",
-            u"does not contain Data Analytics Server"_s);
-        row("built on DAS", "WSO2 IoT Server Analytics v3.1.0",
+        addRow("first of the Stream Processor kind", "WSO2 Enterprise Integrator v6.4.0",
+               u"based on Stream Processor"_s);
+        addRow("a later one", "WSO2 Enterprise Integrator v6.10.0", u"based on Stream Processor"_s);
+        addRow("Stream Processor", "WSO2 Stream Processor v4.4.0", u"the successor of"_s);
+        addRow("unknown version of DAS", "WSO2 Data Analytics Server v2.9.9",
+               u"this version of WSO2 Data Analytics Server v2.9.9 is not supported"_s);
+        addRow("unknown version of EI", "WSO2 Enterprise Integrator v5.0.0",
+               u"this version of WSO2 Enterprise Integrator v5.0.0 is not supported"_s);
+        addRow("API Manager Analytics of that kind", "WSO2 API Manager Analytics v2.6.0",
+               u"from version 2.6 on, it is based on Stream Processor"_s);
+        addRow("Identity Server Analytics of that kind", "WSO2 Identity Server Analytics v5.7.0",
+               u"from version 5.7 on, it is based on Stream Processor"_s);
+        addRow("another product", "WSO2 API Manager v2.1.0",
+               u"does not contain Data Analytics Server"_s);
+        addRow(
+            "built on DAS", "WSO2 IoT Server Analytics v3.1.0",
             u"WSO2 IoT Server Analytics v3.1.0 contains Data Analytics Server, but is not supported yet"_s);
-        row("integrator alone", "WSO2 Enterprise Integrator v6.1.1",
-            u"contains only the integrator"_s, u"conf"_s);
-        row("nothing in the file", "", u"does not contain Data Analytics Server"_s);
-        row("pack without the analytics server", "WSO2 Data Analytics Server v3.0.0",
-            u"repository/conf/carbon.xml is missing"_s, {});
+        addRow("integrator alone", "WSO2 Enterprise Integrator v6.1.1",
+               u"contains only the integrator"_s, u"conf"_s);
+        addRow("nothing in the file", "", u"does not contain Data Analytics Server"_s);
+        addRow("pack without the analytics server", "WSO2 Data Analytics Server v3.0.0",
+               u"repository/conf/carbon.xml is missing"_s, {});
     }
     void unsupported_pack_is_reported_with_the_reason()
     {
@@ -115,13 +116,14 @@ private slots:
                  qPrintable(pack->errorMessage));
     }
 
-    /// Packs were released whose version line still holds what the build was to fill in.
+    /// WSO2 released packs whose version.txt still contains the placeholders of the build.
     void pack_without_a_version_is_recognised_by_other_files_data()
     {
-        QTest::addColumn<QString>("tree"); // of the pack
+        QTest::addColumn<QString>("tree"); // The product ID of the stand-in pack.
         QTest::addColumn<QStringList>("files");
-        QTest::addColumn<QString>("told");
-        QTest::addColumn<QString>("found"); // an id, or the candidates
+        QTest::addColumn<QString>("told"); // The product ID that the user chose, if any.
+        // The recognised product ID, or the IDs of the candidates.
+        QTest::addColumn<QString>("found");
         const QString kernel = u"bin/wso2carbon-version.txt=WSO2 Carbon Framework v"_s;
         const QString bundle = u"wso2/components/plugins/org.wso2.carbon.core_"_s;
         QTest::newRow("kernel") << u"wso2ei-6.0.0"_s << QStringList{kernel + u"4.4.14"_s}
@@ -189,9 +191,9 @@ private slots:
         QVERIFY2(recognised->errorMessage.contains(
                      u"choose the top folder of the pack: this is only wso2/analytics"_s),
                  qPrintable(recognised->errorMessage));
-        const auto whole = openPack(folder.path());
-        QVERIFY_OK(whole);
-        QCOMPARE(recognisePack(**whole)->profile->id, u"wso2ei-6.3.0"_s);
+        const auto fullPack = openPack(folder.path());
+        QVERIFY_OK(fullPack);
+        QCOMPARE(recognisePack(**fullPack)->profile->id, u"wso2ei-6.3.0"_s);
     }
 
     void missing_version_file_is_an_error()
@@ -199,7 +201,7 @@ private slots:
         QVERIFY_ERROR(recognisePack(FakePack(std::nullopt, {})), u"/pack/bin/version.txt"_s);
     }
 
-    void stock_trees_and_the_sample_pack_are_recognised()
+    void original_packs_and_the_sample_pack_are_recognised()
     {
         const auto sample = recognisePack(*samplePack());
         QVERIFY_OK(sample);

@@ -21,14 +21,14 @@
 using namespace das;
 using namespace Qt::StringLiterals;
 
-using Spoil = std::function<void(ClusterPlan &, PackSurveys &)>;
+using InputMutation = std::function<void(ClusterPlan &, PackSurveys &)>;
 
 namespace {
 
-const QString kNewest = u"wso2das-3.1.0"_s;
+const QString kProductId = u"wso2das-3.1.0"_s;
 const QString kConfiguration = u"repository/conf/"_s;
 
-/// The sample pack with these files put in or replaced.
+/// The sample pack with some files added or replaced.
 class FakePack {
 public:
     explicit FakePack(const QMap<QString, QByteArray> &files)
@@ -48,11 +48,11 @@ private:
     std::unique_ptr<test::OverlayPack> m_pack;
 };
 
-/// A pack of the plan's product that has all it needs.
-PackSurvey goodSurvey()
+/// Returns the survey of a product pack that causes no issue.
+PackSurvey faultlessSurvey()
 {
     PackSurvey survey;
-    survey.productId = kNewest;
+    survey.productId = kProductId;
     survey.driverJarByDatabaseType = {{u"mysql"_s, u"mysql-connector-java-5.1.49-bin.jar"_s}};
     survey.installedJarNames = QStringList{kSvnKit.name, kTrilead.name};
     survey.keystore.survey.certificate =
@@ -60,13 +60,13 @@ PackSurvey goodSurvey()
     return survey;
 }
 
-ClusterPlan plan()
+ClusterPlan customPlan()
 {
-    return test::samplePlanWithGuidePaths(Pattern::Custom, kNewest);
+    return test::samplePlanWithGuidePaths(Pattern::Custom, kProductId);
 }
 
-/// "warning pack.node-id source" of every issue.
-QStringList linesOf(const QList<Issue> &issues)
+/// Returns a line such as "warning pack.node-id source" for each issue.
+QStringList issueLines(const QList<Issue> &issues)
 {
     QStringList lines;
     for (const Issue &issue : issues)
@@ -74,7 +74,7 @@ QStringList linesOf(const QList<Issue> &issues)
     return lines;
 }
 
-QList<Issue> issuesOf(const ClusterPlan &plan, const PackSurveys &packs)
+QList<Issue> validateWithPacks(const ClusterPlan &plan, const PackSurveys &packs)
 {
     QList<Issue> issues = validate(plan, profileById(plan.product), packs);
     // Each node has its own folder in these tests. tst_rules covers the hint about that.
@@ -106,12 +106,12 @@ private slots:
     void jars_in_the_pack_remove_the_missing_jar_hints();
 
 private:
-    QSet<QString> m_covered;
+    QSet<QString> m_testedRuleIds;
 };
 
 void TestPackRules::original_pack_has_a_clean_survey_data()
 {
-    QTest::addColumn<QString>("tree"); // empty: the sample pack
+    QTest::addColumn<QString>("tree"); // An empty name selects the sample pack.
     QTest::newRow("sample pack") << QString();
     for (const QString &tree : test::unpackedPackNames())
         if (profileById(tree) != nullptr)
@@ -126,15 +126,15 @@ void TestPackRules::original_pack_has_a_clean_survey()
         survey = surveyPack(*samplePack(), *profileById(kSamplePackProductId));
     else
         survey = surveyPackAt(test::unpackedPacksFolder() + u'/' + tree, {}).value_or(survey);
-    PackSurvey clean;
-    clean.path = survey.path;
-    clean.productId = tree.isEmpty() ? kSamplePackProductId : tree;
-    clean.hasDefaultAdminPassword = true; // rules ask homes for it
-    clean.isPurgingOff = true;
-    clean.hasDefaultKeystorePassword = !tree.isEmpty();
+    PackSurvey expectedSurvey;
+    expectedSurvey.path = survey.path;
+    expectedSurvey.productId = tree.isEmpty() ? kSamplePackProductId : tree;
+    expectedSurvey.hasDefaultAdminPassword = true; // Every original pack has the default password.
+    expectedSurvey.isPurgingOff = true;
+    expectedSurvey.hasDefaultKeystorePassword = !tree.isEmpty();
     QCOMPARE(survey.missingFiles, QStringList());
     QCOMPARE(survey.editedFiles, QStringList());
-    QVERIFY(survey == clean);
+    QVERIFY(survey == expectedSurvey);
 }
 
 void TestPackRules::traces_of_earlier_use_are_found_data()
@@ -144,7 +144,7 @@ void TestPackRules::traces_of_earlier_use_are_found_data()
     QTest::addColumn<QString>("found");
     const QString id = kConfiguration + u"analytics/my-node-id.dat"_s;
     const QString hazelcast = kConfiguration + u"etc/hazelcast.xml"_s;
-    QTest::newRow("node id") << kNewest << id << u"id"_s;
+    QTest::newRow("node id") << kProductId << id << u"id"_s;
     QTest::newRow("node id, 3.0.1") << u"wso2das-3.0.1"_s << id << u"id"_s;
     const QString analytics = u"wso2/analytics/"_s;
     QTest::newRow("node id, EI 6.1.1")
@@ -156,12 +156,12 @@ void TestPackRules::traces_of_earlier_use_are_found_data()
     QTest::newRow("node id of an earlier version, EI 6.3.0")
         << u"wso2ei-6.3.0"_s << analytics + u"conf/analytics/my-node-id.dat"_s << u"id"_s;
     QTest::newRow("3.0.0 has no node id") << u"wso2das-3.0.0"_s << id << QString();
-    QTest::newRow("hazelcast.xml") << kNewest << hazelcast << u"hazelcast"_s;
+    QTest::newRow("hazelcast.xml") << kProductId << hazelcast << u"hazelcast"_s;
     QTest::newRow("3.0.1 does not read hazelcast.xml")
         << u"wso2das-3.0.1"_s << hazelcast << QString();
     QTest::newRow("pid") << u"wso2das-3.0.0"_s << u"wso2carbon.pid"_s << u"pid"_s;
-    QTest::newRow("pid elsewhere") << kNewest << u"repository/wso2carbon.pid"_s << QString();
-    QTest::newRow("bundle") << kNewest << u"das-setup/manifest.json"_s << u"bundle"_s;
+    QTest::newRow("pid elsewhere") << kProductId << u"repository/wso2carbon.pid"_s << QString();
+    QTest::newRow("bundle") << kProductId << u"das-setup/manifest.json"_s << u"bundle"_s;
 }
 
 void TestPackRules::traces_of_earlier_use_are_found()
@@ -185,7 +185,7 @@ void TestPackRules::configured_files_are_detected_data()
             QTest::newRow(qPrintable(tree)) << tree;
 }
 
-/// What the program itself writes is what it has to notice later.
+/// The survey must detect the files that a deployment has configured.
 void TestPackRules::configured_files_are_detected()
 {
     QFETCH(QString, tree);
@@ -200,15 +200,15 @@ void TestPackRules::configured_files_are_detected()
         computeChanges(profile, configured, configured.nodes[0],
                        {{kDatabasePasswordName, u"a"_s}, {kSvnPasswordName, u"b"_s}}, **opened);
     QVERIFY_OK(changes);
-    QSet<QString> noticed;
+    QSet<QString> detectedFiles;
     for (const FileChange &file : changes->files) {
-        NodeChanges one;
-        one.files = {file};
+        NodeChanges singleChange;
+        singleChange.files = {file};
         const QStringList edited =
-            surveyPack(test::OverlayPack(**opened, one), profile).editedFiles;
+            surveyPack(test::OverlayPack(**opened, singleChange), profile).editedFiles;
         QVERIFY2(edited.isEmpty() || edited == QStringList{file.path}, qPrintable(file.path));
         if (!edited.isEmpty())
-            noticed.insert(file.path.mid(profile.configuration.size() + 1));
+            detectedFiles.insert(file.path.mid(profile.configuration.size() + 1));
     }
     // MySQL is the event store here, so analytics-config.xml stays as it is.
     const QSet<QString> expected{u"axis2/axis2.xml"_s,
@@ -220,13 +220,14 @@ void TestPackRules::configured_files_are_detected()
                                  u"datasources/analytics-datasources.xml"_s,
                                  u"event-processor.xml"_s,
                                  u"analytics/spark/spark-defaults.conf"_s};
-    QCOMPARE(noticed, expected);
+    QCOMPARE(detectedFiles, expected);
 }
 
 void TestPackRules::copies_of_datasource_files_are_found_data()
 {
     QTest::addColumn<QString>("name");
-    QTest::addColumn<QByteArray>("content"); // null: that of master-datasources.xml
+    // A null content stands for a copy of master-datasources.xml.
+    QTest::addColumn<QByteArray>("content");
     QTest::addColumn<QList<InvalidDatasourceFile>>("copies");
     using Copies = QList<InvalidDatasourceFile>;
     QTest::newRow("copy") << u"old-datasources.xml"_s << QByteArray()
@@ -260,7 +261,7 @@ void TestPackRules::copies_of_datasource_files_are_found()
 void TestPackRules::pid_file_is_matched_to_a_running_server()
 {
     const auto survey = [](const QByteArray &pid) {
-        return FakePack({{u"wso2carbon.pid"_s, pid}}).survey(kNewest);
+        return FakePack({{u"wso2carbon.pid"_s, pid}}).survey(kProductId);
     };
     QCOMPARE(survey(QByteArray("4711\n").leftJustified(100, '\0')).processId, 4711);
     for (const char *pid : {"", "abc", "-1", "0"})
@@ -273,9 +274,9 @@ void TestPackRules::pid_file_is_matched_to_a_running_server()
     QCOMPARE(readServerPid(file), server.process());
     QVERIFY(QFile::copy(file, copied.filePath(u"wso2carbon.pid"_s)));
     QCOMPARE(readServerPid(copied.filePath(u"wso2carbon.pid"_s)), 0);
-    // Its number belongs to another process by now, or to none.
-    const QByteArray own = QByteArray::number(QCoreApplication::applicationPid());
-    for (const QByteArray &pid : {own + '\n', QByteArray("99999999\n"), QByteArray("abc")}) {
+    // A stale PID belongs to another process or to none.
+    const QByteArray testPid = QByteArray::number(QCoreApplication::applicationPid());
+    for (const QByteArray &pid : {testPid + '\n', QByteArray("99999999\n"), QByteArray("abc")}) {
         QVERIFY_OK(writeFile(file, pid, kPublicFileMode));
         QCOMPARE(readServerPid(file), 0);
     }
@@ -287,20 +288,20 @@ void TestPackRules::jars_are_looked_for_in_the_folders_of_each_version()
         const QString driver = u"/mysql-connector-java-5.1.49-bin.jar"_s;
         const QString svnKit = u"/svnkit-all-1.8.7.wso2v1.jar"_s;
         const QString trilead = u"/trilead-ssh2-1.0.0-build215.jar"_s;
-        const PackSurvey right = FakePack({{profile.driverFolder + driver, "j"},
-                                           {profile.osgiBundleFolder + svnKit, "j"},
-                                           {profile.driverFolder + trilead, "j"}})
-                                     .survey(profile.id);
-        QCOMPARE(u'/' + right.driverJarByDatabaseType.value(u"mysql"_s), driver);
-        QVERIFY(missingSvnJars(right.installedJarNames).isEmpty());
-        const PackSurvey wrong =
+        const PackSurvey inRightFolders = FakePack({{profile.driverFolder + driver, "j"},
+                                                    {profile.osgiBundleFolder + svnKit, "j"},
+                                                    {profile.driverFolder + trilead, "j"}})
+                                              .survey(profile.id);
+        QCOMPARE(u'/' + inRightFolders.driverJarByDatabaseType.value(u"mysql"_s), driver);
+        QVERIFY(missingSvnJars(inRightFolders.installedJarNames).isEmpty());
+        const PackSurvey inWrongFolders =
             FakePack({{profile.osgiBundleFolder + driver, "j"},
                       {profile.osgiBundleFolder + u"/svnkit_1.8.9_1.0.0.jar"_s, "j"},
                       {profile.osgiBundleFolder + trilead, "j"},
                       {profile.driverFolder + driver + u".txt"_s, "j"}})
                 .survey(profile.id);
-        QCOMPARE(wrong.driverJarByDatabaseType.value(u"mysql"_s) +
-                     wrong.installedJarNames.join(u' '),
+        QCOMPARE(inWrongFolders.driverJarByDatabaseType.value(u"mysql"_s) +
+                     inWrongFolders.installedJarNames.join(u' '),
                  QString());
     }
 }
@@ -315,9 +316,9 @@ void TestPackRules::unusable_pack_reports_the_reason()
     QVERIFY(QDir(folder.path()).mkpath(u"bin"_s));
     QVERIFY_OK(writeFile(folder.filePath(u"bin/version.txt"_s), "WSO2 Stream Processor v4.0.0",
                          kPublicFileMode));
-    const std::optional<PackSurvey> other = surveyPackAt(folder.path(), {});
-    QVERIFY(other && other->problem.contains(u"WSO2 Stream Processor v4.0.0"_s));
-    // A home on another machine is no issue.
+    const std::optional<PackSurvey> otherProduct = surveyPackAt(folder.path(), {});
+    QVERIFY(otherProduct && otherProduct->problem.contains(u"WSO2 Stream Processor v4.0.0"_s));
+    // An installation folder that is not on this computer is skipped.
     QVERIFY(surveyInstallationFolders({{}, folder.filePath(u"absent"_s)}, {}).isEmpty());
     QCOMPARE(surveyInstallationFolders({folder.path(), folder.path()}, {}).size(), 1);
 }
@@ -325,214 +326,228 @@ void TestPackRules::unusable_pack_reports_the_reason()
 void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
 {
     QTest::addColumn<QStringList>("lines");
-    QTest::addColumn<QString>("text"); // part of the first message
-    QTest::addColumn<Spoil>("spoil");
+    QTest::addColumn<QString>("text"); // A part of the first issue's message.
+    QTest::addColumn<InputMutation>("spoil");
 
-    const auto row = [this](const char *name, const QStringList &lines, const QString &text,
-                            const Spoil &spoil) {
+    const auto addRow = [this](const char *name, const QStringList &lines, const QString &text,
+                               const InputMutation &spoil) {
         for (const QString &line : lines)
-            m_covered.insert(line.section(u' ', 1, 1));
+            m_testedRuleIds.insert(line.section(u' ', 1, 1));
         QTest::newRow(name) << lines << text << spoil;
     };
-    const auto home = [](ClusterPlan &plan, PackSurveys &packs, qsizetype node) -> PackSurvey & {
-        return *packs.homes.insert(plan.nodes[node].home, goodSurvey());
+    const auto addHome = [](ClusterPlan &plan, PackSurveys &packs, qsizetype node) -> PackSurvey & {
+        return *packs.homes.insert(plan.nodes[node].home, faultlessSurvey());
     };
 
-    row("good packs", {}, {}, [home](ClusterPlan &p, PackSurveys &packs) { home(p, packs, 0); });
-    row("no pack", {u"error pack.unusable source"_s}, u"cannot be used"_s,
-        [](ClusterPlan &, PackSurveys &packs) { packs.source->problem = u"no zip"_s; });
-    row("another version", {u"error pack.product source"_s},
-        u"WSO2 DAS 3.0.1, but the plan is for WSO2 DAS 3.1.0"_s,
-        [](ClusterPlan &, PackSurveys &packs) { packs.source->productId = u"wso2das-3.0.1"_s; });
-    row("file missing", {u"error pack.incomplete source"_s}, u"repository/conf/a.xml is missing"_s,
-        [](ClusterPlan &, PackSurveys &packs) {
-            packs.source->missingFiles = {kConfiguration + u"a.xml"_s};
-        });
-    row("home is no pack", {u"warning pack.home nodes/1/home"_s}, u"intake2"_s,
-        [home](ClusterPlan &p, PackSurveys &packs) { home(p, packs, 1).problem = u"empty"_s; });
-    row("home of another version", {u"warning pack.home nodes/1/home"_s}, u"WSO2 DAS 3.1.0"_s,
-        [home](ClusterPlan &p, PackSurveys &packs) {
-            home(p, packs, 1).productId = u"wso2das-3.0.1"_s;
-        });
-    row("home incomplete", {u"warning pack.home nodes/1/home"_s}, u"intake2"_s,
-        [home](ClusterPlan &p, PackSurveys &packs) { home(p, packs, 1).missingFiles = {u"a"_s}; });
-    row("node id in the pack", {u"warning pack.node-id source"_s}, u"my-node-id.dat"_s,
-        [](ClusterPlan &, PackSurveys &packs) {
-            packs.source->nodeId = {u"my-node-id.dat"_s, "1"};
-        });
-    row("node ids of two homes", {u"warning pack.node-id nodes/3/home"_s},
-        u"intake2 and evaluation2 have the same node ID"_s,
-        [home](ClusterPlan &p, PackSurveys &packs) {
-            home(p, packs, 0).nodeId = {u"id"_s, "1"};
-            home(p, packs, 1).nodeId = {u"id"_s, "2"};
-            home(p, packs, 3).nodeId = {u"id"_s, "2"};
-        });
-    row("pid in the pack", {u"warning pack.pid source"_s}, u"wso2carbon.pid"_s,
-        [](ClusterPlan &, PackSurveys &packs) { packs.source->processId = 7; });
-    row("server runs in a home", {u"warning pack.pid nodes/2/home"_s},
-        u"The installation folder of evaluation1 has a running server: process 7"_s,
-        [home](ClusterPlan &p, PackSurveys &packs) {
-            home(p, packs, 1).processId = 6; // one that ended tells nothing
-            PackSurvey &running = home(p, packs, 2);
-            running.processId = 7;
-            running.isRunning = true;
-        });
-    row("nothing is purged", {u"hint pack.purging eventStore/keepDays"_s}, u"grows without limit"_s,
-        [](ClusterPlan &, PackSurveys &packs) { packs.source->isPurgingOff = true; });
-    row("mail server of one receiver", {u"warning pack.mail nodes/1/home"_s},
-        u"intake1 and intake2"_s, [home](ClusterPlan &p, PackSurveys &packs) {
-            home(p, packs, 0).mailSenderAndHost = u"das@a.example, smtp.a.example"_s;
-            home(p, packs, 1);
-            home(p, packs, 2); // no receiver
-        });
-    row("default password in configured folders", {u"hint pack.administrator nodes/0/home"_s},
-        u"admin, on intake1, evaluation1"_s, [home](ClusterPlan &p, PackSurveys &packs) {
-            home(p, packs, 1);
-            for (const int index : {0, 2}) {
-                PackSurvey &configured = home(p, packs, index);
-                configured.hasDefaultAdminPassword = true;
-                configured.editedFiles = QStringList{u"repository/conf/user-mgt.xml"_s};
-            }
-        });
-    row("default password in a new plan",
-        {u"warning security.admin-password security/ownAdminLogin"_s}, u"default administrator"_s,
-        [](ClusterPlan &, PackSurveys &packs) { packs.source->hasDefaultAdminPassword = true; });
-    row("key store as it came",
-        {u"warning pack.key nodes/1/home"_s, u"hint pack.key-password nodes/2/home"_s},
-        u"intake2"_s, [home](ClusterPlan &p, PackSurveys &packs) {
-            const QDateTime later = QDateTime::currentDateTimeUtc().addYears(1);
-            home(p, packs, 0).keystore.survey.certificate = {later, false};
-            PackSurvey &stock = home(p, packs, 1);
-            stock.keystore.survey.certificate = {later, true};
-            stock.hasDefaultKeystorePassword = true; // goes with the key
-            home(p, packs, 2).hasDefaultKeystorePassword = true;
-        });
-    row("keystores with defects",
-        {u"error pack.vault-key nodes/1/home"_s, u"warning pack.keystore nodes/0/home"_s,
-         u"hint cluster.vault.executors cluster/secureVault"_s},
-        u"RSA key"_s, [home](ClusterPlan &p, PackSurveys &packs) {
-            p.cluster.secureVault = true;
-            home(p, packs, 0).keystore.isMissingFromTruststore = true;
-            home(p, packs, 1).keystore.survey.certificate = ServerCertificate{
-                .expiryTime = QDateTime::currentDateTimeUtc().addYears(1), .hasRsaKey = false};
-        });
-    row("certificates that end",
-        {u"warning pack.certificate nodes/1/home"_s, u"warning pack.certificate nodes/2/home"_s},
-        u"(on intake2)"_s, [home](ClusterPlan &p, PackSurveys &packs) {
-            const QDateTime now = QDateTime::currentDateTimeUtc();
-            home(p, packs, 0).keystore.survey.certificate = {now.addDays(100), false};
-            home(p, packs, 1).keystore.survey.certificate = {now.addDays(-1), false};
-            home(p, packs, 2).keystore.survey.certificate = {now.addDays(80), false};
-        });
-    row("older store queries", {u"warning pack.store-queries source"_s}, u"recordMergeQuery"_s,
-        [](ClusterPlan &, PackSurveys &packs) {
-            const FakePack pack({{kConfiguration + u"analytics/rdbms-config.xml"_s,
-                                  "<rdbms-configuration><database "
-                                  "name='h2'><recordMergeQuery/></database><database "
-                                  "name='mysql'/></rdbms-configuration>"}});
-            packs.source->databasesWithoutInsertSql =
-                pack.survey(kNewest).databasesWithoutInsertSql;
-            QCOMPARE(packs.source->databasesWithoutInsertSql, {u"mysql"_s});
-        });
-    row("a scheme that only the nodes have", {u"warning pack.membership source"_s}, u"membership"_s,
-        [](ClusterPlan &p, PackSurveys &) { p.cluster.membership = Membership::KeepExisting; });
-    row("a member that only counts", {u"hint pack.quorum cluster/domain"_s}, u"quorum"_s,
-        [home](ClusterPlan &p, PackSurveys &packs) {
-            p = test::samplePlanWithGuidePaths(Pattern::MinimumHa, p.product);
-            home(p, packs, 0).isQuorumEnabled = true;
-        });
-    row("a config registry for nodes that have run",
-        {u"warning pack.mount databases/configRegistry/name"_s}, u"old database"_s,
-        [home](ClusterPlan &p, PackSurveys &packs) {
-            p.databases.configRegistry.name = u"configdb"_s;
-            PackSurvey &survey = home(p, packs, 0);
-            survey.registryMountsShareInstance = true;
-            survey.processId = 1;
-        });
-    row("hazelcast.xml",
-        {u"warning pack.hazelcast source"_s, u"warning pack.hazelcast nodes/0/home"_s},
-        u"hazelcast.xml"_s, [home](ClusterPlan &p, PackSurveys &packs) {
-            packs.source->hazelcastXml = u"repository/conf/etc/hazelcast.xml"_s;
-            home(p, packs, 0).hazelcastXml = packs.source->hazelcastXml;
-        });
-    row("copies of data sources",
-        {u"warning pack.datasources source"_s, u"warning pack.datasources source"_s,
-         u"warning pack.datasources nodes/0/home"_s},
-        u"the server also loads a-datasources.xml, which defines A, B again"_s,
-        [home](ClusterPlan &p, PackSurveys &packs) {
-            packs.source->invalidDatasourceFiles = {{u"a-datasources.xml"_s, {u"A"_s, u"B"_s}},
-                                                    {u"b-datasources.xml"_s, {}}};
-            home(p, packs, 0).invalidDatasourceFiles =
-                packs.source->invalidDatasourceFiles.first(1);
-        });
-    row("configured pack", {u"warning pack.configured source"_s}, u"a, b, c and 2 more"_s,
-        [home](ClusterPlan &p, PackSurveys &packs) {
-            packs.source->editedFiles = {u"a"_s, u"b"_s, u"c"_s, u"d"_s, u"e"_s};
-            home(p, packs, 0).editedFiles = {u"a"_s}; // is what a home is for
-        });
-    row("pack with a bundle", {u"warning pack.configured source"_s}, u"das-setup"_s,
-        [](ClusterPlan &, PackSurveys &packs) { packs.source->containsNodeBundle = true; });
-    row("no driver", {u"warning pack.driver connections/main/driverJar"_s}, u"no MySQL driver"_s,
+    addRow("good packs", {}, {},
+           [addHome](ClusterPlan &plan, PackSurveys &packs) { addHome(plan, packs, 0); });
+    addRow("no pack", {u"error pack.unusable source"_s}, u"cannot be used"_s,
+           [](ClusterPlan &, PackSurveys &packs) { packs.source->problem = u"no zip"_s; });
+    addRow("another version", {u"error pack.product source"_s},
+           u"WSO2 DAS 3.0.1, but the plan is for WSO2 DAS 3.1.0"_s,
+           [](ClusterPlan &, PackSurveys &packs) { packs.source->productId = u"wso2das-3.0.1"_s; });
+    addRow("file missing", {u"error pack.incomplete source"_s},
+           u"repository/conf/a.xml is missing"_s, [](ClusterPlan &, PackSurveys &packs) {
+               packs.source->missingFiles = {kConfiguration + u"a.xml"_s};
+           });
+    addRow("home is no pack", {u"warning pack.home nodes/1/home"_s}, u"intake2"_s,
+           [addHome](ClusterPlan &plan, PackSurveys &packs) {
+               addHome(plan, packs, 1).problem = u"empty"_s;
+           });
+    addRow("home of another version", {u"warning pack.home nodes/1/home"_s}, u"WSO2 DAS 3.1.0"_s,
+           [addHome](ClusterPlan &plan, PackSurveys &packs) {
+               addHome(plan, packs, 1).productId = u"wso2das-3.0.1"_s;
+           });
+    addRow("home incomplete", {u"warning pack.home nodes/1/home"_s}, u"intake2"_s,
+           [addHome](ClusterPlan &plan, PackSurveys &packs) {
+               addHome(plan, packs, 1).missingFiles = {u"a"_s};
+           });
+    addRow("node id in the pack", {u"warning pack.node-id source"_s}, u"my-node-id.dat"_s,
+           [](ClusterPlan &, PackSurveys &packs) {
+               packs.source->nodeId = {u"my-node-id.dat"_s, "1"};
+           });
+    addRow("node ids of two homes", {u"warning pack.node-id nodes/3/home"_s},
+           u"intake2 and evaluation2 have the same node ID"_s,
+           [addHome](ClusterPlan &plan, PackSurveys &packs) {
+               addHome(plan, packs, 0).nodeId = {u"id"_s, "1"};
+               addHome(plan, packs, 1).nodeId = {u"id"_s, "2"};
+               addHome(plan, packs, 3).nodeId = {u"id"_s, "2"};
+           });
+    addRow("pid in the pack", {u"warning pack.pid source"_s}, u"wso2carbon.pid"_s,
+           [](ClusterPlan &, PackSurveys &packs) { packs.source->processId = 7; });
+    addRow("server runs in a home", {u"warning pack.pid nodes/2/home"_s},
+           u"The installation folder of evaluation1 has a running server: process 7"_s,
+           [addHome](ClusterPlan &plan, PackSurveys &packs) {
+               addHome(plan, packs, 1).processId = 6; // A server that has exited causes no issue.
+               PackSurvey &running = addHome(plan, packs, 2);
+               running.processId = 7;
+               running.isRunning = true;
+           });
+    addRow("nothing is purged", {u"hint pack.purging eventStore/keepDays"_s},
+           u"grows without limit"_s,
+           [](ClusterPlan &, PackSurveys &packs) { packs.source->isPurgingOff = true; });
+    addRow("mail server of one receiver", {u"warning pack.mail nodes/1/home"_s},
+           u"intake1 and intake2"_s, [addHome](ClusterPlan &plan, PackSurveys &packs) {
+               addHome(plan, packs, 0).mailSenderAndHost = u"das@a.example, smtp.a.example"_s;
+               addHome(plan, packs, 1);
+               addHome(plan, packs, 2); // This node is not a receiver.
+           });
+    addRow("default password in configured folders", {u"hint pack.administrator nodes/0/home"_s},
+           u"admin, on intake1, evaluation1"_s, [addHome](ClusterPlan &plan, PackSurveys &packs) {
+               addHome(plan, packs, 1);
+               for (const int index : {0, 2}) {
+                   PackSurvey &configured = addHome(plan, packs, index);
+                   configured.hasDefaultAdminPassword = true;
+                   configured.editedFiles = QStringList{u"repository/conf/user-mgt.xml"_s};
+               }
+           });
+    addRow("default password in a new plan",
+           {u"warning security.admin-password security/ownAdminLogin"_s},
+           u"default administrator"_s,
+           [](ClusterPlan &, PackSurveys &packs) { packs.source->hasDefaultAdminPassword = true; });
+    addRow("key store as it came",
+           {u"warning pack.key nodes/1/home"_s, u"hint pack.key-password nodes/2/home"_s},
+           u"intake2"_s, [addHome](ClusterPlan &plan, PackSurveys &packs) {
+               const QDateTime later = QDateTime::currentDateTimeUtc().addYears(1);
+               addHome(plan, packs, 0).keystore.survey.certificate = {later, false};
+               PackSurvey &defaultKeystore = addHome(plan, packs, 1);
+               defaultKeystore.keystore.survey.certificate = {later, true};
+               // The issue about the default key also covers this password.
+               defaultKeystore.hasDefaultKeystorePassword = true;
+               addHome(plan, packs, 2).hasDefaultKeystorePassword = true;
+           });
+    addRow("keystores with defects",
+           {u"error pack.vault-key nodes/1/home"_s, u"warning pack.keystore nodes/0/home"_s,
+            u"hint cluster.vault.executors cluster/secureVault"_s},
+           u"RSA key"_s, [addHome](ClusterPlan &plan, PackSurveys &packs) {
+               plan.cluster.secureVault = true;
+               addHome(plan, packs, 0).keystore.isMissingFromTruststore = true;
+               addHome(plan, packs, 1).keystore.survey.certificate = ServerCertificate{
+                   .expiryTime = QDateTime::currentDateTimeUtc().addYears(1), .hasRsaKey = false};
+           });
+    addRow("certificates that end",
+           {u"warning pack.certificate nodes/1/home"_s, u"warning pack.certificate nodes/2/home"_s},
+           u"(on intake2)"_s, [addHome](ClusterPlan &plan, PackSurveys &packs) {
+               const QDateTime now = QDateTime::currentDateTimeUtc();
+               addHome(plan, packs, 0).keystore.survey.certificate = {now.addDays(100), false};
+               addHome(plan, packs, 1).keystore.survey.certificate = {now.addDays(-1), false};
+               addHome(plan, packs, 2).keystore.survey.certificate = {now.addDays(80), false};
+           });
+    addRow("older store queries", {u"warning pack.store-queries source"_s}, u"recordMergeQuery"_s,
+           [](ClusterPlan &, PackSurveys &packs) {
+               const FakePack pack({{kConfiguration + u"analytics/rdbms-config.xml"_s,
+                                     "<rdbms-configuration><database "
+                                     "name='h2'><recordMergeQuery/></database><database "
+                                     "name='mysql'/></rdbms-configuration>"}});
+               packs.source->databasesWithoutInsertSql =
+                   pack.survey(kProductId).databasesWithoutInsertSql;
+               QCOMPARE(packs.source->databasesWithoutInsertSql, {u"mysql"_s});
+           });
+    addRow("a scheme that only the nodes have", {u"warning pack.membership source"_s},
+           u"membership"_s, [](ClusterPlan &plan, PackSurveys &) {
+               plan.cluster.membership = Membership::KeepExisting;
+           });
+    addRow("a member that only counts", {u"hint pack.quorum cluster/domain"_s}, u"quorum"_s,
+           [addHome](ClusterPlan &plan, PackSurveys &packs) {
+               plan = test::samplePlanWithGuidePaths(Pattern::MinimumHa, plan.product);
+               addHome(plan, packs, 0).isQuorumEnabled = true;
+           });
+    addRow("a config registry for nodes that have run",
+           {u"warning pack.mount databases/configRegistry/name"_s}, u"old database"_s,
+           [addHome](ClusterPlan &plan, PackSurveys &packs) {
+               plan.databases.configRegistry.name = u"configdb"_s;
+               PackSurvey &survey = addHome(plan, packs, 0);
+               survey.registryMountsShareInstance = true;
+               survey.processId = 1;
+           });
+    addRow("hazelcast.xml",
+           {u"warning pack.hazelcast source"_s, u"warning pack.hazelcast nodes/0/home"_s},
+           u"hazelcast.xml"_s, [addHome](ClusterPlan &plan, PackSurveys &packs) {
+               packs.source->hazelcastXml = u"repository/conf/etc/hazelcast.xml"_s;
+               addHome(plan, packs, 0).hazelcastXml = packs.source->hazelcastXml;
+           });
+    addRow("copies of data sources",
+           {u"warning pack.datasources source"_s, u"warning pack.datasources source"_s,
+            u"warning pack.datasources nodes/0/home"_s},
+           u"the server also loads a-datasources.xml, which defines A, B again"_s,
+           [addHome](ClusterPlan &plan, PackSurveys &packs) {
+               packs.source->invalidDatasourceFiles = {{u"a-datasources.xml"_s, {u"A"_s, u"B"_s}},
+                                                       {u"b-datasources.xml"_s, {}}};
+               addHome(plan, packs, 0).invalidDatasourceFiles =
+                   packs.source->invalidDatasourceFiles.first(1);
+           });
+    addRow("configured pack", {u"warning pack.configured source"_s}, u"a, b, c and 2 more"_s,
+           [addHome](ClusterPlan &plan, PackSurveys &packs) {
+               packs.source->editedFiles = {u"a"_s, u"b"_s, u"c"_s, u"d"_s, u"e"_s};
+               // Edited files are normal in an installation folder.
+               addHome(plan, packs, 0).editedFiles = {u"a"_s};
+           });
+    addRow("pack with a bundle", {u"warning pack.configured source"_s}, u"das-setup"_s,
+           [](ClusterPlan &, PackSurveys &packs) { packs.source->containsNodeBundle = true; });
+    addRow(
+        "no driver", {u"warning pack.driver connections/main/driverJar"_s}, u"no MySQL driver"_s,
         [](ClusterPlan &, PackSurveys &packs) { packs.source->driverJarByDatabaseType.clear(); });
-    row("driver in the plan", {}, {}, [](ClusterPlan &p, PackSurveys &packs) {
+    addRow("driver in the plan", {}, {}, [](ClusterPlan &plan, PackSurveys &packs) {
         packs.source->driverJarByDatabaseType.clear();
-        p.connection().driverJar = u"/srv/mysql-connector-java-5.1.49-bin.jar"_s;
+        plan.connection().driverJar = u"/srv/mysql-connector-java-5.1.49-bin.jar"_s;
     });
-    row("the driver of another server", {u"warning pack.driver connections/second/driverJar"_s},
-        u"no PostgreSQL driver"_s, [](ClusterPlan &p, PackSurveys &) {
-            p.connections.append(p.connection());
-            p.connections.last().name = p.databases.metrics.connection = u"second"_s;
-            changeDatabaseType(p.connections.last(), *databaseTypeOfUrl(u"jdbc:postgresql:"_s));
-        });
-    row("no driver in a home", {u"warning pack.driver nodes/3/home"_s}, u"evaluation2"_s,
-        [home](ClusterPlan &p, PackSurveys &packs) {
-            home(p, packs, 3).driverJarByDatabaseType.clear();
-        });
-    row("no driver in several homes is told once",
-        {u"warning pack.driver connections/main/driverJar"_s},
-        u"The installation folders of intake1, evaluation2 have no MySQL driver"_s,
-        [home](ClusterPlan &p, PackSurveys &packs) {
-            home(p, packs, 0).driverJarByDatabaseType.clear();
-            home(p, packs, 3).driverJarByDatabaseType.clear();
-        });
-    row("all homes have the driver that the pack lacks", {}, {},
-        [home](ClusterPlan &p, PackSurveys &packs) {
-            packs.source->driverJarByDatabaseType.clear();
-            for (qsizetype i = 0; i < p.nodes.size(); ++i)
-                home(p, packs, i);
-        });
-    row("no SVNKit", {u"warning pack.svn-client deploymentSync/clientJars"_s},
-        u"needs SVN client libraries"_s,
-        [](ClusterPlan &, PackSurveys &packs) { packs.source->installedJarNames.removeFirst(); });
-    row("no Trilead", {u"warning pack.svn-client deploymentSync/clientJars"_s},
-        u"needs SVN client libraries"_s,
-        [](ClusterPlan &, PackSurveys &packs) { packs.source->installedJarNames.removeLast(); });
-    row("plan and pack have one jar each", {}, {}, [](ClusterPlan &p, PackSurveys &packs) {
+    addRow("the driver of another server", {u"warning pack.driver connections/second/driverJar"_s},
+           u"no PostgreSQL driver"_s, [](ClusterPlan &plan, PackSurveys &) {
+               plan.connections.append(plan.connection());
+               plan.connections.last().name = plan.databases.metrics.connection = u"second"_s;
+               changeDatabaseType(plan.connections.last(),
+                                  *databaseTypeOfUrl(u"jdbc:postgresql:"_s));
+           });
+    addRow("no driver in a home", {u"warning pack.driver nodes/3/home"_s}, u"evaluation2"_s,
+           [addHome](ClusterPlan &plan, PackSurveys &packs) {
+               addHome(plan, packs, 3).driverJarByDatabaseType.clear();
+           });
+    addRow("no driver in several homes is told once",
+           {u"warning pack.driver connections/main/driverJar"_s},
+           u"The installation folders of intake1, evaluation2 have no MySQL driver"_s,
+           [addHome](ClusterPlan &plan, PackSurveys &packs) {
+               addHome(plan, packs, 0).driverJarByDatabaseType.clear();
+               addHome(plan, packs, 3).driverJarByDatabaseType.clear();
+           });
+    addRow("all homes have the driver that the pack lacks", {}, {},
+           [addHome](ClusterPlan &plan, PackSurveys &packs) {
+               packs.source->driverJarByDatabaseType.clear();
+               for (qsizetype i = 0; i < plan.nodes.size(); ++i)
+                   addHome(plan, packs, i);
+           });
+    addRow("no SVNKit", {u"warning pack.svn-client deploymentSync/clientJars"_s},
+           u"needs SVN client libraries"_s, [](ClusterPlan &, PackSurveys &packs) {
+               packs.source->installedJarNames.removeFirst();
+           });
+    addRow("no Trilead", {u"warning pack.svn-client deploymentSync/clientJars"_s},
+           u"needs SVN client libraries"_s,
+           [](ClusterPlan &, PackSurveys &packs) { packs.source->installedJarNames.removeLast(); });
+    addRow("plan and pack have one jar each", {}, {}, [](ClusterPlan &plan, PackSurveys &packs) {
         packs.source->installedJarNames.removeLast();
-        p.deploymentSync.clientJars = {u"/srv/trilead-ssh2-1.0.0-build215.jar"_s};
+        plan.deploymentSync.clientJars = {u"/srv/trilead-ssh2-1.0.0-build215.jar"_s};
     });
-    row("no Subversion", {u"hint sync.none deploymentSync/kind"_s}, {},
-        [](ClusterPlan &p, PackSurveys &packs) {
-            packs.source->installedJarNames.removeFirst();
-            p.deploymentSync = {};
-        });
+    addRow("no Subversion", {u"hint sync.none deploymentSync/kind"_s}, {},
+           [](ClusterPlan &plan, PackSurveys &packs) {
+               packs.source->installedJarNames.removeFirst();
+               plan.deploymentSync = {};
+           });
 }
 
 void TestPackRules::each_trace_of_earlier_use_gives_an_issue()
 {
     QFETCH(QStringList, lines);
     QFETCH(QString, text);
-    QFETCH(Spoil, spoil);
-    ClusterPlan changed = plan();
-    PackSurveys packs{goodSurvey(), {}};
+    QFETCH(InputMutation, spoil);
+    ClusterPlan changed = customPlan();
+    PackSurveys packs{faultlessSurvey(), {}};
     spoil(changed, packs);
-    QList<Issue> issues = issuesOf(changed, packs);
-    // A plan whose pack tells nothing about jars has these hints.
+    QList<Issue> issues = validateWithPacks(changed, packs);
+    // Ignore the general hints about missing jars, which have their own test.
     issues.removeIf([](const Issue &issue) {
         return issue.id == u"mysql.driver-jar.missing"_s ||
                issue.id == u"sync.client-jars.missing"_s;
     });
-    QVERIFY2(linesOf(issues) == lines, qPrintable(linesOf(issues).join(u'\n')));
+    QVERIFY2(issueLines(issues) == lines, qPrintable(issueLines(issues).join(u'\n')));
     if (issues.isEmpty())
         return;
     QVERIFY2(issues[0].message.contains(text), qPrintable(issues[0].message));
@@ -542,17 +557,17 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue()
         if (!issue.fix.apply)
             continue;
         issue.fix.apply(changed);
-        QVERIFY(!linesOf(issuesOf(changed, packs)).contains(lines.first()));
+        QVERIFY(!issueLines(validateWithPacks(changed, packs)).contains(lines.first()));
     }
 }
 
 /// Secure Vault could not decrypt its passwords with a new key.
 void TestPackRules::expired_certificate_is_renewed_with_the_same_key()
 {
-    PackSurveys packs{goodSurvey(), {}};
-    packs.homes.insert(plan().nodes[0].home, goodSurvey())->keystore.survey.certificate =
+    PackSurveys packs{faultlessSurvey(), {}};
+    packs.homes.insert(customPlan().nodes[0].home, faultlessSurvey())->keystore.survey.certificate =
         ServerCertificate{.expiryTime = QDateTime::currentDateTimeUtc().addDays(-1)};
-    const QList<Issue> issues = issuesOf(plan(), packs);
+    const QList<Issue> issues = validateWithPacks(customPlan(), packs);
     const auto issue = std::ranges::find(issues, u"pack.certificate"_s, &Issue::id);
     QVERIFY(issue != issues.end());
     QVERIFY2(issue->fix.label.contains("with the same key"_L1), qPrintable(issue->fix.label));
@@ -560,10 +575,10 @@ void TestPackRules::expired_certificate_is_renewed_with_the_same_key()
 
 void TestPackRules::every_pack_rule_has_a_test_row()
 {
-    if (m_covered.isEmpty())
+    if (m_testedRuleIds.isEmpty())
         QSKIP("needs the rows of each_trace_of_earlier_use_gives_an_issue");
     for (const QString &id : ruleIds())
-        QVERIFY2(!isPackContentRule(id) || m_covered.contains(id),
+        QVERIFY2(!isPackContentRule(id) || m_testedRuleIds.contains(id),
                  qPrintable(id + u" has no row"_s));
 }
 
@@ -571,18 +586,19 @@ void TestPackRules::jars_in_the_pack_remove_the_missing_jar_hints()
 {
     const QStringList hints{u"hint mysql.driver-jar.missing connections/main/driverJar"_s,
                             u"hint sync.client-jars.missing deploymentSync/clientJars"_s};
-    QCOMPARE(linesOf(issuesOf(plan(), {})), hints);
-    QCOMPARE(linesOf(issuesOf(plan(), {goodSurvey(), {}})), QStringList());
+    QCOMPARE(issueLines(validateWithPacks(customPlan(), {})), hints);
+    QCOMPARE(issueLines(validateWithPacks(customPlan(), {faultlessSurvey(), {}})), QStringList());
     PackSurveys homes;
-    const ClusterPlan all = plan();
-    for (const NodePlan &node : all.nodes) {
-        QCOMPARE(linesOf(issuesOf(all, homes)), hints); // until every home is known
-        homes.homes.insert(node.home, goodSurvey());
+    const ClusterPlan clusterPlan = customPlan();
+    for (const NodePlan &node : clusterPlan.nodes) {
+        // The hints stay until every installation folder has been surveyed.
+        QCOMPARE(issueLines(validateWithPacks(clusterPlan, homes)), hints);
+        homes.homes.insert(node.home, faultlessSurvey());
     }
-    QCOMPARE(linesOf(issuesOf(all, homes)), QStringList());
-    PackSurvey other = goodSurvey();
-    other.productId = u"wso2das-3.0.1"_s;
-    QCOMPARE(linesOf(issuesOf(all, {other, {}})).mid(1), hints);
+    QCOMPARE(issueLines(validateWithPacks(clusterPlan, homes)), QStringList());
+    PackSurvey otherProduct = faultlessSurvey();
+    otherProduct.productId = u"wso2das-3.0.1"_s;
+    QCOMPARE(issueLines(validateWithPacks(clusterPlan, {otherProduct, {}})).mid(1), hints);
 }
 
 QTEST_GUILESS_MAIN(TestPackRules)

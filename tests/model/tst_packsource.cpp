@@ -17,16 +17,17 @@ namespace das {
 
 namespace {
 
-const QString kVersion = u"bin/version.txt"_s;
+const QString kVersionFile = u"bin/version.txt"_s;
 
-void put(const QString &path, const QByteArray &bytes, unsigned mode = 0644)
+void createFile(const QString &path, const QByteArray &bytes, unsigned mode = 0644)
 {
     QVERIFY(QDir().mkpath(QFileInfo(path).path()));
     QVERIFY_OK(writeFile(path, bytes, kPublicFileMode));
     QCOMPARE(::chmod(qPrintable(path), mode), 0);
 }
 
-/// Runs a few lines of Python that write entries into the zip `z`.
+/// Creates a zip at `path` by running the Python statements `lines`, which add entries to the
+/// ZipFile `z`.
 void makeZip(const QString &path, const QString &lines)
 {
     const QString program =
@@ -45,7 +46,7 @@ void makeZip(const QString &path, const QString &lines)
     QVERIFY2(python.exitCode() == 0, python.readAllStandardError().constData());
 }
 
-const QString kMarker = u"z.writestr(entry('pack/bin/version.txt'), 'v')\n"_s;
+const QString kAddVersionFile = u"z.writestr(entry('pack/bin/version.txt'), 'v')\n"_s;
 
 } // namespace
 
@@ -56,11 +57,11 @@ private slots:
     void folder_gives_bytes_and_mode()
     {
         const QTemporaryDir folder;
-        put(folder.filePath(kVersion), "version\r\n");
-        put(folder.filePath(u"bin/run.sh"_s), "#!/bin/sh\n", 0755);
+        createFile(folder.filePath(kVersionFile), "version\r\n");
+        createFile(folder.filePath(u"bin/run.sh"_s), "#!/bin/sh\n", 0755);
         const auto pack = openPack(folder.path());
         QVERIFY_OK(pack);
-        const auto version = (*pack)->read(kVersion);
+        const auto version = (*pack)->read(kVersionFile);
         QVERIFY_OK(version);
         QCOMPARE(version->value().bytes, QByteArray("version\r\n"));
         QCOMPARE(version->value().mode, 0644);
@@ -74,7 +75,7 @@ private slots:
     void missing_file_is_not_an_error()
     {
         const QTemporaryDir folder;
-        put(folder.filePath(kVersion), "v");
+        createFile(folder.filePath(kVersionFile), "v");
         const auto pack = openPack(folder.path());
         QVERIFY_OK(pack);
         const auto read = (*pack)->read(u"repository/conf/carbon.xml"_s);
@@ -85,11 +86,11 @@ private slots:
     void parent_of_the_unpacked_folder_is_accepted()
     {
         const QTemporaryDir folder;
-        put(folder.filePath(u"wso2das-3.0.0/bin/version.txt"_s), "v");
-        put(folder.filePath(u"wso2das-3.0.0.zip"_s), "the download beside it");
+        createFile(folder.filePath(u"wso2das-3.0.0/bin/version.txt"_s), "v");
+        createFile(folder.filePath(u"wso2das-3.0.0.zip"_s), "the download beside it");
         const auto pack = openPack(folder.path());
         QVERIFY_OK(pack);
-        QVERIFY((*pack)->describe(kVersion).endsWith(u"/wso2das-3.0.0/bin/version.txt"_s));
+        QVERIFY((*pack)->describe(kVersionFile).endsWith(u"/wso2das-3.0.0/bin/version.txt"_s));
     }
 
     void path_that_is_not_a_pack_is_refused_data()
@@ -110,9 +111,9 @@ private slots:
         QFETCH(QString, part);
         const QTemporaryDir folder;
         QVERIFY(QDir(folder.path()).mkdir(u"empty"_s));
-        put(folder.filePath(u"two/one/bin/version.txt"_s), "v");
-        put(folder.filePath(u"two/other/bin/version.txt"_s), "v");
-        put(folder.filePath(u"text"_s), "no zip");
+        createFile(folder.filePath(u"two/one/bin/version.txt"_s), "v");
+        createFile(folder.filePath(u"two/other/bin/version.txt"_s), "v");
+        createFile(folder.filePath(u"text"_s), "no zip");
         makeZip(folder.filePath(u"other.zip"_s), u"z.writestr('a/b', 'c')"_s);
         QVERIFY_ERROR(openPack(path.isEmpty() ? path : folder.filePath(path)), part);
     }
@@ -120,16 +121,16 @@ private slots:
     void links_are_followed_only_inside_the_folder()
     {
         const QTemporaryDir outside;
-        put(outside.filePath(u"secret"_s), "secret");
+        createFile(outside.filePath(u"secret"_s), "secret");
         const QTemporaryDir folder;
-        put(folder.filePath(kVersion), "v");
-        const auto link = [&folder](const QString &target, const QString &name) {
+        createFile(folder.filePath(kVersionFile), "v");
+        const auto createLink = [&folder](const QString &target, const QString &name) {
             QCOMPARE(::symlink(qPrintable(target), qPrintable(folder.filePath(name))), 0);
         };
-        link(u"bin/version.txt"_s, u"inside"_s);
-        link(outside.filePath(u"secret"_s), u"file"_s);
-        link(outside.path(), u"folder"_s);
-        link(u"nowhere"_s, u"broken"_s);
+        createLink(u"bin/version.txt"_s, u"inside"_s);
+        createLink(outside.filePath(u"secret"_s), u"file"_s);
+        createLink(outside.path(), u"folder"_s);
+        createLink(u"nowhere"_s, u"broken"_s);
         const auto pack = openPack(folder.path());
         QVERIFY_OK(pack);
         QVERIFY_OK((*pack)->read(u"inside"_s));
@@ -141,7 +142,7 @@ private slots:
     void reading_a_pipe_or_folder_is_refused()
     {
         const QTemporaryDir folder;
-        put(folder.filePath(kVersion), "v");
+        createFile(folder.filePath(kVersionFile), "v");
         QCOMPARE(::mkfifo(qPrintable(folder.filePath(u"pipe"_s)), 0600), 0);
         const auto pack = openPack(folder.path());
         QVERIFY_OK(pack);
@@ -153,10 +154,11 @@ private slots:
     {
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"pack.zip"_s);
-        makeZip(path, kMarker + u"z.writestr(entry('pack/bin/run.sh', 0o755), 'run' * 1000)\n"
-                                "z.writestr(entry('pack/bin/deep/x'), '')\n"
-                                "i = zipfile.ZipInfo('pack/dos'); i.create_system = 0\n"
-                                "z.writestr(i, 'dos')"_s);
+        makeZip(path, kAddVersionFile +
+                          u"z.writestr(entry('pack/bin/run.sh', 0o755), 'run' * 1000)\n"
+                          "z.writestr(entry('pack/bin/deep/x'), '')\n"
+                          "i = zipfile.ZipInfo('pack/dos'); i.create_system = 0\n"
+                          "z.writestr(i, 'dos')"_s);
         const auto pack = openPack(path);
         QVERIFY_OK(pack);
         const auto script = (*pack)->read(u"bin/run.sh"_s);
@@ -174,7 +176,7 @@ private slots:
         const auto missing = (*pack)->read(u"bin"_s);
         QVERIFY_OK(missing);
         QVERIFY(!missing->has_value());
-        QCOMPARE((*pack)->describe(kVersion), path + u"/pack/bin/version.txt"_s);
+        QCOMPARE((*pack)->describe(kVersionFile), path + u"/pack/bin/version.txt"_s);
     }
 
     void zip_without_top_folder_is_read()
@@ -183,7 +185,7 @@ private slots:
         makeZip(folder.filePath(u"p.zip"_s), u"z.writestr('bin/version.txt', 'v')"_s);
         const auto pack = openPack(folder.filePath(u"p.zip"_s));
         QVERIFY_OK(pack);
-        QVERIFY_OK((*pack)->read(kVersion));
+        QVERIFY_OK((*pack)->read(kVersionFile));
     }
 
     void zip_with_names_outside_its_folder_is_refused_data()
@@ -202,27 +204,28 @@ private slots:
     {
         QFETCH(QString, name);
         const QTemporaryDir folder;
-        makeZip(folder.filePath(u"p.zip"_s), kMarker + u"z.writestr(entry('%1'), 'x')"_s.arg(name));
+        makeZip(folder.filePath(u"p.zip"_s),
+                kAddVersionFile + u"z.writestr(entry('%1'), 'x')"_s.arg(name));
         QVERIFY_ERROR(openPack(folder.filePath(u"p.zip"_s)), u"is outside the zip's folder"_s);
     }
 
     void zip_with_a_duplicate_entry_is_refused()
     {
         const QTemporaryDir folder;
-        makeZip(folder.filePath(u"p.zip"_s), kMarker + kMarker);
+        makeZip(folder.filePath(u"p.zip"_s), kAddVersionFile + kAddVersionFile);
         QVERIFY_ERROR(openPack(folder.filePath(u"p.zip"_s)), u"duplicate entry"_s);
     }
 
-    /// As with 42.zip's successors: each entry of the directory leads to the same bytes.
+    /// In this kind of zip bomb, every entry of the central directory points to the same data.
     void zip_with_overlapping_entries_is_refused()
     {
         const QTemporaryDir folder;
         makeZip(folder.filePath(u"p.zip"_s),
-                kMarker + u"import copy, random\n"
-                          "z.writestr(entry('pack/x'), random.Random(1).randbytes(20000))\n"
-                          "for n in range(100):\n"
-                          " e = copy.copy(z.filelist[-1]); e.filename = f'pack/{n}'\n"
-                          " z.filelist.append(e)"_s);
+                kAddVersionFile + u"import copy, random\n"
+                                  "z.writestr(entry('pack/x'), random.Random(1).randbytes(20000))\n"
+                                  "for n in range(100):\n"
+                                  " e = copy.copy(z.filelist[-1]); e.filename = f'pack/{n}'\n"
+                                  " z.filelist.append(e)"_s);
         QVERIFY_ERROR(openPack(folder.filePath(u"p.zip"_s)),
                       u"is damaged; download the pack again"_s);
     }
@@ -240,7 +243,7 @@ private slots:
     {
         QFETCH(QString, lines);
         const QTemporaryDir folder;
-        makeZip(folder.filePath(u"p.zip"_s), kMarker + lines);
+        makeZip(folder.filePath(u"p.zip"_s), kAddVersionFile + lines);
         QVERIFY_ERROR(openPack(folder.filePath(u"p.zip"_s)), u"is both a file and a folder"_s);
     }
 
@@ -248,7 +251,8 @@ private slots:
     {
         const QTemporaryDir folder;
         makeZip(folder.filePath(u"p.zip"_s),
-                kMarker + u"z.writestr(entry('pack/link', 0o777, stat.S_IFLNK), '/etc/passwd')"_s);
+                kAddVersionFile +
+                    u"z.writestr(entry('pack/link', 0o777, stat.S_IFLNK), '/etc/passwd')"_s);
         const auto pack = openPack(folder.filePath(u"p.zip"_s));
         QVERIFY_OK(pack);
         QVERIFY_ERROR((*pack)->read(u"link"_s), u"not a regular file"_s);
@@ -257,21 +261,21 @@ private slots:
     void encrypted_entry_is_refused()
     {
         const QTemporaryDir folder;
-        put(folder.filePath(kVersion), "v");
+        createFile(folder.filePath(kVersionFile), "v");
         QProcess zip;
         zip.setWorkingDirectory(folder.path());
-        zip.start(u"zip"_s, {u"-q"_s, u"-P"_s, u"word"_s, u"p.zip"_s, kVersion});
+        zip.start(u"zip"_s, {u"-q"_s, u"-P"_s, u"word"_s, u"p.zip"_s, kVersionFile});
         QVERIFY(zip.waitForFinished() && zip.exitCode() == 0);
         const auto pack = openPack(folder.filePath(u"p.zip"_s));
         QVERIFY_OK(pack);
-        QVERIFY_ERROR((*pack)->read(kVersion), u"is encrypted"_s);
+        QVERIFY_ERROR((*pack)->read(kVersionFile), u"is encrypted"_s);
     }
 
     void oversized_entry_is_refused()
     {
         const QTemporaryDir folder;
         makeZip(folder.filePath(u"p.zip"_s),
-                kMarker + u"z.writestr(entry('pack/bomb'), b'0' * (65 << 20))"_s);
+                kAddVersionFile + u"z.writestr(entry('pack/bomb'), b'0' * (65 << 20))"_s);
         const auto pack = openPack(folder.filePath(u"p.zip"_s));
         QVERIFY_OK(pack);
         QVERIFY_ERROR((*pack)->read(u"bomb"_s), u"is too long"_s);
@@ -289,7 +293,7 @@ private slots:
         QFETCH(QString, field);
         const QTemporaryDir folder;
         makeZip(folder.filePath(u"p.zip"_s),
-                kMarker + u"s = entry('pack/x'); z.writestr(s, b'0' * 1000)\n"_s + field);
+                kAddVersionFile + u"s = entry('pack/x'); z.writestr(s, b'0' * 1000)\n"_s + field);
         const auto pack = openPack(folder.filePath(u"p.zip"_s));
         QVERIFY_OK(pack);
         QVERIFY_ERROR((*pack)->read(u"x"_s), u"download the pack again"_s);
@@ -324,15 +328,15 @@ private slots:
         QFETCH(QString, lines);
         QFETCH(QString, error);
         const QTemporaryDir folder;
-        makeZip(folder.filePath(u"p.zip"_s), kMarker + lines);
+        makeZip(folder.filePath(u"p.zip"_s), kAddVersionFile + lines);
         const auto pack = openPack(folder.filePath(u"p.zip"_s));
         if (pack && error == u"*"_s) {
-            QVERIFY(!(*pack)->read(kVersion));
+            QVERIFY(!(*pack)->read(kVersionFile));
         } else if (!error.isEmpty()) {
             QVERIFY_ERROR(pack, error == u"*"_s ? QString() : error);
         } else {
             QVERIFY_OK(pack);
-            const auto version = (*pack)->read(kVersion);
+            const auto version = (*pack)->read(kVersionFile);
             QVERIFY_OK(version);
             QCOMPARE(version->value().bytes, QByteArray("v"));
         }
@@ -350,14 +354,15 @@ private slots:
     void error_names_the_unreadable_file()
     {
         const QTemporaryDir folder;
-        put(folder.filePath(kVersion), "v", 0);
+        createFile(folder.filePath(kVersionFile), "v", 0);
         QCOMPARE(::chmod(qPrintable(folder.path()), 0755), 0);
         const auto pack = openPack(folder.path());
         QVERIFY_OK(pack);
-        const bool isRoot = ::geteuid() == 0; // who reads everything
+        // Root can read every file, so the test switches users.
+        const bool isRoot = ::geteuid() == 0;
         constexpr uid_t kNobody = 65534;
         QVERIFY(!isRoot || ::seteuid(kNobody) == 0);
-        const auto read = (*pack)->read(kVersion);
+        const auto read = (*pack)->read(kVersionFile);
         QVERIFY(!isRoot || ::seteuid(0) == 0);
         QVERIFY_ERROR(read, u"bin/version.txt: cannot be read"_s);
     }
@@ -365,7 +370,7 @@ private slots:
     void sample_pack_is_compiled_in()
     {
         const std::unique_ptr<PackSource> pack = samplePack();
-        const auto version = pack->read(kVersion);
+        const auto version = pack->read(kVersionFile);
         QVERIFY_OK(version);
         QVERIFY(version->has_value());
         QCOMPARE(version->value().bytes.trimmed(), QByteArray("WSO2 Data Analytics Server v3.0.0"));
@@ -373,7 +378,7 @@ private slots:
         QVERIFY(pack->fileNames(u"bin"_s).contains(u"version.txt"_s));
     }
 
-    void stock_trees_open_as_packs()
+    void original_pack_folders_can_be_opened()
     {
         DAS_NEEDS_STOCK();
         for (const QString &tree : test::unpackedPackNames())

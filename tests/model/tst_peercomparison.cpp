@@ -12,16 +12,16 @@ using test::InMemoryHomes;
 
 namespace {
 
-const QString kConf = u"repository/conf/"_s;
+const QString kConfFolder = u"repository/conf/"_s;
 const QString kIssueId = u"import.setting.differs"_s;
 
-ClusterPlan planOf(Pattern pattern, const QString &product = u"wso2das-3.1.0"_s)
+ClusterPlan makePlan(Pattern pattern, const QString &product = u"wso2das-3.1.0"_s)
 {
     return test::samplePlanWithGuidePaths(pattern, product);
 }
 
 /// Returns the differences as "LINE MESSAGE", one per line.
-QString differencesOf(const InMemoryHomes &homes)
+QString reportedDifferences(const InMemoryHomes &homes)
 {
     QStringList lines;
     for (const Issue &issue : homes.importIssues(kIssueId))
@@ -39,13 +39,14 @@ private slots:
     {
         for (const ProductProfile &profile : builtInProfiles()) {
             for (const Pattern pattern : profile.patterns) {
-                ClusterPlan plan = planOf(pattern, profile.id);
+                ClusterPlan plan = makePlan(pattern, profile.id);
                 plan.nodes[1].portOffset += 2;
                 plan.nodes[1].port += 2;
                 plan.nodes[1].heapSize = u"6g"_s;
                 plan.nodes[1].databaseUser = u"own"_s;
-                QCOMPARE(differencesOf(InMemoryHomes(plan, patternName(pattern) + u" uneven"_s)),
-                         QString());
+                QCOMPARE(
+                    reportedDifferences(InMemoryHomes(plan, patternName(pattern) + u" uneven"_s)),
+                    QString());
             }
         }
     }
@@ -56,38 +57,40 @@ private slots:
         QTest::addColumn<QByteArray>("first");
         QTest::addColumn<QByteArray>("second");
         QTest::addColumn<QString>("expected");
-        const auto row = [](const char *name, const QString &path, const QByteArray &first,
-                            const QByteArray &second, const char *expected) {
+        const auto addRow = [](const char *name, const QString &path, const QByteArray &first,
+                               const QByteArray &second, const char *expected) {
             QTest::newRow(name) << path << first << second << QString::fromUtf8(expected);
         };
-        const QString xml = kConf + u"data-bridge/data-bridge-config.xml"_s;
-        row("number", xml, "<a><threads>10</threads></a>", "<a>\n<threads>20</threads></a>",
-            R"(2 node2: threads is "20", but "10" on node1)");
-        row("attribute", xml, "<a on='true'/>", "<a on='false'/>",
-            R"(1 node2: on is "false", but "true" on node1)");
-        row("text may be secret", xml, "<a><door>Qq</door></a>", "<a><door>Zz</door></a>",
-            "1 node2: door has another value than on node1");
-        row("numeric password", xml, "<a><p name='password'>1</p></a>",
-            "<a><p name='password'>2</p></a>",
-            "1 node2: p password has another value than on node1");
-        row("missing element", xml, "<a>\n<b>\n<c>1</c></b></a>", "<a/>",
-            "1 node2: b is missing, but node1 has it");
-        row("additional element", xml, "<a/>", "<a>\n<b>\n<c>1</c></b></a>",
-            "2 node2: b is set, but is missing on node1");
-        row("order, comments and spaces", xml, "<a><p name='b'>1</p><p name='c'>2</p></a>",
-            "<a><!-- x --><p name='c'> 2</p>\r\n<p name='b'>1</p></a>", "");
-        row("own names", xml, "<a b='https://node1.example.com/x' c='192.0.2.217'/>",
-            "<a b='https://node2.example.com/x' c='0.0.0.0'/>", "");
-        row("malformed file", xml, "<a/>", "<a>", "");
-        const QString properties = kConf + u"log4j.properties"_s;
-        row("property", properties, "# a\nlog.a=INFO", "log.a = DEBUG",
-            R"(1 node2: log.a is "DEBUG", but "INFO" on node1)");
-        row("noted password", properties, "a.b=1", "a.b=1\nQq",
-            "2 node2: a setting differs from that of node1");
-        row("portal", u"repository/deployment/server/jaggeryapps/portal/configs/designer.json"_s,
-            R"({"a": {"b": 1}})", R"({"a": {"b": 2}})", R"(1 node2: a/b is "2", but "1" on node1)");
-        row("Java option", u"bin/wso2server.sh"_s, "java -Xmx1g -Da.b=1 \\\n# -Dc=1 \\\n Main\n",
-            "java -Xmx2g \\\n -Da.b=2 \\\n Main\n", R"(2 node2: -Da.b is "2", but "1" on node1)");
+        const QString xml = kConfFolder + u"data-bridge/data-bridge-config.xml"_s;
+        addRow("number", xml, "<a><threads>10</threads></a>", "<a>\n<threads>20</threads></a>",
+               R"(2 node2: threads is "20", but "10" on node1)");
+        addRow("attribute", xml, "<a on='true'/>", "<a on='false'/>",
+               R"(1 node2: on is "false", but "true" on node1)");
+        addRow("text may be secret", xml, "<a><door>Qq</door></a>", "<a><door>Zz</door></a>",
+               "1 node2: door has another value than on node1");
+        addRow("numeric password", xml, "<a><p name='password'>1</p></a>",
+               "<a><p name='password'>2</p></a>",
+               "1 node2: p password has another value than on node1");
+        addRow("missing element", xml, "<a>\n<b>\n<c>1</c></b></a>", "<a/>",
+               "1 node2: b is missing, but node1 has it");
+        addRow("additional element", xml, "<a/>", "<a>\n<b>\n<c>1</c></b></a>",
+               "2 node2: b is set, but is missing on node1");
+        addRow("order, comments and spaces", xml, "<a><p name='b'>1</p><p name='c'>2</p></a>",
+               "<a><!-- x --><p name='c'> 2</p>\r\n<p name='b'>1</p></a>", "");
+        addRow("own names", xml, "<a b='https://node1.example.com/x' c='192.0.2.217'/>",
+               "<a b='https://node2.example.com/x' c='0.0.0.0'/>", "");
+        addRow("malformed file", xml, "<a/>", "<a>", "");
+        const QString properties = kConfFolder + u"log4j.properties"_s;
+        addRow("property", properties, "# a\nlog.a=INFO", "log.a = DEBUG",
+               R"(1 node2: log.a is "DEBUG", but "INFO" on node1)");
+        addRow("noted password", properties, "a.b=1", "a.b=1\nQq",
+               "2 node2: a setting differs from that of node1");
+        addRow("portal", u"repository/deployment/server/jaggeryapps/portal/configs/designer.json"_s,
+               R"({"a": {"b": 1}})", R"({"a": {"b": 2}})",
+               R"(1 node2: a/b is "2", but "1" on node1)");
+        addRow("Java option", u"bin/wso2server.sh"_s, "java -Xmx1g -Da.b=1 \\\n# -Dc=1 \\\n Main\n",
+               "java -Xmx2g \\\n -Da.b=2 \\\n Main\n",
+               R"(2 node2: -Da.b is "2", but "1" on node1)");
     }
     void files_are_compared_by_their_settings()
     {
@@ -95,41 +98,42 @@ private slots:
         QFETCH(const QByteArray, first);
         QFETCH(const QByteArray, second);
         QFETCH(const QString, expected);
-        InMemoryHomes homes(planOf(Pattern::MinimumHa));
+        InMemoryHomes homes(makePlan(Pattern::MinimumHa));
         homes.edited[0]->files.insert(path, first);
         homes.edited[1]->files.insert(path, second);
-        QCOMPARE(differencesOf(homes), expected);
+        QCOMPARE(reportedDifferences(homes), expected);
     }
 
     void pool_of_the_local_registry_is_compared()
     {
-        InMemoryHomes homes(planOf(Pattern::MinimumHa));
-        const QString path = kConf + u"datasources/master-datasources.xml"_s;
+        InMemoryHomes homes(makePlan(Pattern::MinimumHa));
+        const QString path = kConfFolder + u"datasources/master-datasources.xml"_s;
         homes.edit(1, path, u"<name>WSO2_CARBON_DB"_s, u"<name>LOCAL2"_s);
         homes.edit(1, path, u"<maxActive>50"_s, u"<maxActive>80"_s);
-        QCOMPARE(differencesOf(homes).section(u' ', 1),
+        QCOMPARE(reportedDifferences(homes).section(u' ', 1),
                  uR"(node2: maxActive is "80", but "50" on node1)"_s);
     }
 
     void only_nodes_of_one_role_are_compared()
     {
-        InMemoryHomes homes(planOf(Pattern::FullyDistributed), u"seven"_s);
-        homes.edited[0]->files.insert(kConf + u"own.xml"_s, "<a/>");
-        QCOMPARE(differencesOf(homes), u"0 receiver2: own.xml is missing, but receiver1 has it"_s);
-        homes.edited[1]->files.insert(kConf + u"own.xml"_s, "<a/>");
-        QCOMPARE(differencesOf(homes), QString());
+        InMemoryHomes homes(makePlan(Pattern::FullyDistributed), u"seven"_s);
+        homes.edited[0]->files.insert(kConfFolder + u"own.xml"_s, "<a/>");
+        QCOMPARE(reportedDifferences(homes),
+                 u"0 receiver2: own.xml is missing, but receiver1 has it"_s);
+        homes.edited[1]->files.insert(kConfFolder + u"own.xml"_s, "<a/>");
+        QCOMPARE(reportedDifferences(homes), QString());
     }
 
     void many_differences_in_one_file_are_summarized()
     {
-        InMemoryHomes homes(planOf(Pattern::MinimumHa));
+        InMemoryHomes homes(makePlan(Pattern::MinimumHa));
         for (int i = 0; i < 20; ++i) {
             for (const int node : {0, 1})
-                homes.edited[node]->files[kConf + u"own.properties"_s] +=
+                homes.edited[node]->files[kConfFolder + u"own.properties"_s] +=
                     "a." + QByteArray::number(i) + '=' + QByteArray::number(node) + '\n';
         }
         QCOMPARE(homes.importIssues(kIssueId).size(), 6);
-        QVERIFY(differencesOf(homes).endsWith("more settings differ from those of node1"_L1));
+        QVERIFY(reportedDifferences(homes).endsWith("more settings differ from those of node1"_L1));
     }
 };
 

@@ -19,19 +19,19 @@ using test::InMemoryHomes;
 
 namespace {
 
-struct Shape {
+struct PlanVariant {
     const char *name;
-    void (*make)(ClusterPlan &plan);
+    void (*customize)(ClusterPlan &plan);
     Pattern pattern = Pattern::MinimumHa;
 };
 
-void moveTo(DatabaseConnection &connection, QLatin1StringView type)
+void setDatabaseType(DatabaseConnection &connection, QLatin1StringView type)
 {
     changeDatabaseType(connection, *std::ranges::find(databaseTypes(), type, &DatabaseType::name));
 }
 
-/// An account for each purpose and node, as Oracle has them.
-void nameAccounts(ClusterPlan &plan)
+/// Gives each database its own user (schema), as Oracle requires.
+void useOracleSchemas(ClusterPlan &plan)
 {
     plan.connection().user.clear();
     plan.databases.users.name = u"DAS_UM"_s;
@@ -40,32 +40,35 @@ void nameAccounts(ClusterPlan &plan)
         plan.nodes[i].database = u"DAS_LOCAL%1"_s.arg(i + 1);
 }
 
-/// Kinds of servers, forms of URLs, and accounts by purpose and by node.
-const QList<Shape> &shapes()
+/// Returns variants of the sample plan, which cover database types, URL forms, users and other
+/// settings.
+const QList<PlanVariant> &shapes()
 {
-    static const QList<Shape> all{
+    static const QList<PlanVariant> variants{
         {"seven nodes", [](ClusterPlan &) {}, Pattern::FullyDistributed},
         {"another failover time", [](ClusterPlan &plan) { plan.cluster.failoverSeconds = 45; }},
         {"no failover time", [](ClusterPlan &plan) { plan.cluster.failoverSeconds = 0; }},
-        {"PostgreSQL", [](ClusterPlan &plan) { moveTo(plan.connection(), "postgresql"_L1); }},
-        {"SQL Server", [](ClusterPlan &plan) { moveTo(plan.connection(), "sqlserver"_L1); }},
+        {"PostgreSQL",
+         [](ClusterPlan &plan) { setDatabaseType(plan.connection(), "postgresql"_L1); }},
+        {"SQL Server",
+         [](ClusterPlan &plan) { setDatabaseType(plan.connection(), "sqlserver"_L1); }},
         {"an instance of SQL Server",
          [](ClusterPlan &plan) {
-             moveTo(plan.connection(), "sqlserver"_L1);
+             setDatabaseType(plan.connection(), "sqlserver"_L1);
              plan.connection().instance = u"DAS"_s;
          }},
         {"Oracle",
          [](ClusterPlan &plan) {
-             moveTo(plan.connection(), "oracle"_L1);
+             setDatabaseType(plan.connection(), "oracle"_L1);
              plan.connection().service = u"das"_s;
-             nameAccounts(plan);
+             useOracleSchemas(plan);
          }},
         {"Oracle by a name of tnsnames.ora",
          [](ClusterPlan &plan) {
-             moveTo(plan.connection(), "oracle"_L1);
+             setDatabaseType(plan.connection(), "oracle"_L1);
              plan.connection().host.clear();
              plan.connection().url = u"jdbc:oracle:thin:@DASPROD"_s;
-             nameAccounts(plan);
+             useOracleSchemas(plan);
          }},
         {"InnoDB in the stores",
          [](ClusterPlan &plan) {
@@ -84,7 +87,7 @@ const QList<Shape> &shapes()
          }},
         {"a server that options of the URL name",
          [](ClusterPlan &plan) {
-             moveTo(plan.connection(), "sqlserver"_L1);
+             setDatabaseType(plan.connection(), "sqlserver"_L1);
              plan.connection().host.clear();
              plan.connection().urlOptions.clear();
              plan.connection().url =
@@ -110,7 +113,7 @@ const QList<Shape> &shapes()
          }},
         {"schemas of one database",
          [](ClusterPlan &plan) {
-             moveTo(plan.connection(), "postgresql"_L1);
+             setDatabaseType(plan.connection(), "postgresql"_L1);
              plan.databases.users = {.name = u"one"_s, .schema = u"um"_s};
              plan.databases.registry = {.name = u"one"_s, .schema = u"reg"_s};
              for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
@@ -120,21 +123,22 @@ const QList<Shape> &shapes()
          }},
         {"two servers of different kinds",
          [](ClusterPlan &plan) {
-             DatabaseConnection other = plan.connection();
-             moveTo(other, "postgresql"_L1);
-             other.name = u"metrics"_s;
-             other.host = u"pg1"_s;
-             plan.connections.append(other);
-             plan.databases.metrics.connection = other.name;
+             DatabaseConnection secondConnection = plan.connection();
+             setDatabaseType(secondConnection, "postgresql"_L1);
+             secondConnection.name = u"metrics"_s;
+             secondConnection.host = u"pg1"_s;
+             plan.connections.append(secondConnection);
+             plan.databases.metrics.connection = secondConnection.name;
          }},
         {"own registries on the nodes' own machines, by another driver",
          [](ClusterPlan &plan) {
-             DatabaseConnection other = plan.connection();
-             other.name = u"metrics"_s;
-             other.host = u"db9"_s;
-             other.driverClass = u"com.mysql.cj.jdbc.Driver"_s;
-             plan.connections.append(other);
-             plan.databases.metrics.connection = plan.databases.local.connection = other.name;
+             DatabaseConnection secondConnection = plan.connection();
+             secondConnection.name = u"metrics"_s;
+             secondConnection.host = u"db9"_s;
+             secondConnection.driverClass = u"com.mysql.cj.jdbc.Driver"_s;
+             plan.connections.append(secondConnection);
+             plan.databases.metrics.connection = plan.databases.local.connection =
+                 secondConnection.name;
              for (NodePlan &node : plan.nodes)
                  node.databaseUrl = u"jdbc:mysql://%1:3306/%2"_s.arg(node.ip, node.database);
          }},
@@ -161,26 +165,26 @@ const QList<Shape> &shapes()
          }},
         {"Secure Vault", [](ClusterPlan &plan) { plan.cluster.secureVault = true; }},
     };
-    return all;
+    return variants;
 }
 
-void addValues(const QString &key, const QJsonValue &value, QStringList &values)
+void appendFlattenedValues(const QString &key, const QJsonValue &value, QStringList &values)
 {
     const QJsonObject object = value.toObject();
     for (auto entry = object.begin(); entry != object.end(); ++entry)
-        addValues(key + u'/' + entry.key(), entry.value(), values);
+        appendFlattenedValues(key + u'/' + entry.key(), entry.value(), values);
     const QJsonArray list = value.toArray();
     for (qsizetype i = 0; i < list.size(); ++i)
-        addValues(key + u'/' + QString::number(i), list[i], values);
+        appendFlattenedValues(key + u'/' + QString::number(i), list[i], values);
     if (!value.isObject() && !value.isArray())
         values.append(key + u": "_s + value.toVariant().toString());
 }
 
-/// Each value behind its key. What stands on the first connection says so by its name or not at
-/// all.
+/// Returns every value of the plan as "KEY: VALUE". Databases get an explicit connection name,
+/// because the first connection may also be implicit.
 QStringList allPlanValues(ClusterPlan plan)
 {
-    plan.source.clear(); // no home tells it, nor the addresses of other hosts
+    plan.source.clear(); // An import cannot read the pack's path or the hosts table.
     plan.hosts.clear();
     for (Database Databases::*const member :
          {&Databases::users, &Databases::registry, &Databases::configRegistry, &Databases::metrics,
@@ -191,12 +195,12 @@ QStringList allPlanValues(ClusterPlan plan)
             database.connection = plan.connectionOf(database).name;
     }
     QStringList values;
-    addValues({}, QJsonDocument::fromJson(planToJson(plan)).object(), values);
+    appendFlattenedValues({}, QJsonDocument::fromJson(planToJson(plan)).object(), values);
     return values;
 }
 
-/// What only one of them has.
-QString firstDifference(const QStringList &written, const QStringList &read)
+/// Returns the entries that only one list has, prefixed with "-" for `written` and "+" for `read`.
+QString describeDifferences(const QStringList &written, const QStringList &read)
 {
     QStringList lines;
     for (const QString &value : written)
@@ -206,8 +210,9 @@ QString firstDifference(const QStringList &written, const QStringList &read)
     return lines.join(u'\n');
 }
 
-/// One password for every account: its name follows that of the connection, which is read anew.
-Secrets onePassword(const ClusterPlan &plan)
+/// Returns the same password under every password name of the plan, because an import may give the
+/// connections other names.
+Secrets uniformSecrets(const ClusterPlan &plan)
 {
     QStringList names = databasePasswordNames(plan) + perDatabasePasswordNames(plan);
     names += {kSvnPasswordName, databasePasswordName(u"local"_s)};
@@ -217,24 +222,26 @@ Secrets onePassword(const ClusterPlan &plan)
     return secrets;
 }
 
-using Files = QMap<QString, QByteArray>;
+using FileContents = QMap<QString, QByteArray>;
 
-Result<Files> filesOf(const ClusterPlan &plan, const NodePlan &node, const PackSource &pack)
+Result<FileContents> changedFileContents(const ClusterPlan &plan, const NodePlan &node,
+                                         const PackSource &pack)
 {
     const ProductProfile &profile = *profileById(plan.product);
-    return computeChanges(profile, plan, node, onePassword(plan), pack)
+    return computeChanges(profile, plan, node, uniformSecrets(plan), pack)
         .map([](const NodeChanges &changes) {
-            Files files;
+            FileContents files;
             for (const FileChange &file : changes.files)
                 files.insert(file.path, file.after);
             return files;
         });
 }
 
-/// Where each database is and who opens it, however the plan comes to say so.
-void addDatabases(const ClusterPlan &plan, QStringList &values)
+/// Appends the effective URL, user, name and driver class of each database to `values`, regardless
+/// of how the plan expresses them.
+void appendDatabaseValues(const ClusterPlan &plan, QStringList &values)
 {
-    const auto add = [&](const QString &key, const Database &database) {
+    const auto appendDatabase = [&](const QString &key, const Database &database) {
         const DatabaseConnection &connection = plan.connectionOf(database);
         const QString url = jdbcUrl(plan, database);
         values.append({key + u"/url: "_s + url, key + u"/user: "_s + databaseUserOf(plan, database),
@@ -246,40 +253,41 @@ void addDatabases(const ClusterPlan &plan, QStringList &values)
         if (database.isEmbedded)
             values.append(shared.key + u": a file"_s);
         else if (shared.isNeededBy(plan))
-            add(shared.key, database);
+            appendDatabase(shared.key, database);
     }
     for (const NodePlan &node : plan.nodes) {
         if (plan.databases.local.isEmbedded)
             values.append(node.id + u": a file"_s);
         else
-            add(node.id, localRegistryDatabase(plan, node));
+            appendDatabase(node.id, localRegistryDatabase(plan, node));
     }
 }
 
-/// What homes can tell of a plan.
-QStringList toldBy(ClusterPlan plan)
+/// Returns the values of the plan that an import can read from installation folders.
+QStringList importableValues(ClusterPlan plan)
 {
     QStringList values;
-    addDatabases(plan, values);
+    appendDatabaseValues(plan, values);
     plan.source.clear();
     plan.hosts.clear();
     plan.connections = {DatabaseConnection()};
     plan.databases = Databases();
     for (NodePlan &node : plan.nodes)
         node.database = node.databaseUser = node.databaseSchema = node.databaseUrl = QString();
-    addValues({}, QJsonDocument::fromJson(planToJson(plan)).object(), values);
+    appendFlattenedValues({}, QJsonDocument::fromJson(planToJson(plan)).object(), values);
     return values;
 }
 
-quint32 numberFrom(const char *variable, quint32 usual)
+quint32 numberFromEnvironment(const char *variable, quint32 defaultValue)
 {
-    return qEnvironmentVariableIsSet(variable) ? qEnvironmentVariable(variable).toUInt() : usual;
+    return qEnvironmentVariableIsSet(variable) ? qEnvironmentVariable(variable).toUInt()
+                                               : defaultValue;
 }
 
 } // namespace
 
-/// Whoever writes a plan into homes and imports them has that plan again, and can write it without
-/// changing anything.
+/// Tests that importing deployed installation folders reproduces the plan, and that deploying the
+/// imported plan changes nothing.
 class TestPlansReadBack : public QObject {
     Q_OBJECT
 
@@ -301,12 +309,12 @@ private slots:
         QFETCH(const QString, product);
         QFETCH(const int, shape);
         ClusterPlan plan = test::samplePlanWithGuidePaths(shapes()[shape].pattern, product);
-        shapes()[shape].make(plan);
+        shapes()[shape].customize(plan);
         const InMemoryHomes homes(plan, QString::fromLatin1(shapes()[shape].name));
         const Result<ImportedCluster> imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         const QString difference =
-            firstDifference(allPlanValues(plan), allPlanValues(imported->plan));
+            describeDifferences(allPlanValues(plan), allPlanValues(imported->plan));
         QVERIFY2(difference.isEmpty(), qPrintable(difference));
         for (std::size_t i = 0; i < homes.opened.homes.size(); ++i) {
             const Result<NodeChanges> changes = computeChanges(
@@ -318,16 +326,16 @@ private slots:
         }
     }
 
-    /// DAS_SETUP_PLANS=100 tries as many for each product, DAS_SETUP_SEED=7 that one and those
-    /// behind it.
+    /// DAS_SETUP_PLANS sets the number of random plans per product, and DAS_SETUP_SEED sets the
+    /// seed of the first one.
     void random_plans_round_trip_through_deploy_and_import_data()
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<quint32>("seed");
         const quint32 first =
-            numberFrom("DAS_SETUP_SEED", QRandomGenerator::global()->bounded(1000000U));
+            numberFromEnvironment("DAS_SETUP_SEED", QRandomGenerator::global()->bounded(1000000U));
         for (const ProductProfile &profile : builtInProfiles())
-            for (quint32 i = 0; i < numberFrom("DAS_SETUP_PLANS", 1); ++i)
+            for (quint32 i = 0; i < numberFromEnvironment("DAS_SETUP_PLANS", 1); ++i)
                 QTest::addRow("%s, DAS_SETUP_SEED=%u", qPrintable(profile.id), first + i)
                     << profile.id << first + i;
         QTest::newRow("own registries with another driver class than the first connection")
@@ -342,33 +350,35 @@ private slots:
         QFETCH(const quint32, seed);
         QRandomGenerator random(seed);
         const ClusterPlan plan = test::randomPlan(*profileById(product), random);
-        const test::StandInPack stock(product);
+        const test::StandInPack originalPack(product);
         OpenedHomes opened;
         opened.profile = profileById(product);
-        QList<Files> written;
+        QList<FileContents> written;
         for (const NodePlan &node : plan.nodes) {
-            const Result<Files> files = filesOf(plan, node, stock);
+            const Result<FileContents> files = changedFileContents(plan, node, originalPack);
             QVERIFY_OK(files);
-            auto home = std::make_unique<test::EditedPack>(stock, node.home);
+            auto home = std::make_unique<test::EditedPack>(originalPack, node.home);
             home->files = *files;
             opened.homes.push_back({node.home, std::move(home)});
             written.append(*files);
         }
         const Result<ImportedCluster> imported = importHomes(opened);
         QVERIFY_OK(imported);
-        const QString difference = firstDifference(toldBy(plan), toldBy(imported->plan));
+        const QString difference =
+            describeDifferences(importableValues(plan), importableValues(imported->plan));
         QVERIFY2(difference.isEmpty(), qPrintable(difference));
         for (qsizetype i = 0; i < written.size(); ++i) {
             const NodePlan &node = imported->plan.nodes[i];
-            const Result<Files> changed =
-                filesOf(imported->plan, node, *opened.homes[std::size_t(i)].pack);
+            const Result<FileContents> changed =
+                changedFileContents(imported->plan, node, *opened.homes[std::size_t(i)].pack);
             QVERIFY_OK(changed);
             QCOMPARE(changed->keys(), QStringList());
-            const Result<Files> anew = filesOf(imported->plan, node, stock);
-            QVERIFY_OK(anew);
-            QCOMPARE(anew->keys(), written[i].keys());
-            for (const QString &path : anew->keys())
-                QCOMPARE(anew->value(path), written[i].value(path));
+            const Result<FileContents> regeneratedFiles =
+                changedFileContents(imported->plan, node, originalPack);
+            QVERIFY_OK(regeneratedFiles);
+            QCOMPARE(regeneratedFiles->keys(), written[i].keys());
+            for (const QString &path : regeneratedFiles->keys())
+                QCOMPARE(regeneratedFiles->value(path), written[i].value(path));
         }
     }
 };

@@ -20,7 +20,7 @@
 using namespace das;
 using namespace Qt::StringLiterals;
 
-using Change = std::function<void(ClusterPlan &)>;
+using PlanMutation = std::function<void(ClusterPlan &)>;
 
 namespace {
 
@@ -28,9 +28,9 @@ constexpr auto kReceiver = Role::Receiver;
 constexpr auto kIndexer = Role::Indexer;
 constexpr auto kAnalyzer = Role::Analyzer;
 constexpr auto kDashboard = Role::Dashboard;
-const Roles kAll = kReceiver | kIndexer | kAnalyzer | kDashboard;
+const Roles kAllRoles = kReceiver | kIndexer | kAnalyzer | kDashboard;
 
-NodePlan nodeWith(const QString &id, Roles roles, int offset)
+NodePlan makeNode(const QString &id, Roles roles, int offset)
 {
     NodePlan node;
     node.id = id;
@@ -45,8 +45,9 @@ bool isVersion30(const QString &product)
     return product.startsWith(u"wso2das-3.0."_s);
 }
 
-/// Four nodes on each of three machines, apart by offset and cluster port.
-ClusterPlan twelveNodes(const QString &product)
+/// Returns a plan with four nodes on each of three hosts. Nodes on one host differ in port offset
+/// and cluster port.
+ClusterPlan twelveNodePlan(const QString &product)
 {
     const ProductProfile &profile = *profileById(product);
     ClusterPlan plan = samplePlan(Pattern::Custom, product);
@@ -54,19 +55,19 @@ ClusterPlan twelveNodes(const QString &product)
     plan.eventStore.kind = EventStoreKind::Database;
     plan.databases.eventStore.name = u"analytics_event_store"_s;
     plan.hosts.clear();
-    const NodePlan pattern = plan.nodes.first();
+    const NodePlan templateNode = plan.nodes.first();
     plan.nodes.clear();
-    const QList<QList<Roles>> machines{{kReceiver, kAnalyzer, kIndexer, kDashboard},
-                                       {kReceiver, kAnalyzer, kIndexer, kDashboard},
-                                       {kIndexer | kDashboard, kAnalyzer, kIndexer, kDashboard}};
-    for (qsizetype machine = 0; machine < machines.size(); ++machine) {
-        for (qsizetype place = 0; place < machines[machine].size(); ++place) {
-            NodePlan node = pattern;
-            node.id = u"m%1n%2"_s.arg(machine + 1).arg(place + 1);
-            node.roles = machines[machine][place];
-            node.ip = u"192.0.2.2%1"_s.arg(machine + 1);
-            node.port = 4000 + int(place);
-            node.portOffset = profile.traits.portOffset + int(place);
+    const QList<QList<Roles>> rolesByHost{{kReceiver, kAnalyzer, kIndexer, kDashboard},
+                                          {kReceiver, kAnalyzer, kIndexer, kDashboard},
+                                          {kIndexer | kDashboard, kAnalyzer, kIndexer, kDashboard}};
+    for (qsizetype hostIndex = 0; hostIndex < rolesByHost.size(); ++hostIndex) {
+        for (qsizetype nodeIndex = 0; nodeIndex < rolesByHost[hostIndex].size(); ++nodeIndex) {
+            NodePlan node = templateNode;
+            node.id = u"m%1n%2"_s.arg(hostIndex + 1).arg(nodeIndex + 1);
+            node.roles = rolesByHost[hostIndex][nodeIndex];
+            node.ip = u"192.0.2.2%1"_s.arg(hostIndex + 1);
+            node.port = 4000 + int(nodeIndex);
+            node.portOffset = profile.traits.portOffset + int(nodeIndex);
             node.hostName = node.id + u".example.com"_s;
             node.managementHostName = u"mgt."_s + node.hostName;
             node.database = u"das"_s + node.id;
@@ -78,13 +79,13 @@ ClusterPlan twelveNodes(const QString &product)
     return plan;
 }
 
-QList<Issue> issuesOf(const ClusterPlan &plan)
+QList<Issue> validatePlan(const ClusterPlan &plan)
 {
     return validate(plan, profileById(plan.product));
 }
 
-/// "node.ports.collide nodes/4/port" of every error.
-QStringList errorsOf(const QList<Issue> &issues)
+/// Returns a line such as "node.ports.collide nodes/4/port" for each error.
+QStringList errorLines(const QList<Issue> &issues)
 {
     QStringList lines;
     for (const Issue &issue : issues)
@@ -120,7 +121,8 @@ void TestPorts::effective_ports_list_every_port_of_a_node_data()
     QTest::addColumn<Roles>("roles");
     QTest::addColumn<bool>("hasHa");
     for (const ProductProfile &profile : builtInProfiles()) {
-        QTest::addRow("%s, all roles, HA", qPrintable(profile.id)) << profile.id << kAll << true;
+        QTest::addRow("%s, all roles, HA", qPrintable(profile.id))
+            << profile.id << kAllRoles << true;
         QTest::addRow("%s, receiver, HA", qPrintable(profile.id))
             << profile.id << Roles(kReceiver) << true;
         QTest::addRow("%s, receiver alone", qPrintable(profile.id))
@@ -132,7 +134,7 @@ void TestPorts::effective_ports_list_every_port_of_a_node_data()
     }
 }
 
-/// All ports (facts: ports, port list), written down again with the offset 7.
+/// The expected ports repeat the documented list (facts: ports, port list) with a port offset of 7.
 void TestPorts::effective_ports_list_every_port_of_a_node()
 {
     QFETCH(QString, product);
@@ -151,9 +153,9 @@ void TestPorts::effective_ports_list_every_port_of_a_node()
             expected.insert(isVersion30(product) ? port : port + 7, !isVersion30(product));
 
     ClusterPlan plan;
-    plan.nodes = {nodeWith(u"a"_s, roles, 7)};
+    plan.nodes = {makeNode(u"a"_s, roles, 7)};
     if (hasHa)
-        plan.nodes.append(nodeWith(u"b"_s, kReceiver, 0));
+        plan.nodes.append(makeNode(u"b"_s, kReceiver, 0));
     QMultiMap<int, bool> actual;
     QSet<QString> ids;
     for (const EffectivePort &port : effectivePorts(*profileById(product), plan, plan.nodes[0])) {
@@ -168,12 +170,13 @@ void TestPorts::ports_collide_only_at_known_offset_differences_data()
 {
     QTest::addColumn<QString>("product");
     QTest::addColumn<QSet<int>>("differences");
-    // (facts: ports, collisions): 9999/10005, 9711/9763, 8000/8081, 7611/7711 and so on.
-    const QSet<int> moved{6,   52,  81,  100, 111, 113, 152, 168, 224,
-                          236, 242, 268, 276, 288, 289, 294, 320};
+    // These offset differences make two ports equal, such as 9999 and 10005, 9711 and 9763, 8000
+    // and 8081, or 7611 and 7711 (facts: ports, collisions).
+    const QSet<int> collidingDifferences{6,   52,  81,  100, 111, 113, 152, 168, 224,
+                                         236, 242, 268, 276, 288, 289, 294, 320};
     for (const ProductProfile &profile : builtInProfiles())
         if (!isVersion30(profile.id))
-            QTest::newRow(qPrintable(profile.id)) << profile.id << moved;
+            QTest::newRow(qPrintable(profile.id)) << profile.id << collidingDifferences;
 }
 
 void TestPorts::ports_collide_only_at_known_offset_differences()
@@ -184,16 +187,16 @@ void TestPorts::ports_collide_only_at_known_offset_differences()
     plan.nodes[1].ip = plan.nodes[0].ip;
     plan.nodes[1].home = u"/opt/second"_s;
     plan.nodes[1].port = 3999;
-    const int stock = plan.nodes[0].portOffset;
+    const int defaultOffset = plan.nodes[0].portOffset;
     for (int difference = 1; difference <= 320; ++difference) {
-        plan.nodes[1].portOffset = stock + difference;
+        plan.nodes[1].portOffset = defaultOffset + difference;
         const QStringList expected = differences.contains(difference)
                                          ? QStringList{u"node.ports.collide nodes/1/portOffset"_s}
                                          : QStringList();
-        const QList<Issue> issues = issuesOf(plan);
-        QVERIFY2(
-            errorsOf(issues) == expected,
-            qPrintable(u"%1: %2"_s.arg(QString::number(difference), errorsOf(issues).join(u' '))));
+        const QList<Issue> issues = validatePlan(plan);
+        QVERIFY2(errorLines(issues) == expected,
+                 qPrintable(
+                     u"%1: %2"_s.arg(QString::number(difference), errorLines(issues).join(u' '))));
     }
 }
 
@@ -208,9 +211,9 @@ void TestPorts::twelve_nodes_on_three_hosts_are_accepted_data()
 void TestPorts::twelve_nodes_on_three_hosts_are_accepted()
 {
     QFETCH(QString, product);
-    const ClusterPlan plan = twelveNodes(product);
+    const ClusterPlan plan = twelveNodePlan(product);
     QCOMPARE(plan.nodes.size(), 12);
-    for (const Issue &issue : issuesOf(plan))
+    for (const Issue &issue : validatePlan(plan))
         QVERIFY2(issue.severity == Severity::Hint, qPrintable(issue.message));
     const QString file = m_folder.filePath(u"good.dasplan"_s);
     QVERIFY_OK(writeFile(file, planToJson(plan), kPublicFileMode));
@@ -221,93 +224,104 @@ void TestPorts::twelve_nodes_on_three_hosts_are_accepted()
 void TestPorts::each_port_error_is_reported_with_a_fix_data()
 {
     QTest::addColumn<QString>("product");
-    QTest::addColumn<Change>("change");
+    QTest::addColumn<PlanMutation>("change");
     QTest::addColumn<QString>("error");
-    QTest::addColumn<QString>("text"); ///< part of the message
+    QTest::addColumn<QString>("text"); ///< A part of the issue's message.
 
     for (const ProductProfile &profile : builtInProfiles()) {
         if (!profile.patterns.contains(Pattern::Custom))
             continue;
-        const auto row = [&profile](const QString &name, const QString &error, const QString &text,
-                                    const Change &change) {
+        const auto addRow = [&profile](const QString &name, const QString &error,
+                                       const QString &text, const PlanMutation &change) {
             QTest::addRow("%s, %s", qPrintable(profile.id), qPrintable(name))
                 << profile.id << change << error << text;
         };
-        const ClusterPlan plan = twelveNodes(profile.id);
-        // The cluster port on each port of its neighbours, before and behind it, and on its own.
-        const auto portsOf = [&](int index) {
+        const ClusterPlan plan = twelveNodePlan(profile.id);
+        // Set a node's cluster port to each port of the earlier and later nodes on its host, and to
+        // each of its own ports.
+        const auto portsOfNode = [&](int index) {
             return effectivePorts(profile, plan, plan.nodes[index]);
         };
-        const QString collide = u"node.ports.collide"_s;
-        for (const EffectivePort &port : portsOf(4) + portsOf(5)) {
+        const QString collisionRuleId = u"node.ports.collide"_s;
+        for (const EffectivePort &port : portsOfNode(4) + portsOfNode(5)) {
             const bool isHazelcast = port.id == u"hazelcast"_s;
-            row(u"cluster port on a neighbour's %1 %2"_s.arg(port.id).arg(port.number),
-                (isHazelcast ? u"cluster.port.shared"_s : collide) + u" nodes/6/port"_s,
-                u":%1"_s.arg(port.number),
-                [number = port.number](ClusterPlan &p) { p.nodes[6].port = number; });
+            addRow(u"cluster port on a neighbour's %1 %2"_s.arg(port.id).arg(port.number),
+                   (isHazelcast ? u"cluster.port.shared"_s : collisionRuleId) + u" nodes/6/port"_s,
+                   u":%1"_s.arg(port.number), [number = port.number](ClusterPlan &changedPlan) {
+                       changedPlan.nodes[6].port = number;
+                   });
         }
-        for (const EffectivePort &port : portsOf(5)) {
+        for (const EffectivePort &port : portsOfNode(5)) {
             if (port.id == u"hazelcast"_s)
                 continue;
-            row(u"cluster port on a later neighbour's %1"_s.arg(port.id),
-                collide + u" nodes/4/port"_s, u":%1"_s.arg(port.number),
-                [number = port.number](ClusterPlan &p) { p.nodes[4].port = number; });
-            row(u"cluster port on its own %1"_s.arg(port.id), u"node.ports.twice nodes/5/port"_s,
-                QString::number(port.number),
-                [number = port.number](ClusterPlan &p) { p.nodes[5].port = number; });
+            addRow(u"cluster port on a later neighbour's %1"_s.arg(port.id),
+                   collisionRuleId + u" nodes/4/port"_s, u":%1"_s.arg(port.number),
+                   [number = port.number](ClusterPlan &changedPlan) {
+                       changedPlan.nodes[4].port = number;
+                   });
+            addRow(u"cluster port on its own %1"_s.arg(port.id), u"node.ports.twice nodes/5/port"_s,
+                   QString::number(port.number), [number = port.number](ClusterPlan &changedPlan) {
+                       changedPlan.nodes[5].port = number;
+                   });
         }
         for (const int number : {0, -1, 65536})
-            row(u"cluster port %1"_s.arg(number), u"node.port.range nodes/7/port"_s,
-                QString::number(number), [number](ClusterPlan &p) { p.nodes[7].port = number; });
-        const int stock = profile.traits.portOffset;
-        row(u"offset of the neighbour"_s, collide + u" nodes/10/portOffset"_s,
-            u"m3n2 and m3n3 both open 192.0.2.23:"_s + QString::number(9444 + stock),
-            [](ClusterPlan &p) { p.nodes[10].portOffset = p.nodes[9].portOffset; });
-        row(u"offset 100, 7611 and 7711"_s, collide + u" nodes/3/portOffset"_s,
-            QString::number(7711 + stock),
-            [stock](ClusterPlan &p) { p.nodes[3].portOffset = stock + 100; });
-        row(u"negative offset"_s, u"node.offset.range nodes/0/portOffset"_s, u"-1"_s,
-            [](ClusterPlan &p) { p.nodes[0].portOffset = -1; });
-        row(u"offset that leaves the range"_s, u"node.offset.range nodes/1/portOffset"_s,
-            u"50000"_s, [](ClusterPlan &p) { p.nodes[1].portOffset = 50000; });
+            addRow(u"cluster port %1"_s.arg(number), u"node.port.range nodes/7/port"_s,
+                   QString::number(number),
+                   [number](ClusterPlan &changedPlan) { changedPlan.nodes[7].port = number; });
+        const int defaultOffset = profile.traits.portOffset;
+        addRow(u"offset of the neighbour"_s, collisionRuleId + u" nodes/10/portOffset"_s,
+               u"m3n2 and m3n3 both open 192.0.2.23:"_s + QString::number(9444 + defaultOffset),
+               [](ClusterPlan &changedPlan) {
+                   changedPlan.nodes[10].portOffset = changedPlan.nodes[9].portOffset;
+               });
+        addRow(u"offset 100, 7611 and 7711"_s, collisionRuleId + u" nodes/3/portOffset"_s,
+               QString::number(7711 + defaultOffset), [defaultOffset](ClusterPlan &changedPlan) {
+                   changedPlan.nodes[3].portOffset = defaultOffset + 100;
+               });
+        addRow(u"negative offset"_s, u"node.offset.range nodes/0/portOffset"_s, u"-1"_s,
+               [](ClusterPlan &changedPlan) { changedPlan.nodes[0].portOffset = -1; });
+        addRow(u"offset that leaves the range"_s, u"node.offset.range nodes/1/portOffset"_s,
+               u"50000"_s,
+               [](ClusterPlan &changedPlan) { changedPlan.nodes[1].portOffset = 50000; });
         if (!isVersion30(profile.id))
             continue;
-        // The HA ports stay where they are, so a neighbour's JMX registry can come to them.
-        row(u"offset 6, 9999 and 10005"_s, collide + u" nodes/3/portOffset"_s, u":10005"_s,
-            [](ClusterPlan &p) { p.nodes[3].portOffset = 6; });
-        row(u"offset 6 of the receiver itself"_s, u"node.ports.twice nodes/0/portOffset"_s,
-            u"10005"_s, [](ClusterPlan &p) { p.nodes[0].portOffset = 6; });
+        // DAS 3.0.x does not shift the HA ports, so a shifted JMX registry port can collide with
+        // them.
+        addRow(u"offset 6, 9999 and 10005"_s, collisionRuleId + u" nodes/3/portOffset"_s,
+               u":10005"_s, [](ClusterPlan &changedPlan) { changedPlan.nodes[3].portOffset = 6; });
+        addRow(u"offset 6 of the receiver itself"_s, u"node.ports.twice nodes/0/portOffset"_s,
+               u"10005"_s, [](ClusterPlan &changedPlan) { changedPlan.nodes[0].portOffset = 6; });
     }
 }
 
 void TestPorts::each_port_error_is_reported_with_a_fix()
 {
     QFETCH(QString, product);
-    QFETCH(Change, change);
+    QFETCH(PlanMutation, change);
     QFETCH(QString, error);
     QFETCH(QString, text);
-    ClusterPlan plan = twelveNodes(product);
+    ClusterPlan plan = twelveNodePlan(product);
     change(plan);
-    const QList<Issue> issues = issuesOf(plan);
-    QCOMPARE(errorsOf(issues), QStringList{error});
+    const QList<Issue> issues = validatePlan(plan);
+    QCOMPARE(errorLines(issues), QStringList{error});
     QVERIFY2(issues[0].message.contains(text), qPrintable(issues[0].message));
 
     const QString file = m_folder.filePath(u"wrong.dasplan"_s);
     QVERIFY_OK(writeFile(file, planToJson(plan), kPublicFileMode));
     const test::CliRun run = test::runCliCommand({u"check"_s, u"--json"_s, file});
     QCOMPARE(run.exitCode, int(ExitIssuesFound));
-    const QJsonObject found = QJsonDocument::fromJson(run.out).array().first().toObject();
-    QCOMPARE(found["rule"_L1].toString() + u' ' + found["where"_L1].toString(), error);
-    QCOMPARE(found["message"_L1].toString(), issues[0].message);
+    const QJsonObject firstIssue = QJsonDocument::fromJson(run.out).array().first().toObject();
+    QCOMPARE(firstIssue["rule"_L1].toString() + u' ' + firstIssue["where"_L1].toString(), error);
+    QCOMPARE(firstIssue["message"_L1].toString(), issues[0].message);
 
     QVERIFY(issues[0].fix.apply);
     issues[0].fix.apply(plan);
-    QCOMPARE(errorsOf(issuesOf(plan)), QStringList());
+    QCOMPARE(errorLines(validatePlan(plan)), QStringList());
 }
 
 void TestPorts::several_port_errors_are_all_reported_and_fixed()
 {
-    ClusterPlan plan = twelveNodes(u"wso2das-3.1.0"_s);
+    ClusterPlan plan = twelveNodePlan(u"wso2das-3.1.0"_s);
     plan.nodes[1].port = plan.nodes[0].port;
     plan.nodes[6].portOffset = plan.nodes[5].portOffset;
     plan.nodes[6].port = 9443;
@@ -317,17 +331,18 @@ void TestPorts::several_port_errors_are_all_reported_and_fixed()
         u"cluster.port.shared nodes/1/port"_s, u"node.ports.collide nodes/6/port"_s,
         u"node.ports.collide nodes/6/portOffset"_s, u"node.ports.collide nodes/7/portOffset"_s,
         u"node.ports.twice nodes/11/port"_s};
-    QCOMPARE(errorsOf(issuesOf(plan)), expected);
+    QCOMPARE(errorLines(validatePlan(plan)), expected);
     for (int step = 0; step < expected.size(); ++step) {
-        const QList<Issue> issues = issuesOf(plan);
-        QCOMPARE(errorsOf(issues).size(), expected.size() - step);
+        const QList<Issue> issues = validatePlan(plan);
+        QCOMPARE(errorLines(issues).size(), expected.size() - step);
         QVERIFY(issues.first().fix.apply);
         issues.first().fix.apply(plan);
     }
-    QCOMPARE(errorsOf(issuesOf(plan)), QStringList());
+    QCOMPARE(errorLines(validatePlan(plan)), QStringList());
 }
 
-/// No offset moves 11224 and 10005 there (facts: ports, port offset), so only a person can help.
+/// DAS 3.0.x does not apply the port offset to 11224 and 10005 (facts: ports, port offset), so
+/// there is no automatic fix.
 void TestPorts::two_ha_receivers_cannot_share_a_host_before_das_3_1()
 {
     for (const ProductProfile &profile : builtInProfiles()) {
@@ -336,12 +351,12 @@ void TestPorts::two_ha_receivers_cannot_share_a_host_before_das_3_1()
         plan.nodes[1].home = u"/opt/second"_s;
         plan.nodes[1].port = 4001;
         plan.nodes[1].portOffset = plan.nodes[0].portOffset + 1;
-        const QList<Issue> issues = issuesOf(plan);
+        const QList<Issue> issues = validatePlan(plan);
         if (!isVersion30(profile.id)) {
-            QCOMPARE(errorsOf(issues), QStringList());
+            QCOMPARE(errorLines(issues), QStringList());
             continue;
         }
-        QCOMPARE(errorsOf(issues), QStringList{u"node.ports.collide nodes/1/portOffset"_s});
+        QCOMPARE(errorLines(issues), QStringList{u"node.ports.collide nodes/1/portOffset"_s});
         QVERIFY(issues[0].message.contains(u":11224 (HA event synchronisation)"_s));
         QVERIFY(!issues[0].fix.apply);
         QVERIFY(!issues[0].fix.label.isEmpty());

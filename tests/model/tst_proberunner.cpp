@@ -12,7 +12,7 @@ namespace das {
 
 namespace {
 
-ProbeTask taskFor(int port)
+ProbeTask makeProbeTask(int port)
 {
     return {u"test"_s,
             u"127.0.0.1:"_s + QString::number(port),
@@ -38,32 +38,32 @@ class TestProbeRunner : public QObject {
 private slots:
     void hanging_targets_do_not_delay_the_others()
     {
-        const test::FaultServer silent(test::Fault::Silent);
-        const test::FaultServer talking(test::Fault::WrongProtocol);
+        const test::FaultServer silentServer(test::Fault::Silent);
+        const test::FaultServer respondingServer(test::Fault::WrongProtocol);
         ProbeRunner runner;
-        QElapsedTimer clock;
-        clock.start();
-        QList<QFuture<ProbeReport>> hanging;
+        QElapsedTimer timer;
+        timer.start();
+        QList<QFuture<ProbeReport>> hangingTasks;
         for (int i = 0; i < 40; ++i)
-            hanging.append(runner.start(taskFor(silent.port()), 60s));
-        QList<QFuture<ProbeReport>> quick;
+            hangingTasks.append(runner.start(makeProbeTask(silentServer.port()), 60s));
+        QList<QFuture<ProbeReport>> quickTasks;
         for (int i = 0; i < 5; ++i)
-            quick.append(runner.start(taskFor(talking.port()), 60s));
-        for (QFuture<ProbeReport> &future : quick) {
+            quickTasks.append(runner.start(makeProbeTask(respondingServer.port()), 60s));
+        for (QFuture<ProbeReport> &future : quickTasks) {
             future.waitForFinished();
             QCOMPARE(future.resultCount(), 2);
             QCOMPARE(future.resultAt(0).status, ProbeStatus::Passed);
         }
-        QCOMPARE_LT(clock.elapsed(), 20'000);
-        for (const QFuture<ProbeReport> &future : hanging)
+        QCOMPARE_LT(timer.elapsed(), 20'000);
+        for (const QFuture<ProbeReport> &future : hangingTasks)
             QVERIFY(!future.isFinished());
     }
 
     void check_that_did_not_run_is_reported_as_skipped()
     {
-        const test::FaultServer refusing(test::Fault::Refused);
+        const test::FaultServer refusingServer(test::Fault::Refused);
         ProbeRunner runner;
-        QFuture<ProbeReport> future = runner.start(taskFor(refusing.port()));
+        QFuture<ProbeReport> future = runner.start(makeProbeTask(refusingServer.port()));
         future.waitForFinished();
         QCOMPARE(future.resultCount(), 2);
         QCOMPARE(future.resultAt(0).status, ProbeStatus::Failed);
@@ -73,28 +73,28 @@ private slots:
 
     void cancelling_the_future_ends_its_task()
     {
-        const test::FaultServer silent(test::Fault::Silent);
+        const test::FaultServer silentServer(test::Fault::Silent);
         ProbeRunner runner;
-        QFuture<ProbeReport> future = runner.start(taskFor(silent.port()), 60s);
-        QTRY_COMPARE(silent.acceptedConnectionCount(), 1);
-        QElapsedTimer clock;
-        clock.start();
+        QFuture<ProbeReport> future = runner.start(makeProbeTask(silentServer.port()), 60s);
+        QTRY_COMPARE(silentServer.acceptedConnectionCount(), 1);
+        QElapsedTimer timer;
+        timer.start();
         future.cancel();
         future.waitForFinished();
-        QCOMPARE_LT(clock.elapsed(), 10'000);
+        QCOMPARE_LT(timer.elapsed(), 10'000);
     }
 
     void destructor_does_not_wait_for_the_timeouts()
     {
-        const test::FaultServer silent(test::Fault::Silent);
-        QElapsedTimer clock;
-        clock.start();
+        const test::FaultServer silentServer(test::Fault::Silent);
+        QElapsedTimer timer;
+        timer.start();
         {
             ProbeRunner runner;
             for (int i = 0; i < 10; ++i)
-                runner.start(taskFor(silent.port()), 60s);
+                runner.start(makeProbeTask(silentServer.port()), 60s);
         }
-        QCOMPARE_LT(clock.elapsed(), 10'000);
+        QCOMPARE_LT(timer.elapsed(), 10'000);
     }
 };
 

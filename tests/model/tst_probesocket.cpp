@@ -39,8 +39,8 @@ private slots:
         QFETCH(const QString, words);
         const test::FaultServer server(fault);
         ProbeRun run({}, 400ms, [](const ProbeReport &) {});
-        QElapsedTimer clock;
-        clock.start();
+        QElapsedTimer timer;
+        timer.start();
         ProbeSocket socket(run, u"127.0.0.1"_s, server.port());
         if (socket.connectToHost())
             socket.read(40);
@@ -48,21 +48,21 @@ private slots:
         QVERIFY2(socket.fault(u"MySQL"_s).summary.contains(words),
                  qPrintable(socket.fault(u"MySQL"_s).summary));
         QCOMPARE(socket.fault({}).hint.isEmpty(), expected == SocketFailure::None);
-        QCOMPARE_LT(clock.elapsed(), 400 + 1000);
+        QCOMPARE_LT(timer.elapsed(), 400 + 1000);
     }
 
     void cancelled_run_ends_before_its_timeout()
     {
         const test::FaultServer server(Fault::Silent);
-        QElapsedTimer clock;
-        clock.start();
+        QElapsedTimer timer;
+        timer.start();
         ProbeRun run(
-            {}, 60s, [](const ProbeReport &) {}, [&] { return clock.elapsed() > 100; });
+            {}, 60s, [](const ProbeReport &) {}, [&] { return timer.elapsed() > 100; });
         ProbeSocket socket(run, u"127.0.0.1"_s, server.port());
         QVERIFY(socket.connectToHost());
         QCOMPARE(socket.read(1), QByteArray());
         QCOMPARE(socket.failure(), SocketFailure::Cancelled);
-        QCOMPARE_LT(clock.elapsed(), 5000);
+        QCOMPARE_LT(timer.elapsed(), 5000);
     }
 
     void unresolvable_name_is_reported()

@@ -12,13 +12,13 @@ namespace das {
 
 namespace {
 
-ClusterPlan plan()
+ClusterPlan sevenNodePlan()
 {
     return samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
 }
 
-ProbeReport report(const QString &probe, const QString &target, const QString &where,
-                   ProbeStatus status, const QJsonObject &facts = {})
+ProbeReport makeReport(const QString &probe, const QString &target, const QString &where,
+                       ProbeStatus status, const QJsonObject &facts = {})
 {
     ProbeReport report;
     report.probe = probe;
@@ -30,25 +30,26 @@ ProbeReport report(const QString &probe, const QString &target, const QString &w
     return report;
 }
 
-ProbeReport mysql(ProbeStatus status, const QJsonObject &facts = {})
+ProbeReport mySqlReport(ProbeStatus status, const QJsonObject &facts = {})
 {
-    return report(u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s, status, facts);
+    return makeReport(u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s, status,
+                      facts);
 }
 
-/// What each member of the quorum says.
-QList<ProbeReport> quorum(const QList<ProbeStatus> &statuses)
+/// Returns one report per ZooKeeper quorum member, with the given statuses.
+QList<ProbeReport> quorumReports(const QList<ProbeStatus> &statuses)
 {
-    const QStringList members = plan().eventStore.zookeeperQuorum;
+    const QStringList members = sevenNodePlan().eventStore.zookeeperQuorum;
     QList<ProbeReport> reports;
     for (qsizetype i = 0; i < statuses.size(); ++i)
-        reports.append(report(u"zookeeper"_s, members[i] + u":2181"_s,
-                              u"eventStore/zookeeperQuorum"_s, statuses[i]));
+        reports.append(makeReport(u"zookeeper"_s, members[i] + u":2181"_s,
+                                  u"eventStore/zookeeperQuorum"_s, statuses[i]));
     return reports;
 }
 
 TopologyState stateWith(const QList<ProbeReport> &reports, const QList<Issue> &issues = {})
 {
-    return applyProbeReports(topologyState(plan(), issues), plan(), reports);
+    return applyProbeReports(topologyState(sevenNodePlan(), issues), sevenNodePlan(), reports);
 }
 
 constexpr auto Passed = ProbeStatus::Passed;
@@ -80,16 +81,19 @@ private slots:
         QTest::addColumn<Mark>("mark");
         QTest::addColumn<bool>("reachable");
         QTest::newRow("none: not tested") << QList<ProbeReport>() << Mark::Unknown << true;
-        QTest::newRow("passed") << QList{mysql(Passed), mysql(Passed)} << Mark::Passed << true;
+        QTest::newRow("passed") << QList{mySqlReport(Passed), mySqlReport(Passed)} << Mark::Passed
+                                << true;
         QTest::newRow("the worst counts")
-            << QList{mysql(Passed), mysql(Failed), mysql(Warned)} << Mark::Error << true;
-        QTest::newRow("a warning") << QList{mysql(Passed), mysql(Warned)} << Mark::Warning << true;
+            << QList{mySqlReport(Passed), mySqlReport(Failed), mySqlReport(Warned)} << Mark::Error
+            << true;
+        QTest::newRow("a warning")
+            << QList{mySqlReport(Passed), mySqlReport(Warned)} << Mark::Warning << true;
         QTest::newRow("no answer at all: cannot be reached")
-            << QList{mysql(Failed), mysql(Skipped)} << Mark::Error << false;
+            << QList{mySqlReport(Failed), mySqlReport(Skipped)} << Mark::Error << false;
         QTest::newRow("nothing was asked: not tested")
-            << QList{mysql(Skipped)} << Mark::Unknown << true;
+            << QList{mySqlReport(Skipped)} << Mark::Unknown << true;
         QTest::newRow("the name resolves: no proof")
-            << QList{report(u"hosts"_s, u"192.0.2.53"_s, u"connections/main/host"_s, Passed)}
+            << QList{makeReport(u"hosts"_s, u"192.0.2.53"_s, u"connections/main/host"_s, Passed)}
             << Mark::Unknown << true;
     }
     void reports_mark_the_box_of_their_service()
@@ -103,10 +107,10 @@ private slots:
     void every_service_has_its_box()
     {
         const TopologyState state =
-            stateWith({report(u"hbase"_s, u"m:60000"_s, u"eventStore/hbaseMaster"_s, Passed),
-                       report(u"hdfs"_s, u"m:9000"_s, u"eventStore/hdfs"_s, Warned),
-                       report(u"svn"_s, u"http://svn"_s, u"deploymentSync/url"_s, Failed),
-                       report(u"hosts"_s, u"receiver2"_s, u"nodes/1/ip"_s, Warned)});
+            stateWith({makeReport(u"hbase"_s, u"m:60000"_s, u"eventStore/hbaseMaster"_s, Passed),
+                       makeReport(u"hdfs"_s, u"m:9000"_s, u"eventStore/hdfs"_s, Warned),
+                       makeReport(u"svn"_s, u"http://svn"_s, u"deploymentSync/url"_s, Failed),
+                       makeReport(u"hosts"_s, u"receiver2"_s, u"nodes/1/ip"_s, Warned)});
         QVERIFY(state.element(kHBaseBox).mark == Mark::Passed);
         QVERIFY(state.element(kHdfsBox).mark == Mark::Warning);
         QVERIFY(state.element(kSubversionBox).mark == Mark::Error);
@@ -117,14 +121,14 @@ private slots:
     void reported_version_is_stored_for_the_box()
     {
         const TopologyState state =
-            stateWith({mysql(Passed, {{u"version"_s, u"5.7.44"_s}}), mysql(Passed)});
+            stateWith({mySqlReport(Passed, {{u"version"_s, u"5.7.44"_s}}), mySqlReport(Passed)});
         QCOMPARE(state.element(kDatabaseBox).version, u"5.7.44"_s);
     }
 
     void members_of_the_quorum_have_their_own_marks()
     {
-        const QStringList members = plan().eventStore.zookeeperQuorum;
-        const TopologyState state = stateWith(quorum({Passed, Passed, Failed}));
+        const QStringList members = sevenNodePlan().eventStore.zookeeperQuorum;
+        const TopologyState state = stateWith(quorumReports({Passed, Passed, Failed}));
         QVERIFY(state.element(quorumKey(members[0])).mark == Mark::Passed);
         QVERIFY(state.element(quorumKey(members[2])).mark == Mark::Error);
     }
@@ -145,7 +149,7 @@ private slots:
     void quorum_state_marks_the_hbase_box()
     {
         QFETCH(const QList<ProbeStatus>, members);
-        const ElementState box = stateWith(quorum(members)).element(kHBaseBox);
+        const ElementState box = stateWith(quorumReports(members)).element(kHBaseBox);
         QTEST(box.mark, "mark");
         QTEST(box.reachable, "reachable");
     }
@@ -155,11 +159,13 @@ private slots:
         Issue issue;
         issue.where = u"connections/main/driverClass"_s;
         issue.message = u"The class is wrong"_s;
-        QCOMPARE(stateWith({mysql(Failed)}, {issue}).element(kDatabaseBox).issue, issue.message);
+        QCOMPARE(stateWith({mySqlReport(Failed)}, {issue}).element(kDatabaseBox).issue,
+                 issue.message);
         issue.severity = Severity::Warning;
-        QCOMPARE(stateWith({mysql(Failed)}, {issue}).element(kDatabaseBox).issue,
+        QCOMPARE(stateWith({mySqlReport(Failed)}, {issue}).element(kDatabaseBox).issue,
                  u"databases failed"_s);
-        QVERIFY(stateWith({mysql(Passed)}, {issue}).element(kDatabaseBox).mark == Mark::Warning);
+        QVERIFY(stateWith({mySqlReport(Passed)}, {issue}).element(kDatabaseBox).mark ==
+                Mark::Warning);
     }
 
     void scope_changes_only_with_values_that_the_probe_uses_data()
@@ -168,67 +174,71 @@ private slots:
         QTest::addColumn<QString>("probe");
         QTest::addColumn<Change>("change");
         QTest::addColumn<bool>("isInside");
-        const auto row = [](const char *name, const QString &probe, bool isInside,
-                            const Change &change) {
+        const auto addRow = [](const char *name, const QString &probe, bool isInside,
+                               const Change &change) {
             QTest::newRow(name) << probe << change << isInside;
         };
-        row("mysql: user", u"databases"_s, true,
-            [](ClusterPlan &p) { p.connection().user = u"x"_s; });
-        row("mysql: one node less", u"databases"_s, true,
-            [](ClusterPlan &p) { p.nodes.takeLast(); });
-        row("mysql: address of a node", u"databases"_s, false,
-            [](ClusterPlan &p) { p.nodes[0].ip = u"10.9.9.9"_s; });
-        row("mysql: product", u"databases"_s, true, [](ClusterPlan &p) { p.product = u"x"_s; });
-        row("zookeeper: table of hosts", u"zookeeper"_s, true,
-            [](ClusterPlan &p) { p.hosts[0].address = u"10.9.9.9"_s; });
-        row("hbase: MySQL", u"hbase"_s, false,
-            [](ClusterPlan &p) { p.connection().host = u"x"_s; });
-        row("hdfs: address", u"hdfs"_s, true,
-            [](ClusterPlan &p) { p.eventStore.hdfs = u"hdfs://x:1"_s; });
-        row("svn: URL", u"svn"_s, true, [](ClusterPlan &p) { p.deploymentSync.url = u"x"_s; });
-        row("svn: committing node", u"svn"_s, false,
-            [](ClusterPlan &p) { p.deploymentSync.autoCommitNode = u"indexer1"_s; });
-        row("hosts: address of a node", u"hosts"_s, true,
-            [](ClusterPlan &p) { p.nodes[0].ip = u"10.9.9.9"_s; });
-        row("hosts: folder of a node, where its server may run", u"hosts"_s, true,
-            [](ClusterPlan &p) { p.nodes[0].home = u"/x"_s; });
-        row("hosts: database of a node", u"hosts"_s, false,
-            [](ClusterPlan &p) { p.nodes[0].database = u"x"_s; });
-        row("unknown: anything", u"other"_s, true, [](ClusterPlan &p) { p.source = u"x"_s; });
+        addRow("mysql: user", u"databases"_s, true,
+               [](ClusterPlan &plan) { plan.connection().user = u"x"_s; });
+        addRow("mysql: one node less", u"databases"_s, true,
+               [](ClusterPlan &plan) { plan.nodes.takeLast(); });
+        addRow("mysql: address of a node", u"databases"_s, false,
+               [](ClusterPlan &plan) { plan.nodes[0].ip = u"10.9.9.9"_s; });
+        addRow("mysql: product", u"databases"_s, true,
+               [](ClusterPlan &plan) { plan.product = u"x"_s; });
+        addRow("zookeeper: table of hosts", u"zookeeper"_s, true,
+               [](ClusterPlan &plan) { plan.hosts[0].address = u"10.9.9.9"_s; });
+        addRow("hbase: MySQL", u"hbase"_s, false,
+               [](ClusterPlan &plan) { plan.connection().host = u"x"_s; });
+        addRow("hdfs: address", u"hdfs"_s, true,
+               [](ClusterPlan &plan) { plan.eventStore.hdfs = u"hdfs://x:1"_s; });
+        addRow("svn: URL", u"svn"_s, true,
+               [](ClusterPlan &plan) { plan.deploymentSync.url = u"x"_s; });
+        addRow("svn: committing node", u"svn"_s, false,
+               [](ClusterPlan &plan) { plan.deploymentSync.autoCommitNode = u"indexer1"_s; });
+        addRow("hosts: address of a node", u"hosts"_s, true,
+               [](ClusterPlan &plan) { plan.nodes[0].ip = u"10.9.9.9"_s; });
+        addRow("hosts: folder of a node, where its server may run", u"hosts"_s, true,
+               [](ClusterPlan &plan) { plan.nodes[0].home = u"/x"_s; });
+        addRow("hosts: database of a node", u"hosts"_s, false,
+               [](ClusterPlan &plan) { plan.nodes[0].database = u"x"_s; });
+        addRow("unknown: anything", u"other"_s, true,
+               [](ClusterPlan &plan) { plan.source = u"x"_s; });
     }
     void scope_changes_only_with_values_that_the_probe_uses()
     {
         QFETCH(const QString, probe);
         QFETCH(const std::function<void(ClusterPlan &)>, change);
-        ClusterPlan changed = plan();
+        ClusterPlan changed = sevenNodePlan();
         change(changed);
-        const bool isSame =
-            probeScope(probe, {plan(), nullptr, {}}) == probeScope(probe, {changed, nullptr, {}});
+        const bool isSame = probeScope(probe, {sevenNodePlan(), nullptr, {}}) ==
+                            probeScope(probe, {changed, nullptr, {}});
         QTEST(!isSame, "isInside");
     }
 
     void scope_includes_the_address_of_the_target_host_name()
     {
-        ClusterPlan named = plan();
-        named.hosts.append({u"db.example.com"_s, u"10.1.1.1"_s});
-        named.connection().host = u"db.example.com"_s;
-        ClusterPlan moved = named;
-        moved.hosts.last().address = u"10.1.1.2"_s;
-        QVERIFY(probeScope(u"databases"_s, {named, nullptr, {}}) !=
-                probeScope(u"databases"_s, {moved, nullptr, {}}));
+        ClusterPlan planWithHostName = sevenNodePlan();
+        planWithHostName.hosts.append({u"db.example.com"_s, u"10.1.1.1"_s});
+        planWithHostName.connection().host = u"db.example.com"_s;
+        ClusterPlan planWithNewAddress = planWithHostName;
+        planWithNewAddress.hosts.last().address = u"10.1.1.2"_s;
+        QVERIFY(probeScope(u"databases"_s, {planWithHostName, nullptr, {}}) !=
+                probeScope(u"databases"_s, {planWithNewAddress, nullptr, {}}));
     }
 
     void password_is_required_only_by_probes_that_use_it()
     {
-        ClusterPlan unsynchronised = plan();
+        ClusterPlan unsynchronised = sevenNodePlan();
         unsynchronised.deploymentSync.kind = SyncKind::None;
-        QCOMPARE(firstMissingPasswordName(u"databases"_s, {plan(), nullptr, {}}),
+        QCOMPARE(firstMissingPasswordName(u"databases"_s, {sevenNodePlan(), nullptr, {}}),
                  u"mysql.password"_s);
-        QCOMPARE(firstMissingPasswordName(u"svn"_s, {plan(), nullptr, {}}), u"svn.password"_s);
+        QCOMPARE(firstMissingPasswordName(u"svn"_s, {sevenNodePlan(), nullptr, {}}),
+                 u"svn.password"_s);
         QCOMPARE(firstMissingPasswordName(u"svn"_s, {unsynchronised, nullptr, {}}), QString());
-        QCOMPARE(firstMissingPasswordName(u"hosts"_s, {plan(), nullptr, {}}), QString());
-        QCOMPARE(firstMissingPasswordName(u"databases"_s,
-                                          {plan(), nullptr, {{kDatabasePasswordName, u"x"_s}}}),
+        QCOMPARE(firstMissingPasswordName(u"hosts"_s, {sevenNodePlan(), nullptr, {}}), QString());
+        QCOMPARE(firstMissingPasswordName(
+                     u"databases"_s, {sevenNodePlan(), nullptr, {{kDatabasePasswordName, u"x"_s}}}),
                  QString());
     }
 };

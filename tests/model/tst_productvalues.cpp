@@ -24,14 +24,16 @@ namespace {
 
 const QString kMySqlPassword = uR"(p&<"'$(x)\)"_s;
 const QString kSvnPassword = uR"(s]]>&"t)"_s;
-Result<NodeChanges> changesOf(const ClusterPlan &plan, const NodePlan &node, const PackSource &pack)
+Result<NodeChanges> changesForNode(const ClusterPlan &plan, const NodePlan &node,
+                                   const PackSource &pack)
 {
     return computeChanges(
         *profileById(plan.product), plan, node,
         {{kDatabasePasswordName, kMySqlPassword}, {kSvnPasswordName, kSvnPassword}}, pack);
 }
 
-/// The tables of the two nodes of "minimum high availability".
+/// Returns the names of the tables in tests/data/values that apply to the two-node "minimum high
+/// availability" pattern.
 QStringList minimumHaTables(const QString &product, EventStoreKind store)
 {
     const bool isDas = product.startsWith("wso2das-"_L1);
@@ -42,10 +44,10 @@ QStringList minimumHaTables(const QString &product, EventStoreKind store)
         tables.append(product);
     if (product.startsWith("wso2am-"_L1))
         tables.append(u"statistics"_s);
-    const QStringList ofVariantC{u"wso2das-3.2.0"_s,          u"wso2ei-6.2.0"_s,
-                                 u"wso2ei-6.3.0"_s,           u"wso2am-analytics-2.2.0"_s,
-                                 u"wso2is-analytics-5.5.0"_s, u"wso2is-analytics-5.6.0"_s};
-    if (ofVariantC.contains(product))
+    const QStringList variantCProducts{u"wso2das-3.2.0"_s,          u"wso2ei-6.2.0"_s,
+                                       u"wso2ei-6.3.0"_s,           u"wso2am-analytics-2.2.0"_s,
+                                       u"wso2is-analytics-5.5.0"_s, u"wso2is-analytics-5.6.0"_s};
+    if (variantCProducts.contains(product))
         tables.append(u"event-processor-c"_s);
     else if (product.startsWith("wso2das-3.0."_L1))
         tables.append(u"event-processor-a"_s);
@@ -54,7 +56,7 @@ QStringList minimumHaTables(const QString &product, EventStoreKind store)
     return tables;
 }
 
-/// A table with the product's folder of the configuration, and what else it leaves open.
+/// Replaces the placeholders in `table`, such as CONF and KEY, with the values for `product`.
 QList<ExpectedValue> fillPlaceholders(const QString &product, QList<ExpectedValue> table)
 {
     const bool hasTasks =
@@ -76,43 +78,44 @@ QList<ExpectedValue> fillPlaceholders(const QString &product, QList<ExpectedValu
     return table;
 }
 
-/// A block of lines that `after` has in place of one of `before`; numbers count from 0.
+/// A block of changed lines in a diff. `afterBegin` is its zero-based line in the new file.
 struct Hunk {
     qsizetype afterBegin = 0;
     QList<QByteArray> removed;
     QList<QByteArray> added;
 };
 
-/// The differences by a longest common subsequence, independent of the program's own diff.
-QList<Hunk> differences(const QList<QByteArray> &before, const QList<QByteArray> &after)
+/// Computes a line diff by the longest common subsequence, independently of the program's own diff.
+QList<Hunk> diffLines(const QList<QByteArray> &before, const QList<QByteArray> &after)
 {
     const auto start = std::ranges::mismatch(before, after).in1 - before.begin();
     const qsizetype rows = before.size() - start;
     const qsizetype columns = after.size() - start;
-    std::vector<int> common(size_t(rows + 1) * size_t(columns + 1));
-    const auto at = [&](qsizetype i, qsizetype j) -> int & {
-        return common[size_t(i - start) * size_t(columns + 1) + size_t(j - start)];
+    std::vector<int> lcsLengths(size_t(rows + 1) * size_t(columns + 1));
+    const auto lcsLength = [&](qsizetype i, qsizetype j) -> int & {
+        return lcsLengths[size_t(i - start) * size_t(columns + 1) + size_t(j - start)];
     };
     for (qsizetype i = before.size() - 1; i >= start; --i) {
         for (qsizetype j = after.size() - 1; j >= start; --j)
-            at(i, j) =
-                before[i] == after[j] ? at(i + 1, j + 1) + 1 : std::max(at(i + 1, j), at(i, j + 1));
+            lcsLength(i, j) = before[i] == after[j]
+                                  ? lcsLength(i + 1, j + 1) + 1
+                                  : std::max(lcsLength(i + 1, j), lcsLength(i, j + 1));
     }
     QList<Hunk> hunks;
     qsizetype i = start;
     qsizetype j = start;
-    bool open = false;
+    bool isInHunk = false;
     while (i < before.size() || j < after.size()) {
         if (i < before.size() && j < after.size() && before[i] == after[j]) {
-            open = false;
+            isInHunk = false;
             ++i;
             ++j;
             continue;
         }
-        if (!open)
+        if (!isInHunk)
             hunks.append({j, {}, {}});
-        open = true;
-        if (j == after.size() || (i < before.size() && at(i + 1, j) >= at(i, j + 1)))
+        isInHunk = true;
+        if (j == after.size() || (i < before.size() && lcsLength(i + 1, j) >= lcsLength(i, j + 1)))
             hunks.last().removed.append(before[i++]);
         else
             hunks.last().added.append(after[j++]);
@@ -120,49 +123,51 @@ QList<Hunk> differences(const QList<QByteArray> &before, const QList<QByteArray>
     return hunks;
 }
 
-QByteArray joined(const QList<QByteArray> &lines)
+QByteArray joinAndSimplify(const QList<QByteArray> &lines)
 {
     return lines.join('\n').simplified();
 }
 
-/// Whether a change of the file names a line of the hunk, or the one before or after it; the text
-/// of a list, which is one change, may stand in several hunks.
-bool isNamed(const Hunk &hunk, const QList<Change> &changes)
+/// Returns true if one of `changes` accounts for the hunk: its line is in or next to the hunk, or
+/// its text contains the added lines. A list is one change, but may span several hunks.
+bool isExplainedByChanges(const Hunk &hunk, const QList<Change> &changes)
 {
     const qsizetype first = hunk.afterBegin;
     const qsizetype last = hunk.afterBegin + hunk.added.size() + 1;
-    const QString text = QString::fromUtf8(joined(hunk.added));
+    const QString text = QString::fromUtf8(joinAndSimplify(hunk.added));
     return std::ranges::any_of(changes, [&](const Change &change) {
         return (change.line >= first && change.line <= last) ||
                (!text.isEmpty() && change.after.simplified().contains(text));
     });
 }
 
-/// What is wrong with the difference of a file; empty if nothing.
-QString complaint(const FileChange &file)
+/// Describes the first unexplained or whitespace-only edit of a file. Returns an empty string if
+/// there is none.
+QString findDiffProblem(const FileChange &file)
 {
     if (file.after == file.before)
         return u"is in the bundle and did not change"_s;
-    const QList<Hunk> hunks = differences(file.before.split('\n'), file.after.split('\n'));
+    const QList<Hunk> hunks = diffLines(file.before.split('\n'), file.after.split('\n'));
     for (const Hunk &hunk : hunks) {
-        const QString place = u"line %1: "_s.arg(hunk.afterBegin + 1);
-        if (joined(hunk.removed) == joined(hunk.added))
-            return place + u"only white space differs"_s;
-        if (!isNamed(hunk, file.changes))
-            return place + u"no change names this: "_s + QString::fromUtf8(joined(hunk.added));
+        const QString linePrefix = u"line %1: "_s.arg(hunk.afterBegin + 1);
+        if (joinAndSimplify(hunk.removed) == joinAndSimplify(hunk.added))
+            return linePrefix + u"only white space differs"_s;
+        if (!isExplainedByChanges(hunk, file.changes))
+            return linePrefix + u"no change names this: "_s +
+                   QString::fromUtf8(joinAndSimplify(hunk.added));
         for (const QByteArray &line : hunk.removed) {
-            const auto isSame = [&](const QByteArray &other) {
-                return !line.trimmed().isEmpty() && other.simplified() == line.simplified();
+            const auto isSame = [&](const QByteArray &addedLine) {
+                return !line.trimmed().isEmpty() && addedLine.simplified() == line.simplified();
             };
             if (std::ranges::any_of(hunk.added, isSame))
-                return place + u"only its white space changed: "_s + QString::fromUtf8(line);
+                return linePrefix + u"only its white space changed: "_s + QString::fromUtf8(line);
         }
     }
     return {};
 }
 
-/// The datasource names of all *-datasources.xml, which share one name space (facts: files,
-/// datasource files).
+/// Returns the datasource names from all *-datasources.xml files, which share one namespace
+/// (facts: files, datasource files).
 Result<QStringList> dataSourceNames(const PackSource &pack, const QString &configuration)
 {
     QStringList names;
@@ -174,20 +179,19 @@ Result<QStringList> dataSourceNames(const PackSource &pack, const QString &confi
         const Result<std::optional<PackFile>> read = pack.read(path);
         if (!read)
             return tl::unexpected(read.error());
-        const Result<QStringList> found = valuesAt(
+        const Result<QStringList> foundValues = valuesAt(
             path, read->value().bytes, u"/datasources-configuration/datasources/datasource/name"_s);
-        if (!found)
-            return tl::unexpected(found.error());
-        names += *found;
+        if (!foundValues)
+            return tl::unexpected(foundValues.error());
+        names += *foundValues;
     }
     return names;
 }
 
 } // namespace
 
-/// Checks what the nodes' files say after the edits with other parsers than the program's own,
-/// against tables that were written by hand from the facts about the products; and what holds for
-/// every change of a file.
+/// Reads the configured files with independent parsers, and compares them with hand-written tables
+/// of expected values. Also tests the invariants that hold for every file change.
 class TestProductValues : public QObject {
     Q_OBJECT
 
@@ -224,23 +228,23 @@ void TestProductValues::configured_files_contain_the_expected_values_data()
         const QString product = productIdOfPack(pack);
         for (const EventStoreKind store : {EventStoreKind::HBase, EventStoreKind::Database}) {
             const bool isHBase = store == EventStoreKind::HBase;
-            const auto row = [&](Pattern pattern, const QStringList &tables) {
+            const auto addRow = [&](Pattern pattern, const QStringList &tables) {
                 QTest::addRow("%s, %s, %s", qPrintable(pack), qPrintable(patternName(pattern)),
                               isHBase ? "HBase" : "MySQL")
                     << pack << pattern << store << tables;
             };
-            QStringList launcher; // the stock trees hold none
+            QStringList launcherTables; // The original packs of the tests contain no launcher.
             if (product == u"wso2das-3.0.0"_s && pack != product)
-                launcher.append(u"wso2das-3.0.0-launcher"_s);
+                launcherTables.append(u"wso2das-3.0.0-launcher"_s);
             else if (product.startsWith("wso2ei-"_L1) && pack != product)
-                launcher.append(product < u"wso2ei-6.2.0"_s ? u"link-options"_s
-                                                            : u"link-variables"_s);
+                launcherTables.append(product < u"wso2ei-6.2.0"_s ? u"link-options"_s
+                                                                  : u"link-variables"_s);
             if (profileById(product)->patterns.contains(Pattern::FullyDistributed))
-                row(Pattern::FullyDistributed,
-                    QStringList{u"fully-distributed"_s, product,
-                                product + (isHBase ? u"-hbase"_s : u"-mysql"_s)} +
-                        launcher);
-            row(Pattern::MinimumHa, minimumHaTables(product, store) + launcher);
+                addRow(Pattern::FullyDistributed,
+                       QStringList{u"fully-distributed"_s, product,
+                                   product + (isHBase ? u"-hbase"_s : u"-mysql"_s)} +
+                           launcherTables);
+            addRow(Pattern::MinimumHa, minimumHaTables(product, store) + launcherTables);
         }
     }
 }
@@ -263,7 +267,7 @@ void TestProductValues::configured_files_contain_the_expected_values()
     const ClusterPlan plan = samplePlanWithEventStore(pattern, productIdOfPack(pack), store);
     QCOMPARE_EQ(plan.nodes.size(), pattern == Pattern::MinimumHa ? 2 : 7);
     for (const NodePlan &node : plan.nodes) {
-        const Result<NodeChanges> changes = changesOf(plan, node, **source);
+        const Result<NodeChanges> changes = changesForNode(plan, node, **source);
         QVERIFY_OK(changes);
         checkNode(node, **source, *changes, table);
     }
@@ -273,11 +277,11 @@ void TestProductValues::checkNode(const NodePlan &node, const PackSource &pack,
                                   const NodeChanges &changes, const QList<ExpectedValue> &table)
 {
     const OverlayPack home(pack, changes);
-    int checked = 0;
+    int checkedRowCount = 0;
     for (const ExpectedValue &row : table) {
         if (!row.nodes.contains(node.id) && !row.nodes.contains(u"*"_s))
             continue;
-        ++checked;
+        ++checkedRowCount;
         QStringList actual;
         if (row.place == kChangedFilesKeyword) {
             for (const FileChange &file : changes.files) {
@@ -289,9 +293,10 @@ void TestProductValues::checkNode(const NodePlan &node, const PackSource &pack,
             const Result<std::optional<PackFile>> file = home.read(row.file);
             QVERIFY_OK(file);
             if (file->has_value()) {
-                const Result<QStringList> found = valuesAt(row.file, (*file)->bytes, row.place);
-                QVERIFY_OK(found);
-                actual = *found;
+                const Result<QStringList> foundValues =
+                    valuesAt(row.file, (*file)->bytes, row.place);
+                QVERIFY_OK(foundValues);
+                actual = *foundValues;
             }
         }
         if (actual != row.values) {
@@ -301,7 +306,7 @@ void TestProductValues::checkNode(const NodePlan &node, const PackSource &pack,
                          __FILE__, __LINE__);
         }
     }
-    QVERIFY2(checked > 60, qPrintable(u"the tables hardly know node "_s + node.id));
+    QVERIFY2(checkedRowCount > 60, qPrintable(u"the tables hardly know node "_s + node.id));
 }
 
 void TestProductValues::single_analyzer_sets_the_task_server_count_to_one()
@@ -316,7 +321,7 @@ void TestProductValues::single_analyzer_sets_the_task_server_count_to_one()
     plan.spark.masterCount = 1;
     const QString file = u"repository/conf/etc/tasks-config.xml"_s;
     for (const NodePlan &node : plan.nodes) {
-        const Result<NodeChanges> changes = changesOf(plan, node, **pack);
+        const Result<NodeChanges> changes = changesForNode(plan, node, **pack);
         QVERIFY_OK(changes);
         const auto read = OverlayPack(**pack, *changes).read(file);
         QVERIFY_OK(read);
@@ -343,16 +348,16 @@ void TestProductValues::persistence_can_be_disabled()
     const StandInPack pack(product);
     ClusterPlan plan = samplePlan(Pattern::MinimumHa, product);
     plan.eventProcessor.persistence = false;
-    const Result<NodeChanges> changes = changesOf(plan, plan.nodes.first(), pack);
+    const Result<NodeChanges> changes = changesForNode(plan, plan.nodes.first(), pack);
     QVERIFY_OK(changes);
     const QString file = pack.configurationFolder() + u"/event-processor.xml"_s;
     const auto read = OverlayPack(pack, *changes).read(file);
     QVERIFY_OK(read);
-    const auto found =
+    const auto foundValues =
         valuesAt(file, read->value().bytes,
                  u"/eventProcessorConfiguration/mode[@name='HA']/persistence/@enable"_s);
-    QVERIFY_OK(found);
-    QCOMPARE(*found, enabled);
+    QVERIFY_OK(foundValues);
+    QCOMPARE(*foundValues, enabled);
 }
 
 void TestProductValues::changes_satisfy_the_invariants_and_are_idempotent_data()
@@ -383,7 +388,7 @@ void TestProductValues::changes_satisfy_the_invariants_and_are_idempotent()
     const ClusterPlan plan = samplePlanWithEventStore(pattern, productIdOfPack(pack), store);
     const QString configuration = profileById(plan.product)->configuration;
     for (const NodePlan &node : plan.nodes) {
-        const Result<NodeChanges> changes = changesOf(plan, node, **source);
+        const Result<NodeChanges> changes = changesForNode(plan, node, **source);
         QVERIFY_OK(changes);
         QVERIFY(!changes->files.isEmpty());
         for (const FileChange &file : changes->files)
@@ -394,21 +399,21 @@ void TestProductValues::changes_satisfy_the_invariants_and_are_idempotent()
         QVERIFY_OK(names);
         QCOMPARE(QSet<QString>(names->begin(), names->end()).size(), names->size());
 
-        const Result<NodeChanges> again = changesOf(plan, node, home);
-        QVERIFY_OK(again);
-        for (const FileChange &file : again->files)
+        const Result<NodeChanges> secondChanges = changesForNode(plan, node, home);
+        QVERIFY_OK(secondChanges);
+        for (const FileChange &file : secondChanges->files)
             qWarning().noquote() << node.id << file.path << "changes a second time";
-        QCOMPARE(again->files.size(), 0);
+        QCOMPARE(secondChanges->files.size(), 0);
     }
 }
 
 void TestProductValues::checkFile(const FileChange &file)
 {
     QVERIFY2(checkSyntax(file.path, file.after), qPrintable(file.path));
-    const QString wrong = file.isNew || file.isBinary ? QString() : complaint(file);
-    QVERIFY2(wrong.isEmpty(), qPrintable(file.path + u": "_s + wrong));
+    const QString problem = file.isNew || file.isBinary ? QString() : findDiffProblem(file);
+    QVERIFY2(problem.isEmpty(), qPrintable(file.path + u": "_s + problem));
 
-    // Line ends, and whether the last line has one, stay as they are (facts: files, bytes).
+    // The line endings and the presence of a final newline are preserved (facts: files, bytes).
     const auto bareLineFeeds = [](const QByteArray &bytes) {
         return bytes.count('\n') - bytes.count("\r\n");
     };

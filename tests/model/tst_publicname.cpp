@@ -15,9 +15,10 @@ using test::InMemoryHomes;
 namespace {
 
 const QString kPublicName = u"das.example.com"_s;
-const QString kCarbon = u"repository/conf/carbon.xml"_s;
-const QString kTomcat = u"repository/conf/tomcat/catalina-server.xml"_s;
-const QString kPortal = u"repository/deployment/server/jaggeryapps/portal/configs/designer.json"_s;
+const QString kCarbonXml = u"repository/conf/carbon.xml"_s;
+const QString kTomcatConfig = u"repository/conf/tomcat/catalina-server.xml"_s;
+const QString kPortalConfig =
+    u"repository/deployment/server/jaggeryapps/portal/configs/designer.json"_s;
 
 /// Adds stand-ins for the two files that the test pack lacks.
 void addTomcatAndPortal(InMemoryHomes &homes)
@@ -27,12 +28,13 @@ void addTomcatAndPortal(InMemoryHomes &homes)
         home->files.insert(profile.configuration + u"/tomcat/catalina-server.xml"_s,
                            R"(<Server><Service><Connector port="9763"/>)"
                            R"(<Connector SSLEnabled="true"/></Service></Server>)");
-        home->files.insert(QDir::cleanPath(u"./%1/%2"_s.arg(profile.analyticsFolder(), kPortal)),
-                           R"({"host": {"hostname": "localhost", "port": "", "protocol": ""}})");
+        home->files.insert(
+            QDir::cleanPath(u"./%1/%2"_s.arg(profile.analyticsFolder(), kPortalConfig)),
+            R"({"host": {"hostname": "localhost", "port": "", "protocol": ""}})");
     }
 }
 
-ClusterPlan planOf(Pattern pattern, const QString &product = u"wso2das-3.1.0"_s)
+ClusterPlan makePlan(Pattern pattern, const QString &product = u"wso2das-3.1.0"_s)
 {
     return test::samplePlanWithGuidePaths(pattern, product);
 }
@@ -46,7 +48,7 @@ private slots:
     void every_product_gets_names_port_and_portal_address()
     {
         for (const ProductProfile &profile : builtInProfiles()) {
-            InMemoryHomes homes(planOf(Pattern::MinimumHa, profile.id));
+            InMemoryHomes homes(makePlan(Pattern::MinimumHa, profile.id));
             addTomcatAndPortal(homes);
             homes.plan.cluster.publicName = kPublicName;
             const Result<NodeChanges> changes = homes.changes(1);
@@ -63,23 +65,23 @@ private slots:
         }
     }
 
-    void other_nodes_get_only_the_portal_and_only_with_the_synchronizer()
+    void non_dashboard_nodes_get_the_portal_address_only_with_the_synchronizer()
     {
-        InMemoryHomes homes(planOf(Pattern::FullyDistributed), u"seven"_s);
+        InMemoryHomes homes(makePlan(Pattern::FullyDistributed), u"seven"_s);
         addTomcatAndPortal(homes);
         homes.plan.cluster.publicName = kPublicName;
         const QList<FileChange> files = homes.changes(0).value().files;
         QCOMPARE(files.size(), 1);
-        QCOMPARE(files.first().path, kPortal);
+        QCOMPARE(files.first().path, kPortalConfig);
         homes.plan.deploymentSync.kind = SyncKind::None;
         homes.deploy();
-        QVERIFY(homes.bytes(0, kPortal).contains("localhost"));
-        QVERIFY(homes.bytes(6, kPortal).contains("das.example.com"));
+        QVERIFY(homes.bytes(0, kPortalConfig).contains("localhost"));
+        QVERIFY(homes.bytes(6, kPortalConfig).contains("das.example.com"));
     }
 
     void hosts_file_never_maps_the_name_of_a_load_balancer_to_a_node()
     {
-        ClusterPlan plan = planOf(Pattern::MinimumHa);
+        ClusterPlan plan = makePlan(Pattern::MinimumHa);
         plan.nodes[0].hostName = kPublicName;
         QVERIFY(hostsLines(plan).contains("das.example.com"));
         plan.nodes[1].managementHostName = kPublicName.toUpper();
@@ -92,7 +94,7 @@ private slots:
 
     void single_dashboard_node_is_recognised_by_its_proxy_port()
     {
-        InMemoryHomes homes(planOf(Pattern::FullyDistributed), u"seven"_s);
+        InMemoryHomes homes(makePlan(Pattern::FullyDistributed), u"seven"_s);
         addTomcatAndPortal(homes);
         QCOMPARE(importHomes(homes.opened)->plan.cluster.publicName, QString());
         homes.plan.cluster.publicName = kPublicName;
@@ -103,10 +105,10 @@ private slots:
 
     void imported_load_balancer_keeps_its_settings_until_the_user_asks()
     {
-        InMemoryHomes homes(planOf(Pattern::MinimumHa));
+        InMemoryHomes homes(makePlan(Pattern::MinimumHa));
         addTomcatAndPortal(homes);
-        homes.replaceOnAllNodes(kCarbon, u"<HostName>[^<]*"_s, u"<HostName>"_s + kPublicName);
-        homes.replaceOnAllNodes(kTomcat, u"SSL"_s, uR"(proxyPort="8443" SSL)"_s);
+        homes.replaceOnAllNodes(kCarbonXml, u"<HostName>[^<]*"_s, u"<HostName>"_s + kPublicName);
+        homes.replaceOnAllNodes(kTomcatConfig, u"SSL"_s, uR"(proxyPort="8443" SSL)"_s);
         QCOMPARE(homes.importIssues(u"import.balancer.proxy-port"_s).size(), 2);
         QCOMPARE(homes.importIssues(u"import.balancer.portal"_s).size(), 2);
         QVERIFY(homes.importIssues(u"node.host-name"_s).isEmpty());
@@ -116,12 +118,12 @@ private slots:
 
         homes.plan.nodes[0].hostName = u"node1.example.com"_s;
         homes.deploy();
-        QVERIFY(homes.bytes(0, kTomcat).contains(R"(proxyPort="443")"));
+        QVERIFY(homes.bytes(0, kTomcatConfig).contains(R"(proxyPort="443")"));
     }
 
-    void removing_the_name_says_what_stays()
+    void removing_the_public_name_notes_the_remaining_proxy_port()
     {
-        InMemoryHomes homes(planOf(Pattern::MinimumHa));
+        InMemoryHomes homes(makePlan(Pattern::MinimumHa));
         addTomcatAndPortal(homes);
         homes.plan.cluster.publicName = kPublicName;
         homes.deploy();

@@ -13,11 +13,11 @@ using test::InMemoryHomes;
 
 namespace {
 
-const QString kConfig = u"repository/conf/analytics/analytics-config.xml"_s;
+const QString kAnalyticsConfig = u"repository/conf/analytics/analytics-config.xml"_s;
 const QString kDas = u"wso2das-3.1.0"_s;
 const QString kApiManager = u"wso2am-analytics-2.1.0"_s;
 
-ClusterPlan pairOf(const QString &product)
+ClusterPlan twoNodePlan(const QString &product)
 {
     return test::samplePlanWithGuidePaths(Pattern::MinimumHa, product);
 }
@@ -26,7 +26,7 @@ ClusterPlan pairOf(const QString &product)
 void setPurging(InMemoryHomes &homes, const QString &isEnabled, const QString &tableList)
 {
     homes.replaceOnAllNodes(
-        kConfig, u"<purging-enable>false</purging-enable>"_s,
+        kAnalyticsConfig, u"<purging-enable>false</purging-enable>"_s,
         u"<purging-enable>%1</purging-enable>\n<cron-expression>0 0 3 * * ?</cron-expression>\n"
         "%2\n<data-retention-days>365</data-retention-days>"_s.arg(isEnabled, tableList));
 }
@@ -65,20 +65,21 @@ private slots:
         for (const ProductProfile &profile : builtInProfiles()) {
             if (!families.contains(profile.id.section(u'-', 0, 0)))
                 continue;
-            const QRegularExpression purged(
+            const QRegularExpression purgedTablePattern(
                 QRegularExpression::anchoredPattern(purgedTablesOf(profile).join(u'|')));
-            QVERIFY2(rawTable.contains(purged) && !keptTable.contains(purged),
+            QVERIFY2(rawTable.contains(purgedTablePattern) &&
+                         !keptTable.contains(purgedTablePattern),
                      qPrintable(profile.id));
         }
     }
 
     void original_table_list_is_replaced_and_the_schedule_is_kept()
     {
-        InMemoryHomes homes(pairOf(kApiManager));
+        InMemoryHomes homes(twoNodePlan(kApiManager));
         setPurging(homes, u"false"_s, tableList(u".*"_s));
         homes.plan.eventStore.keepDays = 30;
         homes.deploy();
-        const QByteArray file = homes.bytes(1, kConfig);
+        const QByteArray file = homes.bytes(1, kAnalyticsConfig);
         QVERIFY2(file.contains("<purging-enable>true<") && file.contains("days>30<") &&
                      file.contains("0 0 3 * * ?") && !file.contains(".*"),
                  file.constData());
@@ -89,16 +90,16 @@ private slots:
         QCOMPARE(homes.changes(1)->notes.filter(u"Purging stays on"_s).size(), 1);
     }
 
-    void own_table_list_is_neither_imported_nor_replaced()
+    void custom_table_list_is_neither_imported_nor_replaced()
     {
-        InMemoryHomes homes(pairOf(kDas));
+        InMemoryHomes homes(twoNodePlan(kDas));
         setPurging(homes, u"true"_s, tableList(u"RAW_.*"_s));
         QCOMPARE(importHomes(homes.opened)->plan.eventStore.keepDays, 0);
         QVERIFY(homes.importIssues(u"import.purging"_s).isEmpty());
         homes.plan.eventStore.keepDays = 30;
         QCOMPARE(homes.changes(0)->notes.filter(u"own list of tables"_s).size(), 1);
         homes.deploy();
-        QVERIFY(homes.bytes(0, kConfig).contains(tableList(u"RAW_.*"_s).toUtf8()));
+        QVERIFY(homes.bytes(0, kAnalyticsConfig).contains(tableList(u"RAW_.*"_s).toUtf8()));
     }
 
     void faulty_purging_is_reported_and_not_imported_data()
@@ -107,16 +108,17 @@ private slots:
         QTest::addColumn<QString>("tables");
         QTest::addColumn<QStringList>("editOfSecondNode");
         QTest::addColumn<QString>("issueId");
-        const QString all = tableList(u".*"_s);
+        const QString allTables = tableList(u".*"_s);
         QTest::newRow("on one node")
-            << kDas << all << QStringList{u"enable>true"_s, u"enable>false"_s}
+            << kDas << allTables << QStringList{u"enable>true"_s, u"enable>false"_s}
             << u"import.purging.differs"_s;
         QTest::newRow("other days")
-            << kDas << all << QStringList{u"365"_s, u"30"_s} << u"import.purging.differs"_s;
-        QTest::newRow("misspelled list") << kDas << QString(all).replace(u"tables"_s, u"patterns"_s)
-                                         << QStringList() << u"import.purging.no-table"_s;
+            << kDas << allTables << QStringList{u"365"_s, u"30"_s} << u"import.purging.differs"_s;
+        QTest::newRow("misspelled list")
+            << kDas << QString(allTables).replace(u"tables"_s, u"patterns"_s) << QStringList()
+            << u"import.purging.no-table"_s;
         QTest::newRow("summaries")
-            << kApiManager << all << QStringList() << u"import.purging.all-tables"_s;
+            << kApiManager << allTables << QStringList() << u"import.purging.all-tables"_s;
     }
     void faulty_purging_is_reported_and_not_imported()
     {
@@ -124,14 +126,14 @@ private slots:
         QFETCH(const QString, tables);
         QFETCH(const QStringList, editOfSecondNode);
         QFETCH(const QString, issueId);
-        InMemoryHomes homes(pairOf(product));
+        InMemoryHomes homes(twoNodePlan(product));
         setPurging(homes, u"true"_s, tables);
         if (!editOfSecondNode.isEmpty())
-            homes.edit(1, kConfig, editOfSecondNode[0], editOfSecondNode[1]);
+            homes.edit(1, kAnalyticsConfig, editOfSecondNode[0], editOfSecondNode[1]);
         const QList<Issue> issues = homes.importIssues(u"import."_s);
         QCOMPARE(issues.size(), editOfSecondNode.isEmpty() ? 2 : 1);
         QCOMPARE(issues.last().id, issueId);
-        QCOMPARE(issues.last().place.file, homes.edited[1]->describe(kConfig));
+        QCOMPARE(issues.last().place.file, homes.edited[1]->describe(kAnalyticsConfig));
         QVERIFY(issues.last().place.line > 0);
         QCOMPARE(importHomes(homes.opened)->plan.eventStore.keepDays, 0);
     }

@@ -29,70 +29,73 @@ private slots:
     {
         m_folder = std::make_unique<QTemporaryDir>();
         for (const QString &home : homes()) {
-            put(home + u"/bin/version.txt"_s, "WSO2 Data Analytics Server v3.0.0");
-            put(home + kConfig, "stock\n");
+            createFile(home + u"/bin/version.txt"_s, "WSO2 Data Analytics Server v3.0.0");
+            createFile(home + kConfig, "stock\n");
         }
     }
 
     void repeated_undo_leads_to_the_original_files()
     {
-        const test::FolderSnapshot stock = tree();
-        write("one\n", true);
-        const test::FolderSnapshot one = tree();
-        write("two\n", false);
+        const test::FolderSnapshot originalFiles = snapshotFolders();
+        deployConfig("one\n", true);
+        const test::FolderSnapshot afterFirstDeployment = snapshotFolders();
+        deployConfig("two\n", false);
 
-        QVERIFY_OK(undoDeployment(lastSets(), EditedFilePolicy::Refuse));
-        QCOMPARE(test::firstDifference(tree(), one), QString());
-        QCOMPARE(filesToRestore(lastSets().first()).value().size(), 2);
-        QVERIFY_OK(undoDeployment(lastSets(), EditedFilePolicy::Refuse));
-        QCOMPARE(test::firstDifference(tree(), stock), QString()); // with modes, owners and times
-        QVERIFY(lastSets().isEmpty());
+        QVERIFY_OK(undoDeployment(lastBackups(), EditedFilePolicy::Refuse));
+        QCOMPARE(test::firstDifference(snapshotFolders(), afterFirstDeployment), QString());
+        QCOMPARE(filesToRestore(lastBackups().first()).value().size(), 2);
+        QVERIFY_OK(undoDeployment(lastBackups(), EditedFilePolicy::Refuse));
+        // The comparison includes modes, owners and modification times.
+        QCOMPARE(test::firstDifference(snapshotFolders(), originalFiles), QString());
+        QVERIFY(lastBackups().isEmpty());
     }
 
     void last_deployment_excludes_folders_that_it_did_not_change()
     {
-        write("one\n", false);
-        write("two\n", false);
+        deployConfig("one\n", false);
+        deployConfig("two\n", false);
         QVERIFY_OK(restoreHomes({homes().last()}, EditedFilePolicy::Refuse));
-        QCOMPARE(lastSets().size(), 1);
-        QCOMPARE(lastSets().first().home, homes().first());
+        QCOMPARE(lastBackups().size(), 1);
+        QCOMPARE(lastBackups().first().home, homes().first());
     }
 
     void edited_file_is_reported_and_kept()
     {
-        write("one\n", false);
+        deployConfig("one\n", false);
         const QString edited = homes().first() + kConfig;
-        put(edited, "by hand\n");
+        createFile(edited, "by hand\n");
         const auto isEdited = [](const QString &home) {
             return filesToRestore(listBackups(home).value().last()).value().first().isEdited;
         };
         QVERIFY(isEdited(homes().first()));
         QVERIFY(!isEdited(homes().last()));
-        QVERIFY_ERROR(undoDeployment(lastSets(), EditedFilePolicy::Refuse), u"was edited"_s);
-        QVERIFY_OK(undoDeployment(lastSets(), EditedFilePolicy::Replace));
+        QVERIFY_ERROR(undoDeployment(lastBackups(), EditedFilePolicy::Refuse), u"was edited"_s);
+        QVERIFY_OK(undoDeployment(lastBackups(), EditedFilePolicy::Replace));
         QCOMPARE(readFile(edited).value(), "stock\n");
-        const BackupSet set = listBackups(homes().first()).value().last();
-        QCOMPARE(readFile(set.contentAfterDeploymentPath(set.files.first())).value(), "by hand\n");
+        const BackupSet backup = listBackups(homes().first()).value().last();
+        QCOMPARE(readFile(backup.contentAfterDeploymentPath(backup.files.first())).value(),
+                 "by hand\n");
     }
 
     void undo_refuses_if_another_deployment_followed()
     {
-        write("one\n", false);
-        const QList<BackupSet> shown = lastSets();
-        write("two\n", false);
-        const test::FolderSnapshot two = tree();
-        QVERIFY_ERROR(undoDeployment(shown, EditedFilePolicy::Replace), u"in the meantime"_s);
-        QCOMPARE(test::firstDifference(tree(), two), QString());
+        deployConfig("one\n", false);
+        const QList<BackupSet> confirmedBackups = lastBackups();
+        deployConfig("two\n", false);
+        const test::FolderSnapshot afterSecondDeployment = snapshotFolders();
+        QVERIFY_ERROR(undoDeployment(confirmedBackups, EditedFilePolicy::Replace),
+                      u"in the meantime"_s);
+        QCOMPARE(test::firstDifference(snapshotFolders(), afterSecondDeployment), QString());
     }
 
     void damaged_backup_leaves_all_folders_unchanged()
     {
-        write("one\n", false);
-        const test::FolderSnapshot one = tree();
-        const BackupSet set = listBackups(homes().last()).value().first();
-        put(set.contentBeforeDeploymentPath(set.files.first()), "damaged\n");
-        QVERIFY_ERROR(undoDeployment(lastSets(), EditedFilePolicy::Refuse), u"is damaged"_s);
-        QCOMPARE(test::firstDifference(tree(), one), QString());
+        deployConfig("one\n", false);
+        const test::FolderSnapshot afterFirstDeployment = snapshotFolders();
+        const BackupSet backup = listBackups(homes().last()).value().first();
+        createFile(backup.contentBeforeDeploymentPath(backup.files.first()), "damaged\n");
+        QVERIFY_ERROR(undoDeployment(lastBackups(), EditedFilePolicy::Refuse), u"is damaged"_s);
+        QCOMPARE(test::firstDifference(snapshotFolders(), afterFirstDeployment), QString());
         QCOMPARE(interruptedHomes(homes()).value(), QStringList());
     }
 
@@ -100,7 +103,7 @@ private slots:
     {
         if (::geteuid() != 0)
             QSKIP("only root switches to the owner of a folder");
-        write("one\n", false);
+        deployConfig("one\n", false);
         const uid_t owner = 54321;
         QCOMPARE(::chown(qPrintable(homes().first()), owner, owner), 0);
         QCOMPARE(::chown(qPrintable(fileToCopyOwnerFrom(homes().first())), owner, owner), 0);
@@ -122,17 +125,18 @@ private:
     static constexpr auto kConfig = "/repository/conf/carbon.xml"_L1;
 
     QStringList homes() const { return {m_folder->filePath(u"a"_s), m_folder->filePath(u"b"_s)}; }
-    QList<BackupSet> lastSets() const { return lastDeployment(homes()).value().sets; }
-    test::FolderSnapshot tree() const { return test::snapshotTree(m_folder->path()); }
+    QList<BackupSet> lastBackups() const { return lastDeployment(homes()).value().sets; }
+    test::FolderSnapshot snapshotFolders() const { return test::snapshotTree(m_folder->path()); }
 
-    static void put(const QString &path, const QByteArray &bytes)
+    static void createFile(const QString &path, const QByteArray &bytes)
     {
         QVERIFY(QDir().mkpath(QFileInfo(path).path()));
         QVERIFY_OK(writeFile(path, bytes, kPublicFileMode));
     }
 
-    /// `withNew`: a file in a folder of its own, too.
-    void write(const QByteArray &text, bool withNew) const
+    /// Deploys `text` as carbon.xml to both installation folders. If `addsJar` is true, also adds a
+    /// jar in a new folder.
+    void deployConfig(const QByteArray &text, bool addsJar) const
     {
         QList<HomeChanges> changes;
         for (const QString &home : homes()) {
@@ -144,7 +148,7 @@ private:
                           false,
                           false,
                           {}});
-            if (withNew)
+            if (addsJar)
                 files.append({u"new/driver.jar"_s, {}, "j", 0644, true, true, {}});
             changes.append({home, home, files});
         }

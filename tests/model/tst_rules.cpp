@@ -12,17 +12,17 @@
 using namespace das;
 using namespace Qt::StringLiterals;
 
-using Change = std::function<void(ClusterPlan &)>;
+using PlanMutation = std::function<void(ClusterPlan &)>;
 
 namespace {
 
-QList<Issue> issuesOf(const ClusterPlan &plan)
+QList<Issue> validatePlan(const ClusterPlan &plan)
 {
     return validate(plan, profileById(plan.product));
 }
 
-/// "error node.ip.loopback nodes/0/ip"
-QStringList linesOf(const QList<Issue> &issues)
+/// Returns a line such as "error node.ip.loopback nodes/0/ip" for each issue.
+QStringList issueLines(const QList<Issue> &issues)
 {
     QStringList lines;
     for (const Issue &issue : issues)
@@ -30,9 +30,9 @@ QStringList linesOf(const QList<Issue> &issues)
     return lines;
 }
 
-/// A cluster that no rule has anything to say about. Nodes: receivers 0 and 1, analyzers 2 and 3,
-/// indexers 4 and 5, dashboards 6 and 7.
-ClusterPlan goodPlan()
+/// Returns a plan without any issue. Nodes 0 and 1 are receivers, 2 and 3 analyzers, 4 and 5
+/// indexers, and 6 and 7 dashboards.
+ClusterPlan faultlessPlan()
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.connection().driverJar = u"/srv/mysql-connector-java-5.1.49-bin.jar"_s;
@@ -47,15 +47,15 @@ ClusterPlan goodPlan()
     return plan;
 }
 
-/// Puts the second receiver on the machine of the first, without any collision.
-void onOneMachine(ClusterPlan &plan)
+/// Moves the first indexer to the host of the first receiver, without any port collision.
+void putTwoNodesOnOneHost(ClusterPlan &plan)
 {
     plan.nodes[4].ip = plan.nodes[0].ip;
     plan.nodes[4].port = 4001;
     plan.nodes[4].portOffset = 1;
 }
 
-ClusterPlan &minimumHa(ClusterPlan &plan)
+ClusterPlan &switchToMinimumHa(ClusterPlan &plan)
 {
     const DatabaseConnection mysql = plan.connection();
     const QStringList jars = plan.deploymentSync.clientJars;
@@ -65,7 +65,7 @@ ClusterPlan &minimumHa(ClusterPlan &plan)
     return plan;
 }
 
-const QString kSplitBrain = u"hint pattern.minimum-ha.split-brain pattern"_s;
+const QString kSplitBrainHint = u"hint pattern.minimum-ha.split-brain pattern"_s;
 
 } // namespace
 
@@ -75,27 +75,27 @@ class TestRules : public QObject {
 private slots:
     void fully_qualified_names_need_no_hosts_table()
     {
-        ClusterPlan plan = goodPlan();
+        ClusterPlan plan = faultlessPlan();
         plan.eventStore.hbaseMaster = u"hadoop1.example.com:60000"_s;
-        QCOMPARE(linesOf(issuesOf(plan)), QStringList());
+        QCOMPARE(issueLines(validatePlan(plan)), QStringList());
     }
 
     void plan_with_a_remark_is_readable_and_keeps_it()
     {
         const QByteArray remark = R"("remark": "The password stays in ${db.password}")";
-        const QByteArray json = '{' + remark + ',' + planToJson(goodPlan()).sliced(1);
+        const QByteArray json = '{' + remark + ',' + planToJson(faultlessPlan()).sliced(1);
         const Result<ClusterPlan> plan = planFromJson(json, {});
         QVERIFY(plan.has_value());
-        QCOMPARE(linesOf(issuesOf(*plan)), QStringList());
+        QCOMPARE(issueLines(validatePlan(*plan)), QStringList());
         QVERIFY(planToJson(*plan).contains(remark));
     }
 
     void ssh_settings_are_valid_and_saved_only_if_set()
     {
-        ClusterPlan plan = goodPlan();
+        ClusterPlan plan = faultlessPlan();
         QVERIFY(!planToJson(plan).contains("\"ssh\""));
         plan.ssh = {u"admin"_s, 2222, u"~/my keys/id"_s, u"me@[2001:db8::1]:22"_s, u"wso2"_s, {}};
-        QCOMPARE(linesOf(issuesOf(plan)), QStringList());
+        QCOMPARE(issueLines(validatePlan(plan)), QStringList());
         QVERIFY(planFromJson(planToJson(plan), {}).value().ssh == plan.ssh);
     }
 
@@ -119,12 +119,12 @@ private slots:
     void fixes_separate_the_ports_of_nodes_on_one_host();
 
 private:
-    QSet<QString> m_covered;
+    QSet<QString> m_testedRuleIds;
 };
 
 void TestRules::valid_plan_has_no_issues()
 {
-    QCOMPARE(linesOf(issuesOf(goodPlan())), QStringList());
+    QCOMPARE(issueLines(validatePlan(faultlessPlan())), QStringList());
 }
 
 void TestRules::sample_plans_have_no_errors_data()
@@ -139,503 +139,535 @@ void TestRules::sample_plans_have_no_errors_data()
 void TestRules::sample_plans_have_no_errors()
 {
     QFETCH(ClusterPlan, plan);
-    for (const Issue &issue : issuesOf(plan))
+    for (const Issue &issue : validatePlan(plan))
         QVERIFY2(issue.severity == Severity::Hint, qPrintable(issue.message));
 }
 
 void TestRules::each_mistake_is_reported_and_its_fix_resolves_it_data()
 {
     QTest::addColumn<QString>("line");
-    QTest::addColumn<Change>("change");
+    QTest::addColumn<PlanMutation>("change");
 
-    const auto row = [this](const char *line, const Change &change) {
+    const auto addRow = [this](const char *line, const PlanMutation &change) {
         const QString text = QString::fromLatin1(line);
-        m_covered.insert(text.section(u' ', 1, 1));
-        QTest::addRow("%d %s", int(m_covered.size()), line) << text << change;
+        m_testedRuleIds.insert(text.section(u' ', 1, 1));
+        QTest::addRow("%d %s", int(m_testedRuleIds.size()), line) << text << change;
     };
 
-    row("error product.unsupported product",
-        [](ClusterPlan &p) { p.product = u"wso2das-2.0.0"_s; });
-    row("hint source.missing source", [](ClusterPlan &p) { p.source.clear(); });
-    row("error cluster.nodes.missing nodes", [](ClusterPlan &p) {
-        p.nodes.clear();
-        p.deploymentSync.kind = SyncKind::None;
+    addRow("error product.unsupported product",
+           [](ClusterPlan &plan) { plan.product = u"wso2das-2.0.0"_s; });
+    addRow("hint source.missing source", [](ClusterPlan &plan) { plan.source.clear(); });
+    addRow("error cluster.nodes.missing nodes", [](ClusterPlan &plan) {
+        plan.nodes.clear();
+        plan.deploymentSync.kind = SyncKind::None;
     });
-    row("hint cluster.standalone nodes", [](ClusterPlan &p) {
-        p.nodes = {p.nodes.first()};
-        p.pattern = Pattern::Custom;
-        p.nodes[0].roles = Role::Receiver | Role::Indexer | Role::Analyzer | Role::Dashboard;
-        p.nodes[0].ip = u"127.0.0.1"_s;
-        p.spark.masterCount = 1;
+    addRow("hint cluster.standalone nodes", [](ClusterPlan &plan) {
+        plan.nodes = {plan.nodes.first()};
+        plan.pattern = Pattern::Custom;
+        plan.nodes[0].roles = Role::Receiver | Role::Indexer | Role::Analyzer | Role::Dashboard;
+        plan.nodes[0].ip = u"127.0.0.1"_s;
+        plan.spark.masterCount = 1;
     });
-    row("warning cluster.member.single nodes", [](ClusterPlan &p) {
-        p.nodes = {p.nodes.first()};
-        p.pattern = Pattern::Custom;
-        p.nodes[0].roles = Role::Receiver | Role::Indexer | Role::Analyzer | Role::Dashboard;
-        p.spark.masterCount = 1;
+    addRow("warning cluster.member.single nodes", [](ClusterPlan &plan) {
+        plan.nodes = {plan.nodes.first()};
+        plan.pattern = Pattern::Custom;
+        plan.nodes[0].roles = Role::Receiver | Role::Indexer | Role::Analyzer | Role::Dashboard;
+        plan.spark.masterCount = 1;
     });
-    row("warning cluster.members.single nodes", [](ClusterPlan &p) {
-        p.cluster.wellKnownMembers = Role::Dashboard;
-        p.nodes.last().roles = Role::Indexer;
-        p.pattern = Pattern::Custom;
+    addRow("warning cluster.members.single nodes", [](ClusterPlan &plan) {
+        plan.cluster.wellKnownMembers = Role::Dashboard;
+        plan.nodes.last().roles = Role::Indexer;
+        plan.pattern = Pattern::Custom;
     });
-    row("error cluster.vault.no-tool cluster/secureVault", [](ClusterPlan &p) {
-        p.product = u"wso2ei-6.0.0"_s;
-        minimumHa(p).cluster.secureVault = true;
+    addRow("error cluster.vault.no-tool cluster/secureVault", [](ClusterPlan &plan) {
+        plan.product = u"wso2ei-6.0.0"_s;
+        switchToMinimumHa(plan).cluster.secureVault = true;
     });
-    row("error cluster.public-name.invalid cluster/publicName",
-        [](ClusterPlan &p) { p.cluster.publicName = u"https://das.example.com/portal"_s; });
-    row("warning cluster.public-name.node cluster/publicName", [](ClusterPlan &p) {
-        p.cluster.publicName = u"das.example.com"_s;
-        p.hosts.append({p.cluster.publicName, p.nodes.last().ip});
+    addRow("error cluster.public-name.invalid cluster/publicName", [](ClusterPlan &plan) {
+        plan.cluster.publicName = u"https://das.example.com/portal"_s;
     });
-    row("hint node.host-name.duplicate nodes/7/hostName",
-        [](ClusterPlan &p) { p.nodes[6].hostName = p.nodes[7].hostName = u"das.example.com"_s; });
-    row("error purging.days.range eventStore/keepDays",
-        [](ClusterPlan &p) { p.eventStore.keepDays = -1; });
-    row("warning purging.days.few eventStore/keepDays",
-        [](ClusterPlan &p) { p.eventStore.keepDays = 1; });
-    row("hint purging.all-tables eventStore/keepDays",
-        [](ClusterPlan &p) { p.eventStore.keepDays = 30; });
-    row("hint cluster.vault.executors cluster/secureVault",
-        [](ClusterPlan &p) { p.cluster.secureVault = true; });
-    row("hint cluster.members.many nodes", [](ClusterPlan &p) {
+    addRow("warning cluster.public-name.node cluster/publicName", [](ClusterPlan &plan) {
+        plan.cluster.publicName = u"das.example.com"_s;
+        plan.hosts.append({plan.cluster.publicName, plan.nodes.last().ip});
+    });
+    addRow("hint node.host-name.duplicate nodes/7/hostName", [](ClusterPlan &plan) {
+        plan.nodes[6].hostName = plan.nodes[7].hostName = u"das.example.com"_s;
+    });
+    addRow("error purging.days.range eventStore/keepDays",
+           [](ClusterPlan &plan) { plan.eventStore.keepDays = -1; });
+    addRow("warning purging.days.few eventStore/keepDays",
+           [](ClusterPlan &plan) { plan.eventStore.keepDays = 1; });
+    addRow("hint purging.all-tables eventStore/keepDays",
+           [](ClusterPlan &plan) { plan.eventStore.keepDays = 30; });
+    addRow("hint cluster.vault.executors cluster/secureVault",
+           [](ClusterPlan &plan) { plan.cluster.secureVault = true; });
+    addRow("hint cluster.members.many nodes", [](ClusterPlan &plan) {
         for (int i = 1; i <= 50; ++i) {
-            NodePlan node = p.nodes.last();
+            NodePlan node = plan.nodes.last();
             node.id = u"dashboard%1"_s.arg(100 + i);
             node.ip = u"192.168.50.%1"_s.arg(i);
             node.hostName = node.managementHostName = node.id;
             node.database = node.id;
-            p.nodes.append(node);
+            plan.nodes.append(node);
         }
     });
-    row("error cluster.role.missing nodes", [](ClusterPlan &p) { p.nodes.remove(6, 2); });
-    row("error node.roles.missing nodes/7/roles", [](ClusterPlan &p) {
-        p.nodes[7].roles = {};
-        p.pattern = Pattern::Custom;
+    addRow("error cluster.role.missing nodes", [](ClusterPlan &plan) { plan.nodes.remove(6, 2); });
+    addRow("error node.roles.missing nodes/7/roles", [](ClusterPlan &plan) {
+        plan.nodes[7].roles = {};
+        plan.pattern = Pattern::Custom;
     });
-    row("error pattern.fully-distributed.one-role nodes/4/roles",
-        [](ClusterPlan &p) { p.nodes[4].roles |= Role::Dashboard; });
-    row("hint pattern.fully-distributed.two-each nodes",
-        [](ClusterPlan &p) { p.nodes.removeAt(5); });
-    row("warning cluster.receiver.single nodes", [](ClusterPlan &p) { p.nodes.removeAt(1); });
-    row("warning cluster.receiver.too-many nodes", [](ClusterPlan &p) {
-        p.pattern = Pattern::Custom;
-        p.nodes[4].roles = Role::Receiver;
+    addRow("error pattern.fully-distributed.one-role nodes/4/roles",
+           [](ClusterPlan &plan) { plan.nodes[4].roles |= Role::Dashboard; });
+    addRow("hint pattern.fully-distributed.two-each nodes",
+           [](ClusterPlan &plan) { plan.nodes.removeAt(5); });
+    addRow("warning cluster.receiver.single nodes",
+           [](ClusterPlan &plan) { plan.nodes.removeAt(1); });
+    addRow("warning cluster.receiver.too-many nodes", [](ClusterPlan &plan) {
+        plan.pattern = Pattern::Custom;
+        plan.nodes[4].roles = Role::Receiver;
     });
-    row("warning cluster.indexer.too-many nodes", [](ClusterPlan &p) {
-        p.pattern = Pattern::Custom;
-        for (qsizetype i = 1; i < p.nodes.size(); ++i)
-            p.nodes[i].roles |= Role::Indexer;
+    addRow("warning cluster.indexer.too-many nodes", [](ClusterPlan &plan) {
+        plan.pattern = Pattern::Custom;
+        for (qsizetype i = 1; i < plan.nodes.size(); ++i)
+            plan.nodes[i].roles |= Role::Indexer;
     });
-    row("error pattern.minimum-ha.nodes pattern", [](ClusterPlan &p) {
-        minimumHa(p).nodes.removeAt(1);
-        p.spark.masterCount = 1;
+    addRow("error pattern.minimum-ha.nodes pattern", [](ClusterPlan &plan) {
+        switchToMinimumHa(plan).nodes.removeAt(1);
+        plan.spark.masterCount = 1;
     });
-    row("error pattern.minimum-ha.roles nodes/1/roles",
-        [](ClusterPlan &p) { minimumHa(p).nodes[1].roles = Role::Receiver | Role::Analyzer; });
-    row("warning node.offset.below-stock nodes/0/portOffset", [](ClusterPlan &p) {
-        p.product = u"wso2ei-6.1.1"_s;
-        minimumHa(p).nodes[0].portOffset = 0;
+    addRow("error pattern.minimum-ha.roles nodes/1/roles", [](ClusterPlan &plan) {
+        switchToMinimumHa(plan).nodes[1].roles = Role::Receiver | Role::Analyzer;
     });
-    row("hint pattern.minimum-ha.split-brain pattern", [](ClusterPlan &p) { minimumHa(p); });
-    row("error cluster.domain.empty cluster/domain",
-        [](ClusterPlan &p) { p.cluster.domain.clear(); });
-    row("warning cluster.domain.blanks cluster/domain",
-        [](ClusterPlan &p) { p.cluster.domain = u"wso2 qa"_s; });
-    row("error cluster.failover.invalid cluster/failoverSeconds",
-        [](ClusterPlan &p) { p.cluster.failoverSeconds = -1; });
-    row("warning cluster.failover.slow cluster/failoverSeconds",
-        [](ClusterPlan &p) { p.cluster.failoverSeconds = 0; });
-    row("warning cluster.failover.short cluster/failoverSeconds",
-        [](ClusterPlan &p) { p.cluster.failoverSeconds = 3; });
+    addRow("warning node.offset.below-stock nodes/0/portOffset", [](ClusterPlan &plan) {
+        plan.product = u"wso2ei-6.1.1"_s;
+        switchToMinimumHa(plan).nodes[0].portOffset = 0;
+    });
+    addRow("hint pattern.minimum-ha.split-brain pattern",
+           [](ClusterPlan &plan) { switchToMinimumHa(plan); });
+    addRow("error cluster.domain.empty cluster/domain",
+           [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
+    addRow("warning cluster.domain.blanks cluster/domain",
+           [](ClusterPlan &plan) { plan.cluster.domain = u"wso2 qa"_s; });
+    addRow("error cluster.failover.invalid cluster/failoverSeconds",
+           [](ClusterPlan &plan) { plan.cluster.failoverSeconds = -1; });
+    addRow("warning cluster.failover.slow cluster/failoverSeconds",
+           [](ClusterPlan &plan) { plan.cluster.failoverSeconds = 0; });
+    addRow("warning cluster.failover.short cluster/failoverSeconds",
+           [](ClusterPlan &plan) { plan.cluster.failoverSeconds = 3; });
 
-    row("error node.id.invalid nodes/0/id", [](ClusterPlan &p) {
-        p.nodes[0].id = u"../receiver1"_s;
-        p.deploymentSync.autoCommitNode = u"../receiver1"_s;
+    addRow("error node.id.invalid nodes/0/id", [](ClusterPlan &plan) {
+        plan.nodes[0].id = u"../receiver1"_s;
+        plan.deploymentSync.autoCommitNode = u"../receiver1"_s;
     });
-    row("error node.id.invalid nodes/1/id", [](ClusterPlan &p) { p.nodes[1].id = u"all"_s; });
-    row("error node.id.invalid nodes/1/id", [](ClusterPlan &p) { p.nodes[1].id.clear(); });
-    row("error node.id.duplicate nodes/1/id",
-        [](ClusterPlan &p) { p.nodes[1].id = u"Receiver1"_s; });
+    addRow("error node.id.invalid nodes/1/id",
+           [](ClusterPlan &plan) { plan.nodes[1].id = u"all"_s; });
+    addRow("error node.id.invalid nodes/1/id", [](ClusterPlan &plan) { plan.nodes[1].id.clear(); });
+    addRow("error node.id.duplicate nodes/1/id",
+           [](ClusterPlan &plan) { plan.nodes[1].id = u"Receiver1"_s; });
     for (const QString &size : {u"4 GB"_s, u"4096"_s, u"128m"_s})
-        row("error node.heap-size.invalid nodes/0/heapSize",
-            [size](ClusterPlan &p) { p.nodes[0].heapSize = size; });
-    row("error node.ip.missing nodes/0/ip", [](ClusterPlan &p) { p.nodes[0].ip.clear(); });
-    row("error node.ip.loopback nodes/0/ip",
-        [](ClusterPlan &p) { p.nodes[0].ip = u"127.0.1.1"_s; });
-    row("error node.ip.loopback nodes/0/ip",
-        [](ClusterPlan &p) { p.nodes[0].ip = u"localhost"_s; });
-    row("error node.ip.unusable nodes/0/ip", [](ClusterPlan &p) { p.nodes[0].ip = u"0.0.0.0"_s; });
-    row("error node.ip.unusable nodes/0/ip",
-        [](ClusterPlan &p) { p.nodes[0].ip = u"224.0.0.1"_s; });
-    row("error node.ip.ipv6 nodes/0/ip", [](ClusterPlan &p) { p.nodes[0].ip = u"fe80::1%eth0"_s; });
-    row("error node.ip.ipv6 nodes/0/hostName",
-        [](ClusterPlan &p) { p.nodes[0].hostName = u"2001:db8::5"_s; });
-    const auto ipv6 = [&row](const char *where, const QString &value) {
-        row(qPrintable(u"error address.ipv6 "_s + QLatin1StringView(where)),
-            [key = QString::fromLatin1(where), value](ClusterPlan &p) {
-                const QVariant now = valueAt(p, key)->value;
-                setValueAt(p, key,
-                           now.typeId() == QMetaType::QString ? QVariant(value)
-                                                              : now.toStringList().mid(1) << value);
-            });
+        addRow("error node.heap-size.invalid nodes/0/heapSize",
+               [size](ClusterPlan &plan) { plan.nodes[0].heapSize = size; });
+    addRow("error node.ip.missing nodes/0/ip", [](ClusterPlan &plan) { plan.nodes[0].ip.clear(); });
+    addRow("error node.ip.loopback nodes/0/ip",
+           [](ClusterPlan &plan) { plan.nodes[0].ip = u"127.0.1.1"_s; });
+    addRow("error node.ip.loopback nodes/0/ip",
+           [](ClusterPlan &plan) { plan.nodes[0].ip = u"localhost"_s; });
+    addRow("error node.ip.unusable nodes/0/ip",
+           [](ClusterPlan &plan) { plan.nodes[0].ip = u"0.0.0.0"_s; });
+    addRow("error node.ip.unusable nodes/0/ip",
+           [](ClusterPlan &plan) { plan.nodes[0].ip = u"224.0.0.1"_s; });
+    addRow("error node.ip.ipv6 nodes/0/ip",
+           [](ClusterPlan &plan) { plan.nodes[0].ip = u"fe80::1%eth0"_s; });
+    addRow("error node.ip.ipv6 nodes/0/hostName",
+           [](ClusterPlan &plan) { plan.nodes[0].hostName = u"2001:db8::5"_s; });
+    const auto addIpv6Row = [&addRow](const char *where, const QString &value) {
+        addRow(qPrintable(u"error address.ipv6 "_s + QLatin1StringView(where)),
+               [key = QString::fromLatin1(where), value](ClusterPlan &plan) {
+                   const QVariant oldValue = valueAt(plan, key)->value;
+                   setValueAt(plan, key,
+                              oldValue.typeId() == QMetaType::QString
+                                  ? QVariant(value)
+                                  : oldValue.toStringList().mid(1) << value);
+               });
     };
-    ipv6("connections/main/host", u"2001:db8::5"_s);
-    ipv6("connections/main/host", u"db1, [2001:db8:0:1:2:3:4:5]:3307"_s);
-    ipv6("connections/main/host", u"::1"_s);
-    row("error address.ipv6 connections/main/url", [](ClusterPlan &p) {
-        p.connection().host.clear();
-        p.connection().url = u"jdbc:oracle:thin:@2001:db8::5:1521:das"_s;
+    addIpv6Row("connections/main/host", u"2001:db8::5"_s);
+    addIpv6Row("connections/main/host", u"db1, [2001:db8:0:1:2:3:4:5]:3307"_s);
+    addIpv6Row("connections/main/host", u"::1"_s);
+    addRow("error address.ipv6 connections/main/url", [](ClusterPlan &plan) {
+        plan.connection().host.clear();
+        plan.connection().url = u"jdbc:oracle:thin:@2001:db8::5:1521:das"_s;
     });
-    ipv6("databases/users/url", u"jdbc:mysql://[2001:db8::5]/userdb"_s);
-    ipv6("eventStore/zookeeperQuorum", u"2001:db8::5"_s);
-    ipv6("eventStore/hbaseMaster", u"[2001:db8::5]:60000"_s);
-    ipv6("eventStore/hdfs", u"hdfs://[2001:db8::5]:9000"_s);
-    ipv6("hosts/hbase1.example.com", u"2001:db8::5"_s);
-    ipv6("deploymentSync/url", u"http://[2001:db8::5]/svn/das"_s);
-    ipv6("spark/master", u"spark://[2001:db8::5]:7077"_s);
-    row("error node.ip.not-ip nodes/0/ip", [](ClusterPlan &p) { p.nodes[0].ip = u"192.0.2"_s; });
-    row("error node.ip.not-ip nodes/0/ip",
-        [](ClusterPlan &p) { p.nodes[0].ip = u"hbase2.example.com"_s; });
-    row("warning node.host-name.missing nodes/0/hostName",
-        [](ClusterPlan &p) { p.nodes[0].hostName.clear(); });
-    row("warning node.host-name.missing nodes/0/managementHostName",
-        [](ClusterPlan &p) { p.nodes[0].managementHostName.clear(); });
-    row("error node.host-name.invalid nodes/0/hostName",
-        [](ClusterPlan &p) { p.nodes[0].hostName = u"https://das"_s; });
-    row("error node.host-name.invalid nodes/0/managementHostName",
-        [](ClusterPlan &p) { p.nodes[0].managementHostName = u"mgt_das"_s; });
-    row("hint node.host-name.duplicate nodes/1/hostName",
-        [](ClusterPlan &p) { p.nodes[1].hostName = p.nodes[0].hostName; });
-    row("hint node.home.missing nodes/0/home", [](ClusterPlan &p) { p.nodes[0].home.clear(); });
-    row("error node.home.not-absolute nodes/0/home",
-        [](ClusterPlan &p) { p.nodes[0].home = u"das/home"_s; });
-    row("error node.home.shared nodes/4/home", [](ClusterPlan &p) {
-        onOneMachine(p);
-        p.nodes[4].home = p.nodes[0].home + u'/';
+    addIpv6Row("databases/users/url", u"jdbc:mysql://[2001:db8::5]/userdb"_s);
+    addIpv6Row("eventStore/zookeeperQuorum", u"2001:db8::5"_s);
+    addIpv6Row("eventStore/hbaseMaster", u"[2001:db8::5]:60000"_s);
+    addIpv6Row("eventStore/hdfs", u"hdfs://[2001:db8::5]:9000"_s);
+    addIpv6Row("hosts/hbase1.example.com", u"2001:db8::5"_s);
+    addIpv6Row("deploymentSync/url", u"http://[2001:db8::5]/svn/das"_s);
+    addIpv6Row("spark/master", u"spark://[2001:db8::5]:7077"_s);
+    addRow("error node.ip.not-ip nodes/0/ip",
+           [](ClusterPlan &plan) { plan.nodes[0].ip = u"192.0.2"_s; });
+    addRow("error node.ip.not-ip nodes/0/ip",
+           [](ClusterPlan &plan) { plan.nodes[0].ip = u"hbase2.example.com"_s; });
+    addRow("warning node.host-name.missing nodes/0/hostName",
+           [](ClusterPlan &plan) { plan.nodes[0].hostName.clear(); });
+    addRow("warning node.host-name.missing nodes/0/managementHostName",
+           [](ClusterPlan &plan) { plan.nodes[0].managementHostName.clear(); });
+    addRow("error node.host-name.invalid nodes/0/hostName",
+           [](ClusterPlan &plan) { plan.nodes[0].hostName = u"https://das"_s; });
+    addRow("error node.host-name.invalid nodes/0/managementHostName",
+           [](ClusterPlan &plan) { plan.nodes[0].managementHostName = u"mgt_das"_s; });
+    addRow("hint node.host-name.duplicate nodes/1/hostName",
+           [](ClusterPlan &plan) { plan.nodes[1].hostName = plan.nodes[0].hostName; });
+    addRow("hint node.home.missing nodes/0/home",
+           [](ClusterPlan &plan) { plan.nodes[0].home.clear(); });
+    addRow("error node.home.not-absolute nodes/0/home",
+           [](ClusterPlan &plan) { plan.nodes[0].home = u"das/home"_s; });
+    addRow("error node.home.shared nodes/4/home", [](ClusterPlan &plan) {
+        putTwoNodesOnOneHost(plan);
+        plan.nodes[4].home = plan.nodes[0].home + u'/';
     });
-    row("error node.home.blank nodes/0/home",
-        [](ClusterPlan &p) { p.nodes[0].home = u"/home/receiver 1/das"_s; });
-    row("error node.database.missing nodes/0/database",
-        [](ClusterPlan &p) { p.nodes[0].database.clear(); });
-    row("error node.database.invalid nodes/0/database",
-        [](ClusterPlan &p) { p.nodes[0].database = u"das receiver"_s; });
-    row("error node.database.shared nodes/1/database",
-        [](ClusterPlan &p) { p.nodes[1].database = p.nodes[0].database; });
-    row("error node.database.of-cluster nodes/1/database",
-        [](ClusterPlan &p) { p.nodes[1].database = u"regdb"_s; });
+    addRow("error node.home.blank nodes/0/home",
+           [](ClusterPlan &plan) { plan.nodes[0].home = u"/home/receiver 1/das"_s; });
+    addRow("error node.database.missing nodes/0/database",
+           [](ClusterPlan &plan) { plan.nodes[0].database.clear(); });
+    addRow("error node.database.invalid nodes/0/database",
+           [](ClusterPlan &plan) { plan.nodes[0].database = u"das receiver"_s; });
+    addRow("error node.database.shared nodes/1/database",
+           [](ClusterPlan &plan) { plan.nodes[1].database = plan.nodes[0].database; });
+    addRow("error node.database.of-cluster nodes/1/database",
+           [](ClusterPlan &plan) { plan.nodes[1].database = u"regdb"_s; });
 
-    row("error node.port.range nodes/0/port", [](ClusterPlan &p) { p.nodes[0].port = 70000; });
-    row("error cluster.port.shared nodes/4/port", [](ClusterPlan &p) {
-        onOneMachine(p);
-        p.nodes[4].port = p.nodes[0].port;
+    addRow("error node.port.range nodes/0/port",
+           [](ClusterPlan &plan) { plan.nodes[0].port = 70000; });
+    addRow("error cluster.port.shared nodes/4/port", [](ClusterPlan &plan) {
+        putTwoNodesOnOneHost(plan);
+        plan.nodes[4].port = plan.nodes[0].port;
     });
-    row("error node.offset.range nodes/0/portOffset",
-        [](ClusterPlan &p) { p.nodes[0].portOffset = -1; });
-    row("error node.offset.range nodes/0/portOffset",
-        [](ClusterPlan &p) { p.nodes[0].portOffset = 60000; });
-    row("error node.ports.twice nodes/0/port", [](ClusterPlan &p) { p.nodes[0].port = 9443; });
-    row("error node.ports.collide nodes/4/portOffset", [](ClusterPlan &p) {
-        onOneMachine(p);
-        p.nodes[4].portOffset = 0;
+    addRow("error node.offset.range nodes/0/portOffset",
+           [](ClusterPlan &plan) { plan.nodes[0].portOffset = -1; });
+    addRow("error node.offset.range nodes/0/portOffset",
+           [](ClusterPlan &plan) { plan.nodes[0].portOffset = 60000; });
+    addRow("error node.ports.twice nodes/0/port",
+           [](ClusterPlan &plan) { plan.nodes[0].port = 9443; });
+    addRow("error node.ports.collide nodes/4/portOffset", [](ClusterPlan &plan) {
+        putTwoNodesOnOneHost(plan);
+        plan.nodes[4].portOffset = 0;
     });
-    row("error node.ports.collide nodes/4/port", [](ClusterPlan &p) {
-        onOneMachine(p);
-        p.nodes[4].port = 9443;
+    addRow("error node.ports.collide nodes/4/port", [](ClusterPlan &plan) {
+        putTwoNodesOnOneHost(plan);
+        plan.nodes[4].port = 9443;
     });
-    row("error node.ports.collide nodes/0/port", [](ClusterPlan &p) {
-        onOneMachine(p);
-        p.nodes[0].port = 9444;
+    addRow("error node.ports.collide nodes/0/port", [](ClusterPlan &plan) {
+        putTwoNodesOnOneHost(plan);
+        plan.nodes[0].port = 9444;
     });
 
-    row("error mysql.host.missing connections/own/host", [](ClusterPlan &p) {
-        DatabaseConnection own = p.connection();
-        own.name = u"own"_s;
-        own.host.clear();
-        p.connections.append(own);
-        p.databases.local.isEmbedded = false;
-        p.databases.local.connection = own.name;
+    addRow("error mysql.host.missing connections/own/host", [](ClusterPlan &plan) {
+        DatabaseConnection localConnection = plan.connection();
+        localConnection.name = u"own"_s;
+        localConnection.host.clear();
+        plan.connections.append(localConnection);
+        plan.databases.local.isEmbedded = false;
+        plan.databases.local.connection = localConnection.name;
     });
-    row("error mysql.host.missing connections/main/host",
-        [](ClusterPlan &p) { p.connection().host.clear(); });
-    row("error mysql.host.invalid connections/main/host",
-        [](ClusterPlan &p) { p.connection().host = u"jdbc:mysql://db1:3307/regdb"_s; });
-    row("warning database.host.unused connections/main/host", [](ClusterPlan &p) {
-        p.connection().url = u"jdbc:mysql:loadbalance://db1,db2/{database}"_s;
+    addRow("error mysql.host.missing connections/main/host",
+           [](ClusterPlan &plan) { plan.connection().host.clear(); });
+    addRow("error mysql.host.invalid connections/main/host",
+           [](ClusterPlan &plan) { plan.connection().host = u"jdbc:mysql://db1:3307/regdb"_s; });
+    addRow("warning database.host.unused connections/main/host", [](ClusterPlan &plan) {
+        plan.connection().url = u"jdbc:mysql:loadbalance://db1,db2/{database}"_s;
     });
-    row("error mysql.host.loopback connections/main/host",
-        [](ClusterPlan &p) { p.connection().host = u"localhost"_s; });
-    row("error mysql.port.range connections/main/port",
-        [](ClusterPlan &p) { p.connection().port = 0; });
-    row("error mysql.user.missing connections/main/user",
-        [](ClusterPlan &p) { p.connection().user.clear(); });
-    row("error mysql.url-options.secret connections/main/urlOptions",
-        [](ClusterPlan &p) { p.connection().urlOptions = u"useSSL=false&password=x"_s; });
-    row("error database.url.secret databases/local/url", [](ClusterPlan &p) {
-        p.databases.local.url = jdbcUrl(p.connection(), u"{database}"_s) + u"&password=x"_s;
+    addRow("error mysql.host.loopback connections/main/host",
+           [](ClusterPlan &plan) { plan.connection().host = u"localhost"_s; });
+    addRow("error mysql.port.range connections/main/port",
+           [](ClusterPlan &plan) { plan.connection().port = 0; });
+    addRow("error mysql.user.missing connections/main/user",
+           [](ClusterPlan &plan) { plan.connection().user.clear(); });
+    addRow("error mysql.url-options.secret connections/main/urlOptions",
+           [](ClusterPlan &plan) { plan.connection().urlOptions = u"useSSL=false&password=x"_s; });
+    addRow("error database.url.secret databases/local/url", [](ClusterPlan &plan) {
+        plan.databases.local.url = jdbcUrl(plan.connection(), u"{database}"_s) + u"&password=x"_s;
     });
-    row("error mysql.url-options.secret connections/main/urlOptions", [](ClusterPlan &p) {
-        changeDatabaseType(p.connection(), *databaseTypeOfUrl(u"jdbc:sqlserver:"_s));
-        p.connection().driverJar = u"mssql-jdbc-12.10.1.jre8.jar"_s;
-        p.connection().urlOptions += u";password={a;b&c}"_s;
+    addRow("error mysql.url-options.secret connections/main/urlOptions", [](ClusterPlan &plan) {
+        changeDatabaseType(plan.connection(), *databaseTypeOfUrl(u"jdbc:sqlserver:"_s));
+        plan.connection().driverJar = u"mssql-jdbc-12.10.1.jre8.jar"_s;
+        plan.connection().urlOptions += u";password={a;b&c}"_s;
     });
-    row("error mysql.url-options.leading connections/main/urlOptions",
-        [](ClusterPlan &p) { p.connection().urlOptions = u"?useSSL=false"_s; });
-    row("error mysql.url-options.escaped connections/main/urlOptions",
-        [](ClusterPlan &p) { p.connection().urlOptions = u"useSSL=false&amp;a=b"_s; });
-    row("error mysql.url-options.malformed connections/main/urlOptions",
-        [](ClusterPlan &p) { p.connection().urlOptions = u"useSSL"_s; });
-    row("error mysql.url-options.rewrite connections/main/urlOptions",
-        [](ClusterPlan &p) { p.connection().urlOptions += u"&rewriteBatchedStatements=true"_s; });
-    row("warning mysql.url-options.rewrite-large connections/main/urlOptions", [](ClusterPlan &p) {
-        p.product = u"wso2ei-6.1.1"_s;
-        minimumHa(p);
-        p.connection().urlOptions = u"rewriteBatchedStatements=true"_s;
+    addRow("error mysql.url-options.leading connections/main/urlOptions",
+           [](ClusterPlan &plan) { plan.connection().urlOptions = u"?useSSL=false"_s; });
+    addRow("error mysql.url-options.escaped connections/main/urlOptions",
+           [](ClusterPlan &plan) { plan.connection().urlOptions = u"useSSL=false&amp;a=b"_s; });
+    addRow("error mysql.url-options.malformed connections/main/urlOptions",
+           [](ClusterPlan &plan) { plan.connection().urlOptions = u"useSSL"_s; });
+    addRow("error mysql.url-options.rewrite connections/main/urlOptions", [](ClusterPlan &plan) {
+        plan.connection().urlOptions += u"&rewriteBatchedStatements=true"_s;
     });
-    row("error mysql.driver.mariadb connections/main/driverJar", [](ClusterPlan &p) {
-        p.connection().driverClass = u"org.mariadb.jdbc.Driver"_s;
-        p.connection().driverJar = u"/srv/mariadb-java-client-4.0.0.jar"_s;
+    addRow("warning mysql.url-options.rewrite-large connections/main/urlOptions",
+           [](ClusterPlan &plan) {
+               plan.product = u"wso2ei-6.1.1"_s;
+               switchToMinimumHa(plan);
+               plan.connection().urlOptions = u"rewriteBatchedStatements=true"_s;
+           });
+    addRow("error mysql.driver.mariadb connections/main/driverJar", [](ClusterPlan &plan) {
+        plan.connection().driverClass = u"org.mariadb.jdbc.Driver"_s;
+        plan.connection().driverJar = u"/srv/mariadb-java-client-4.0.0.jar"_s;
     });
-    row("warning mysql.driver.mariadb-options connections/main/urlOptions", [](ClusterPlan &p) {
-        p.connection().driverClass = u"org.mariadb.jdbc.Driver"_s;
-        p.connection().driverJar = u"/srv/mariadb-java-client-2.7.12.jar"_s;
+    addRow("warning mysql.driver.mariadb-options connections/main/urlOptions",
+           [](ClusterPlan &plan) {
+               plan.connection().driverClass = u"org.mariadb.jdbc.Driver"_s;
+               plan.connection().driverJar = u"/srv/mariadb-java-client-2.7.12.jar"_s;
+           });
+    addRow("error database.driver-class.other connections/main/driverClass",
+           [](ClusterPlan &plan) { plan.connection().driverClass = u"org.postgresql.Driver"_s; });
+    addRow("warning mysql.driver-class.unknown connections/main/driverClass",
+           [](ClusterPlan &plan) { plan.connection().driverClass = u"com.mysql.Driver"_s; });
+    addRow(
+        "warning mysql.driver-class.old-name connections/main/driverClass",
+        [](ClusterPlan &plan) { plan.connection().driverJar = u"mysql-connector-j-8.0.33.jar"_s; });
+    addRow("error mysql.driver-class.too-new connections/main/driverClass", [](ClusterPlan &plan) {
+        plan.connection().driverClass = u"com.mysql.cj.jdbc.Driver"_s;
     });
-    row("error database.driver-class.other connections/main/driverClass",
-        [](ClusterPlan &p) { p.connection().driverClass = u"org.postgresql.Driver"_s; });
-    row("warning mysql.driver-class.unknown connections/main/driverClass",
-        [](ClusterPlan &p) { p.connection().driverClass = u"com.mysql.Driver"_s; });
-    row("warning mysql.driver-class.old-name connections/main/driverClass",
-        [](ClusterPlan &p) { p.connection().driverJar = u"mysql-connector-j-8.0.33.jar"_s; });
-    row("error mysql.driver-class.too-new connections/main/driverClass",
-        [](ClusterPlan &p) { p.connection().driverClass = u"com.mysql.cj.jdbc.Driver"_s; });
-    row("error node.database.secret nodes/1/databaseUrl",
-        [](ClusterPlan &p) { p.nodes[1].databaseUrl = u"jdbc:mysql://db2/own?password=s3cret"_s; });
-    row("error node.like.unknown nodes/1/like",
-        [](ClusterPlan &p) { p.nodes[1].templateNodeId = u"gone"_s; });
-    row("warning node.like.missing nodes/1/like", [](ClusterPlan &p) {
-        for (NodePlan &node : p.nodes)
-            node.snapshot = &node == &p.nodes[1] ? QString() : node.id + u".snapshot"_s;
+    addRow("error node.database.secret nodes/1/databaseUrl", [](ClusterPlan &plan) {
+        plan.nodes[1].databaseUrl = u"jdbc:mysql://db2/own?password=s3cret"_s;
     });
-    row("error database.url.secret databases/users/url", [](ClusterPlan &p) {
-        p.databases.users.url = u"jdbc:mysql:loadbalance://a,b/u?password=s3cret"_s;
+    addRow("error node.like.unknown nodes/1/like",
+           [](ClusterPlan &plan) { plan.nodes[1].templateNodeId = u"gone"_s; });
+    addRow("warning node.like.missing nodes/1/like", [](ClusterPlan &plan) {
+        for (NodePlan &node : plan.nodes)
+            node.snapshot = &node == &plan.nodes[1] ? QString() : node.id + u".snapshot"_s;
     });
-    const auto onSqlServer = [](ClusterPlan &p) {
-        changeDatabaseType(p.connection(), *databaseTypeOfUrl(u"jdbc:sqlserver:"_s));
-        p.connection().driverJar = u"/srv/mssql-jdbc-12.10.1.jre8.jar"_s;
+    addRow("error database.url.secret databases/users/url", [](ClusterPlan &plan) {
+        plan.databases.users.url = u"jdbc:mysql:loadbalance://a,b/u?password=s3cret"_s;
+    });
+    const auto switchToSqlServer = [](ClusterPlan &plan) {
+        changeDatabaseType(plan.connection(), *databaseTypeOfUrl(u"jdbc:sqlserver:"_s));
+        plan.connection().driverJar = u"/srv/mssql-jdbc-12.10.1.jre8.jar"_s;
     };
-    row("error database.host.several connections/main/host", [=](ClusterPlan &p) {
-        onSqlServer(p);
-        p.connection().host = u"db1,db2"_s;
+    addRow("error database.host.several connections/main/host", [=](ClusterPlan &plan) {
+        switchToSqlServer(plan);
+        plan.connection().host = u"db1,db2"_s;
     });
-    row("warning database.encryption.unset connections/main/urlOptions", [=](ClusterPlan &p) {
-        onSqlServer(p);
-        p.connection().urlOptions.clear();
+    addRow("warning database.encryption.unset connections/main/urlOptions", [=](ClusterPlan &plan) {
+        switchToSqlServer(plan);
+        plan.connection().urlOptions.clear();
     });
-    row("hint database.unsupported connections/main/type", [](ClusterPlan &p) {
-        p.connection().host.clear();
-        p.connection().url = u"jdbc:db2://db.example:50000/{database}"_s;
-        p.connection().driverClass = u"com.ibm.db2.jcc.DB2Driver"_s;
-        p.connection().driverJar.clear();
+    addRow("hint database.unsupported connections/main/type", [](ClusterPlan &plan) {
+        plan.connection().host.clear();
+        plan.connection().url = u"jdbc:db2://db.example:50000/{database}"_s;
+        plan.connection().driverClass = u"com.ibm.db2.jcc.DB2Driver"_s;
+        plan.connection().driverJar.clear();
     });
-    row("error database.service.missing connections/main/service", [](ClusterPlan &p) {
-        changeDatabaseType(p.connection(),
+    addRow("error database.service.missing connections/main/service", [](ClusterPlan &plan) {
+        changeDatabaseType(plan.connection(),
                            *std::ranges::find(databaseTypes(), "oracle"_L1, &DatabaseType::name));
-        p.connection().driverJar = u"/srv/ojdbc8.jar"_s;
+        plan.connection().driverJar = u"/srv/ojdbc8.jar"_s;
     });
-    row("hint mysql.driver-jar.missing connections/main/driverJar",
-        [](ClusterPlan &p) { p.connection().driverJar.clear(); });
-    row("error mysql.driver-jar.not-a-jar connections/main/driverJar",
-        [](ClusterPlan &p) { p.connection().driverJar = u"/srv/connector.zip"_s; });
-    row("error database.name.missing databases/metrics/name",
-        [](ClusterPlan &p) { p.databases.metrics.name.clear(); });
-    row("error database.event-store.missing databases/eventStore/name", [](ClusterPlan &p) {
-        p.eventStore = {};
-        p.eventStore.kind = EventStoreKind::Database;
+    addRow("hint mysql.driver-jar.missing connections/main/driverJar",
+           [](ClusterPlan &plan) { plan.connection().driverJar.clear(); });
+    addRow("error mysql.driver-jar.not-a-jar connections/main/driverJar",
+           [](ClusterPlan &plan) { plan.connection().driverJar = u"/srv/connector.zip"_s; });
+    addRow("error database.name.missing databases/metrics/name",
+           [](ClusterPlan &plan) { plan.databases.metrics.name.clear(); });
+    addRow("error database.event-store.missing databases/eventStore/name", [](ClusterPlan &plan) {
+        plan.eventStore = {};
+        plan.eventStore.kind = EventStoreKind::Database;
     });
-    row("error database.embedded databases/registry/name",
-        [](ClusterPlan &p) { p.databases.registry = {.isEmbedded = true}; });
-    row("error database.name.invalid databases/users/name",
-        [](ClusterPlan &p) { p.databases.users.name = u"user`db"_s; });
-    row("hint database.name.shared databases/registry/name",
-        [](ClusterPlan &p) { p.databases.registry.name = p.databases.users.name; });
+    addRow("error database.embedded databases/registry/name",
+           [](ClusterPlan &plan) { plan.databases.registry = {.isEmbedded = true}; });
+    addRow("error database.name.invalid databases/users/name",
+           [](ClusterPlan &plan) { plan.databases.users.name = u"user`db"_s; });
+    addRow("hint database.name.shared databases/registry/name",
+           [](ClusterPlan &plan) { plan.databases.registry.name = plan.databases.users.name; });
 
-    const auto ofApiManager = [](ClusterPlan &p) {
-        p.product = u"wso2am-analytics-2.1.0"_s;
-        minimumHa(p);
+    const auto switchToApiManager = [](ClusterPlan &plan) {
+        plan.product = u"wso2am-analytics-2.1.0"_s;
+        switchToMinimumHa(plan);
     };
-    row("error database.name.missing databases/statistics/name", [ofApiManager](ClusterPlan &p) {
-        ofApiManager(p);
-        p.databases.statistics = {};
+    addRow("error database.name.missing databases/statistics/name",
+           [switchToApiManager](ClusterPlan &plan) {
+               switchToApiManager(plan);
+               plan.databases.statistics = {};
+           });
+    addRow("hint registry.config-path registry/configPath",
+           [switchToApiManager](ClusterPlan &plan) {
+               switchToApiManager(plan);
+               plan.registry.configPath.clear();
+           });
+
+    addRow("error hbase.quorum.empty eventStore/zookeeperQuorum",
+           [](ClusterPlan &plan) { plan.eventStore.zookeeperQuorum.clear(); });
+    addRow("error hbase.quorum.invalid eventStore/zookeeperQuorum",
+           [](ClusterPlan &plan) { plan.eventStore.zookeeperQuorum[1] += u":2181"_s; });
+    addRow("warning hbase.quorum.duplicate eventStore/zookeeperQuorum", [](ClusterPlan &plan) {
+        plan.eventStore.zookeeperQuorum[1] = plan.eventStore.zookeeperQuorum[0];
     });
-    row("hint registry.config-path registry/configPath", [ofApiManager](ClusterPlan &p) {
-        ofApiManager(p);
-        p.registry.configPath.clear();
+    addRow("hint hbase.quorum.even eventStore/zookeeperQuorum",
+           [](ClusterPlan &plan) { plan.eventStore.zookeeperQuorum.removeLast(); });
+    addRow("error hbase.zookeeper-port.range eventStore/zookeeperPort",
+           [](ClusterPlan &plan) { plan.eventStore.zookeeperPort = 0; });
+    addRow("error hbase.master.format eventStore/hbaseMaster",
+           [](ClusterPlan &plan) { plan.eventStore.hbaseMaster = u"hbase1.example.com"_s; });
+    addRow("error hdfs.missing eventStore/hdfs",
+           [](ClusterPlan &plan) { plan.eventStore.hdfs.clear(); });
+    addRow("error hdfs.format eventStore/hdfs",
+           [](ClusterPlan &plan) { plan.eventStore.hdfs = u"hbase1.example.com:9000"_s; });
+    addRow("hint hdfs.unused eventStore/hdfs",
+           [](ClusterPlan &plan) { plan.product = u"wso2das-3.1.0"_s; });
+    addRow("error hdfs.data-dir.not-absolute eventStore/dfsDataDir",
+           [](ClusterPlan &plan) { plan.eventStore.dfsDataDir = u"dfs/data"_s; });
+    addRow("warning hosts.unlisted eventStore/zookeeperQuorum",
+           [](ClusterPlan &plan) { plan.eventStore.zookeeperQuorum.last() = u"hbase3"_s; });
+    addRow("error hosts.name.invalid hosts/a b", [](ClusterPlan &plan) {
+        plan.hosts.append({u"a b"_s, u"10.0.0.1"_s});
+    });
+    addRow("error hosts.name.duplicate hosts/hbase1.example.com", [](ClusterPlan &plan) {
+        plan.hosts.append({plan.hosts.first().name, u"10.0.0.1"_s});
+    });
+    addRow("error hosts.address.invalid hosts/hbase1.example.com",
+           [](ClusterPlan &plan) { plan.hosts.first().address = u"192.0.2"_s; });
+    addRow("error hosts.address.loopback hosts/hbase1.example.com",
+           [](ClusterPlan &plan) { plan.hosts.first().address = u"127.0.0.1"_s; });
+    addRow("warning key.mistyped nodes/1/heapsize",
+           [](ClusterPlan &plan) { plan.nodes[1].unknownKeys.insert(u"heapsize"_s, u"4g"_s); });
+
+    addRow("hint sync.none deploymentSync/kind",
+           [](ClusterPlan &plan) { plan.deploymentSync.kind = SyncKind::None; });
+    addRow("error sync.url.missing deploymentSync/url",
+           [](ClusterPlan &plan) { plan.deploymentSync.url.clear(); });
+    addRow("error sync.url.no-scheme deploymentSync/url",
+           [](ClusterPlan &plan) { plan.deploymentSync.url = u"svn.example.com/das"_s; });
+    addRow("error sync.url.svn-ssh deploymentSync/url",
+           [](ClusterPlan &plan) { plan.deploymentSync.url = u"svn+ssh://svn.example.com/das"_s; });
+    addRow("error sync.url.scheme deploymentSync/url",
+           [](ClusterPlan &plan) { plan.deploymentSync.url = u"git://svn.example.com/das"_s; });
+    addRow("error sync.url.placeholder deploymentSync/url", [](ClusterPlan &plan) {
+        plan.deploymentSync.url = u"http://xxx.xx.x/svn/das300rc_repo"_s;
+    });
+    addRow("error sync.url.credentials deploymentSync/url", [](ClusterPlan &plan) {
+        plan.deploymentSync.url = u"http://das:x@svn.example.com/das"_s;
+    });
+    addRow("warning sync.user.missing deploymentSync/user",
+           [](ClusterPlan &plan) { plan.deploymentSync.user.clear(); });
+    addRow("error sync.commit-node.missing deploymentSync/autoCommitNode",
+           [](ClusterPlan &plan) { plan.deploymentSync.autoCommitNode.clear(); });
+    addRow("error sync.commit-node.unknown deploymentSync/autoCommitNode",
+           [](ClusterPlan &plan) { plan.deploymentSync.autoCommitNode = u"receiver9"_s; });
+    addRow("warning sync.commit-node.not-a-receiver deploymentSync/autoCommitNode",
+           [](ClusterPlan &plan) { plan.deploymentSync.autoCommitNode = u"indexer1"_s; });
+    addRow("error ssh.port.range ssh/port", [](ClusterPlan &plan) { plan.ssh.port = 65536; });
+    addRow("error ssh.name.invalid ssh/user",
+           [](ClusterPlan &plan) { plan.ssh.user = u"-oProxyCommand=x"_s; });
+    addRow("error ssh.name.invalid ssh/jumpHost",
+           [](ClusterPlan &plan) { plan.ssh.jumpHost = u"a b"_s; });
+    addRow("error ssh.name.invalid ssh/owner",
+           [](ClusterPlan &plan) { plan.ssh.owner = u"{{x}}"_s; });
+    addRow("hint sync.client-jars.missing deploymentSync/clientJars",
+           [](ClusterPlan &plan) { plan.deploymentSync.clientJars.clear(); });
+    addRow("warning sync.client-jars.incomplete deploymentSync/clientJars",
+           [](ClusterPlan &plan) { plan.deploymentSync.clientJars.removeLast(); });
+
+    addRow("error spark.master-count.too-many spark/masterCount",
+           [](ClusterPlan &plan) { plan.spark.masterCount = 3; });
+    addRow("error spark.master-count.too-few spark/masterCount",
+           [](ClusterPlan &plan) { plan.spark.masterCount = 0; });
+    addRow("hint spark.master-count.single spark/masterCount",
+           [](ClusterPlan &plan) { plan.spark.masterCount = 1; });
+    addRow("error spark.symbolic-link.not-absolute spark/symbolicLink",
+           [](ClusterPlan &plan) { plan.spark.symbolicLink = u"home/link"_s; });
+    addRow("error spark.symbolic-link.missing spark/symbolicLink", [](ClusterPlan &plan) {
+        plan.spark.symbolicLink.clear();
+        plan.nodes[3].home = u"/srv/das"_s;
+    });
+    addRow("hint spark.home.different nodes/2/home",
+           [](ClusterPlan &plan) { plan.nodes[3].home = u"/srv/das"_s; });
+    addRow("error spark.symbolic-link.is-home spark/symbolicLink",
+           [](ClusterPlan &plan) { plan.spark.symbolicLink = plan.nodes[0].home; });
+    addRow("warning spark.symbolic-link.shared spark/symbolicLink", [](ClusterPlan &plan) {
+        plan.nodes[3].ip = plan.nodes[2].ip;
+        plan.nodes[3].home = u"/srv/das"_s;
+        plan.nodes[3].port = 4001;
+        plan.nodes[3].portOffset = 1;
     });
 
-    row("error hbase.quorum.empty eventStore/zookeeperQuorum",
-        [](ClusterPlan &p) { p.eventStore.zookeeperQuorum.clear(); });
-    row("error hbase.quorum.invalid eventStore/zookeeperQuorum",
-        [](ClusterPlan &p) { p.eventStore.zookeeperQuorum[1] += u":2181"_s; });
-    row("warning hbase.quorum.duplicate eventStore/zookeeperQuorum",
-        [](ClusterPlan &p) { p.eventStore.zookeeperQuorum[1] = p.eventStore.zookeeperQuorum[0]; });
-    row("hint hbase.quorum.even eventStore/zookeeperQuorum",
-        [](ClusterPlan &p) { p.eventStore.zookeeperQuorum.removeLast(); });
-    row("error hbase.zookeeper-port.range eventStore/zookeeperPort",
-        [](ClusterPlan &p) { p.eventStore.zookeeperPort = 0; });
-    row("error hbase.master.format eventStore/hbaseMaster",
-        [](ClusterPlan &p) { p.eventStore.hbaseMaster = u"hbase1.example.com"_s; });
-    row("error hdfs.missing eventStore/hdfs", [](ClusterPlan &p) { p.eventStore.hdfs.clear(); });
-    row("error hdfs.format eventStore/hdfs",
-        [](ClusterPlan &p) { p.eventStore.hdfs = u"hbase1.example.com:9000"_s; });
-    row("hint hdfs.unused eventStore/hdfs", [](ClusterPlan &p) { p.product = u"wso2das-3.1.0"_s; });
-    row("error hdfs.data-dir.not-absolute eventStore/dfsDataDir",
-        [](ClusterPlan &p) { p.eventStore.dfsDataDir = u"dfs/data"_s; });
-    row("warning hosts.unlisted eventStore/zookeeperQuorum",
-        [](ClusterPlan &p) { p.eventStore.zookeeperQuorum.last() = u"hbase3"_s; });
-    row("error hosts.name.invalid hosts/a b", [](ClusterPlan &p) {
-        p.hosts.append({u"a b"_s, u"10.0.0.1"_s});
-    });
-    row("error hosts.name.duplicate hosts/hbase1.example.com", [](ClusterPlan &p) {
-        p.hosts.append({p.hosts.first().name, u"10.0.0.1"_s});
-    });
-    row("error hosts.address.invalid hosts/hbase1.example.com",
-        [](ClusterPlan &p) { p.hosts.first().address = u"192.0.2"_s; });
-    row("error hosts.address.loopback hosts/hbase1.example.com",
-        [](ClusterPlan &p) { p.hosts.first().address = u"127.0.0.1"_s; });
-    row("warning key.mistyped nodes/1/heapsize",
-        [](ClusterPlan &p) { p.nodes[1].unknownKeys.insert(u"heapsize"_s, u"4g"_s); });
-
-    row("hint sync.none deploymentSync/kind",
-        [](ClusterPlan &p) { p.deploymentSync.kind = SyncKind::None; });
-    row("error sync.url.missing deploymentSync/url",
-        [](ClusterPlan &p) { p.deploymentSync.url.clear(); });
-    row("error sync.url.no-scheme deploymentSync/url",
-        [](ClusterPlan &p) { p.deploymentSync.url = u"svn.example.com/das"_s; });
-    row("error sync.url.svn-ssh deploymentSync/url",
-        [](ClusterPlan &p) { p.deploymentSync.url = u"svn+ssh://svn.example.com/das"_s; });
-    row("error sync.url.scheme deploymentSync/url",
-        [](ClusterPlan &p) { p.deploymentSync.url = u"git://svn.example.com/das"_s; });
-    row("error sync.url.placeholder deploymentSync/url",
-        [](ClusterPlan &p) { p.deploymentSync.url = u"http://xxx.xx.x/svn/das300rc_repo"_s; });
-    row("error sync.url.credentials deploymentSync/url",
-        [](ClusterPlan &p) { p.deploymentSync.url = u"http://das:x@svn.example.com/das"_s; });
-    row("warning sync.user.missing deploymentSync/user",
-        [](ClusterPlan &p) { p.deploymentSync.user.clear(); });
-    row("error sync.commit-node.missing deploymentSync/autoCommitNode",
-        [](ClusterPlan &p) { p.deploymentSync.autoCommitNode.clear(); });
-    row("error sync.commit-node.unknown deploymentSync/autoCommitNode",
-        [](ClusterPlan &p) { p.deploymentSync.autoCommitNode = u"receiver9"_s; });
-    row("warning sync.commit-node.not-a-receiver deploymentSync/autoCommitNode",
-        [](ClusterPlan &p) { p.deploymentSync.autoCommitNode = u"indexer1"_s; });
-    row("error ssh.port.range ssh/port", [](ClusterPlan &p) { p.ssh.port = 65536; });
-    row("error ssh.name.invalid ssh/user",
-        [](ClusterPlan &p) { p.ssh.user = u"-oProxyCommand=x"_s; });
-    row("error ssh.name.invalid ssh/jumpHost", [](ClusterPlan &p) { p.ssh.jumpHost = u"a b"_s; });
-    row("error ssh.name.invalid ssh/owner", [](ClusterPlan &p) { p.ssh.owner = u"{{x}}"_s; });
-    row("hint sync.client-jars.missing deploymentSync/clientJars",
-        [](ClusterPlan &p) { p.deploymentSync.clientJars.clear(); });
-    row("warning sync.client-jars.incomplete deploymentSync/clientJars",
-        [](ClusterPlan &p) { p.deploymentSync.clientJars.removeLast(); });
-
-    row("error spark.master-count.too-many spark/masterCount",
-        [](ClusterPlan &p) { p.spark.masterCount = 3; });
-    row("error spark.master-count.too-few spark/masterCount",
-        [](ClusterPlan &p) { p.spark.masterCount = 0; });
-    row("hint spark.master-count.single spark/masterCount",
-        [](ClusterPlan &p) { p.spark.masterCount = 1; });
-    row("error spark.symbolic-link.not-absolute spark/symbolicLink",
-        [](ClusterPlan &p) { p.spark.symbolicLink = u"home/link"_s; });
-    row("error spark.symbolic-link.missing spark/symbolicLink", [](ClusterPlan &p) {
-        p.spark.symbolicLink.clear();
-        p.nodes[3].home = u"/srv/das"_s;
-    });
-    row("hint spark.home.different nodes/2/home",
-        [](ClusterPlan &p) { p.nodes[3].home = u"/srv/das"_s; });
-    row("error spark.symbolic-link.is-home spark/symbolicLink",
-        [](ClusterPlan &p) { p.spark.symbolicLink = p.nodes[0].home; });
-    row("warning spark.symbolic-link.shared spark/symbolicLink", [](ClusterPlan &p) {
-        p.nodes[3].ip = p.nodes[2].ip;
-        p.nodes[3].home = u"/srv/das"_s;
-        p.nodes[3].port = 4001;
-        p.nodes[3].portOffset = 1;
-    });
-
-    row("error text.placeholder cluster/domain",
-        [](ClusterPlan &p) { p.cluster.domain = u"${domain}"_s; });
-    row("error text.control-character connections/main/user",
-        [](ClusterPlan &p) { p.connection().user = u"root\n"_s; });
-    row("error text.blanks connections/main/user",
-        [](ClusterPlan &p) { p.connection().user = u" root"_s; });
+    addRow("error text.placeholder cluster/domain",
+           [](ClusterPlan &plan) { plan.cluster.domain = u"${domain}"_s; });
+    addRow("error text.control-character connections/main/user",
+           [](ClusterPlan &plan) { plan.connection().user = u"root\n"_s; });
+    addRow("error text.blanks connections/main/user",
+           [](ClusterPlan &plan) { plan.connection().user = u" root"_s; });
 }
 
 void TestRules::each_mistake_is_reported_and_its_fix_resolves_it()
 {
     QFETCH(QString, line);
-    QFETCH(Change, change);
-    ClusterPlan plan = goodPlan();
+    QFETCH(PlanMutation, change);
+    ClusterPlan plan = faultlessPlan();
     change(plan);
-    const QList<Issue> issues = issuesOf(plan);
-    QStringList lines = linesOf(issues);
-    if (plan.pattern == Pattern::MinimumHa && line != kSplitBrain)
-        lines.removeAll(kSplitBrain); // such a plan has it always
+    const QList<Issue> issues = validatePlan(plan);
+    QStringList lines = issueLines(issues);
+    if (plan.pattern == Pattern::MinimumHa && line != kSplitBrainHint)
+        lines.removeAll(kSplitBrainHint); // Every minimum HA plan has this hint.
     QCOMPARE(lines, QStringList{line});
 
-    const auto found = std::ranges::find(issues, line.section(u' ', 1, 1), &Issue::id);
-    QVERIFY(!found->message.isEmpty());
-    QVERIFY(!found->message.endsWith(u'.'));
-    QVERIFY(!found->fix.label.isEmpty());
-    if (!found->fix.apply)
+    const auto issue = std::ranges::find(issues, line.section(u' ', 1, 1), &Issue::id);
+    QVERIFY(!issue->message.isEmpty());
+    QVERIFY(!issue->message.endsWith(u'.'));
+    QVERIFY(!issue->fix.label.isEmpty());
+    if (!issue->fix.apply)
         return;
-    found->fix.apply(plan);
-    QVERIFY2(!linesOf(issuesOf(plan)).contains(line), qPrintable(found->fix.label));
+    issue->fix.apply(plan);
+    QVERIFY2(!issueLines(validatePlan(plan)).contains(line), qPrintable(issue->fix.label));
 }
 
-/// Every built-in profile comes in every pattern, so this rule needs one of its own.
+/// The test needs a profile that lacks the plan's pattern, so it modifies a copy.
 void TestRules::unsupported_pattern_is_reported()
 {
     ProductProfile profile = *profileById(u"wso2das-3.0.0");
     profile.patterns = {Pattern::MinimumHa};
-    ClusterPlan plan = goodPlan();
+    ClusterPlan plan = faultlessPlan();
     const QList<Issue> issues = validate(plan, &profile);
-    QCOMPARE(linesOf(issues), QStringList{u"error pattern.unsupported pattern"_s});
+    QCOMPARE(issueLines(issues), QStringList{u"error pattern.unsupported pattern"_s});
     issues.first().fix.apply(plan);
     QVERIFY(plan.pattern == Pattern::MinimumHa);
 }
 
 void TestRules::mistyped_ip_address_is_not_accepted_as_a_host_name()
 {
-    ClusterPlan plan = goodPlan();
+    ClusterPlan plan = faultlessPlan();
     plan.connection().host = u"192.0.2.530"_s;
-    QCOMPARE(linesOf(issuesOf(plan)),
+    QCOMPARE(issueLines(validatePlan(plan)),
              QStringList{u"error mysql.host.invalid connections/main/host"_s});
-    plan = goodPlan();
+    plan = faultlessPlan();
     plan.hosts.append({u"192.0.2.172"_s, u"192.0.2.167"_s});
-    QCOMPARE(linesOf(issuesOf(plan)), QStringList{u"error hosts.name.invalid hosts/192.0.2.172"_s});
+    QCOMPARE(issueLines(validatePlan(plan)),
+             QStringList{u"error hosts.name.invalid hosts/192.0.2.172"_s});
 }
 
-/// ~ is another folder for each account.
+/// The shell expands ~ to a different folder for each user.
 void TestRules::home_starting_with_a_tilde_is_not_absolute()
 {
-    ClusterPlan plan = goodPlan();
+    ClusterPlan plan = faultlessPlan();
     plan.nodes[0].home = u"~/das"_s;
-    const QList<Issue> issues = issuesOf(plan);
-    QCOMPARE(linesOf(issues), QStringList{u"error node.home.not-absolute nodes/0/home"_s});
+    const QList<Issue> issues = validatePlan(plan);
+    QCOMPARE(issueLines(issues), QStringList{u"error node.home.not-absolute nodes/0/home"_s});
     QVERIFY(!issues.first().fix.apply);
 }
 
 void TestRules::every_rule_has_a_test_row()
 {
-    if (m_covered.isEmpty())
+    if (m_testedRuleIds.isEmpty())
         QSKIP("needs the rows of each_mistake_is_reported_and_its_fix_resolves_it");
-    m_covered.insert(u"pattern.unsupported"_s);     // has the test above
-    m_covered.insert(u"security.admin-password"_s); // It needs a pack, so tst_packrules has it.
-    // What jars hold is a matter of tst_jars.
-    m_covered +=
+    // unsupported_pattern_is_reported() tests this rule.
+    m_testedRuleIds.insert(u"pattern.unsupported"_s);
+    // This rule needs a pack, so tst_packrules tests it.
+    m_testedRuleIds.insert(u"security.admin-password"_s);
+    // The rules about the content of jars are tested in tst_jars.
+    m_testedRuleIds +=
         {u"jar.unreadable"_s, u"mysql.driver-jar.not-a-driver"_s, u"sync.client-jars.no-bundle"_s};
     // The rules about the plan's keystore are tested in tst_keyscommand.
     for (const QString &id : ruleIds())
-        QVERIFY2(isPackContentRule(id) || id.startsWith("keystore."_L1) || m_covered.contains(id),
+        QVERIFY2(isPackContentRule(id) || id.startsWith("keystore."_L1) ||
+                     m_testedRuleIds.contains(id),
                  qPrintable(id + u" has no row"_s));
 }
 
@@ -645,34 +677,34 @@ void TestRules::rule_ids_are_unique()
     QCOMPARE(ids.removeDuplicates(), 0);
 }
 
-/// Its correction would have changed nothing.
+/// With a duplicate node ID, the fix would select the same ID again and change nothing.
 void TestRules::committer_sharing_the_id_of_a_receiver_is_not_an_issue()
 {
-    ClusterPlan plan = goodPlan();
+    ClusterPlan plan = faultlessPlan();
     plan.nodes[2].id = plan.nodes[0].id;
     plan.nodes.move(2, 0);
     plan.deploymentSync.autoCommitNode = plan.nodes[0].id;
     QVERIFY(!plan.nodes[0].roles.testFlag(Role::Receiver));
-    QVERIFY(linesOf(issuesOf(plan)).filter(u"sync.commit-node"_s).isEmpty());
+    QVERIFY(issueLines(validatePlan(plan)).filter(u"sync.commit-node"_s).isEmpty());
 }
 
 void TestRules::committer_is_not_an_issue_without_receivers()
 {
-    ClusterPlan plan = goodPlan();
+    ClusterPlan plan = faultlessPlan();
     for (NodePlan &node : plan.nodes)
         node.roles.setFlag(Role::Receiver, false);
-    QVERIFY(linesOf(issuesOf(plan)).filter(u"sync.commit-node"_s).isEmpty());
+    QVERIFY(issueLines(validatePlan(plan)).filter(u"sync.commit-node"_s).isEmpty());
 }
 
 void TestRules::issues_are_sorted_by_severity_then_plan_order()
 {
-    ClusterPlan plan = goodPlan();
+    ClusterPlan plan = faultlessPlan();
     plan.source.clear();
     plan.nodes[1].ip.clear();
     plan.nodes[0].hostName.clear();
     plan.connection().user.clear();
     plan.deploymentSync.user.clear();
-    QCOMPARE(linesOf(issuesOf(plan)),
+    QCOMPARE(issueLines(validatePlan(plan)),
              (QStringList{u"error mysql.user.missing connections/main/user"_s,
                           u"error node.ip.missing nodes/1/ip"_s,
                           u"warning sync.user.missing deploymentSync/user"_s,
@@ -682,23 +714,24 @@ void TestRules::issues_are_sorted_by_severity_then_plan_order()
 
 void TestRules::plan_with_an_unknown_product_is_still_checked()
 {
-    ClusterPlan plan = goodPlan();
+    ClusterPlan plan = faultlessPlan();
     plan.product = u"other"_s;
     plan.nodes[0].ip = u"127.0.0.1"_s;
     plan.nodes[4].port = 0;
-    QCOMPARE(linesOf(issuesOf(plan)), (QStringList{u"error product.unsupported product"_s,
-                                                   u"error node.ip.loopback nodes/0/ip"_s,
-                                                   u"error node.port.range nodes/4/port"_s}));
+    QCOMPARE(
+        issueLines(validatePlan(plan)),
+        (QStringList{u"error product.unsupported product"_s, u"error node.ip.loopback nodes/0/ip"_s,
+                     u"error node.port.range nodes/4/port"_s}));
 }
 
 void TestRules::nodes_may_share_a_loopback_address_other_than_the_first()
 {
-    const auto isRejected = [](const QString &first, const QString &others) {
-        ClusterPlan plan = goodPlan();
+    const auto isRejected = [](const QString &firstAddress, const QString &otherAddress) {
+        ClusterPlan plan = faultlessPlan();
         for (NodePlan &node : plan.nodes)
-            node.ip = others;
-        plan.nodes[0].ip = first;
-        return linesOf(issuesOf(plan)).contains(u"error node.ip.loopback nodes/0/ip"_s);
+            node.ip = otherAddress;
+        plan.nodes[0].ip = firstAddress;
+        return issueLines(validatePlan(plan)).contains(u"error node.ip.loopback nodes/0/ip"_s);
     };
     QVERIFY(!isRejected(u"127.0.0.2"_s, u"127.0.0.2"_s));
     QVERIFY(isRejected(u"127.0.0.1"_s, u"127.0.0.1"_s));
@@ -707,17 +740,17 @@ void TestRules::nodes_may_share_a_loopback_address_other_than_the_first()
 
 void TestRules::empty_plan_reports_missing_values()
 {
-    const QStringList lines = linesOf(issuesOf({}));
+    const QStringList lines = issueLines(validatePlan({}));
     QVERIFY(lines.contains(u"error cluster.nodes.missing nodes"_s));
     QVERIFY(lines.contains(u"error mysql.host.missing connections/main/host"_s));
 }
 
 void TestRules::no_issue_shows_a_password()
 {
-    ClusterPlan plan = goodPlan();
+    ClusterPlan plan = faultlessPlan();
     plan.connection().urlOptions = u"?password=s3cret&amp;bad"_s;
     plan.deploymentSync.url = u"git://das:s3cret@svn"_s;
-    const QList<Issue> issues = issuesOf(plan);
+    const QList<Issue> issues = validatePlan(plan);
     QVERIFY(issues.size() >= 4);
     for (const Issue &issue : issues)
         QVERIFY(!(issue.message + issue.detail + issue.fix.label).contains("s3cret"_L1));
@@ -730,15 +763,15 @@ void TestRules::fixes_separate_the_ports_of_nodes_on_one_host()
         node.ip = u"192.0.2.21"_s;
         node.home = u"/opt/"_s + node.id;
     }
-    // Each fix is offered for one node; taken one by one they lead to a cluster without errors.
+    // Each fix changes one node. Applying the fixes one by one must remove all errors.
     for (int step = 0; step < 20; ++step) {
-        const QList<Issue> issues = issuesOf(plan);
+        const QList<Issue> issues = validatePlan(plan);
         if (issues.isEmpty() || issues.first().severity != Severity::Error)
             break;
         QVERIFY2(issues.first().fix.apply, qPrintable(issues.first().message));
         issues.first().fix.apply(plan);
     }
-    for (const Issue &issue : issuesOf(plan))
+    for (const Issue &issue : validatePlan(plan))
         QVERIFY2(issue.severity != Severity::Error, qPrintable(issue.message));
     QCOMPARE(plan.nodes[0].portOffset, 0);
 }

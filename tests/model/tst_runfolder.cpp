@@ -22,14 +22,14 @@ private slots:
     {
         const QTemporaryDir temporary;
         qputenv("TMPDIR", temporary.path().toLocal8Bit());
-        const pid_t killed = ::fork();
-        if (killed == 0) {
+        const pid_t childPid = ::fork();
+        if (childPid == 0) {
             const RunFolder folder;
             const Result<> written =
                 writeFile(folder.filePath(u"password"_s), "secret", kPrivateFileMode);
             ::_exit(written ? 0 : 1); // This skips the destructor.
         }
-        QCOMPARE(::waitpid(killed, nullptr, 0), killed);
+        QCOMPARE(::waitpid(childPid, nullptr, 0), childPid);
         QTRY_VERIFY(QDir(temporary.path()).isEmpty());
     }
 
@@ -37,10 +37,12 @@ private slots:
     {
         const QTemporaryDir temporary;
         qputenv("TMPDIR", temporary.path().toLocal8Bit());
-        const QDir left(temporary.path());
-        QVERIFY(left.mkdir(u"das-setup-killed"_s));
-        QVERIFY(writeFile(left.filePath(u"das-setup-killed/of-a-run"_s), {}, kPrivateFileMode));
-        QVERIFY(left.mkdir(u"das-setup-orders"_s)); // This folder has no mark.
+        const QDir parentFolder(temporary.path());
+        QVERIFY(parentFolder.mkdir(u"das-setup-killed"_s));
+        QVERIFY(
+            writeFile(parentFolder.filePath(u"das-setup-killed/of-a-run"_s), {}, kPrivateFileMode));
+        QVERIFY(parentFolder.mkdir(
+            u"das-setup-orders"_s)); // This folder lacks the marker file of a run.
 
         const RunFolder first;
         const RunFolder second;
@@ -48,22 +50,22 @@ private slots:
         QStringList expected{u"das-setup-orders"_s, QDir(first.path()).dirName(),
                              QDir(second.path()).dirName()};
         expected.sort();
-        QCOMPARE(left.entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name), expected);
+        QCOMPARE(parentFolder.entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name), expected);
     }
 
     void folder_that_cannot_be_marked_reports_an_error()
     {
         const QTemporaryDir temporary(QDir::currentPath() + u"/runfolder-XXXXXX"_s);
         qputenv("TMPDIR", temporary.path().toLocal8Bit());
-        rlimit original{};
-        QCOMPARE(::getrlimit(RLIMIT_NOFILE, &original), 0);
-        // The lock takes the last free file descriptor, so none is left for the mark.
+        rlimit originalLimit{};
+        QCOMPARE(::getrlimit(RLIMIT_NOFILE, &originalLimit), 0);
+        // The lock takes the last free file descriptor, so the marker file cannot be created.
         const int lastDescriptor = ::dup(STDOUT_FILENO);
         ::close(lastDescriptor);
-        const rlimit lowered{rlim_t(lastDescriptor) + 1, original.rlim_max};
-        QCOMPARE(::setrlimit(RLIMIT_NOFILE, &lowered), 0);
+        const rlimit loweredLimit{rlim_t(lastDescriptor) + 1, originalLimit.rlim_max};
+        QCOMPARE(::setrlimit(RLIMIT_NOFILE, &loweredLimit), 0);
         const RunFolder folder;
-        QCOMPARE(::setrlimit(RLIMIT_NOFILE, &original), 0);
+        QCOMPARE(::setrlimit(RLIMIT_NOFILE, &originalLimit), 0);
         QVERIFY(!folder.check());
         QCOMPARE(folder.check().error().file, folder.filePath(u"of-a-run"_s));
     }

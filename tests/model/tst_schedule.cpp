@@ -6,11 +6,11 @@ namespace das {
 
 namespace {
 
-const QString kFirst = u"20260101T100000000Z"_s;
-const QString kSecond = u"20260202T100000000Z"_s;
+const QString kFirstDeployment = u"20260101T100000000Z"_s;
+const QString kSecondDeployment = u"20260202T100000000Z"_s;
 
 /// Returns the waves as a text such as "lock r1 r2, restart r2".
-QString wavesOf(const Schedule &schedule)
+QString describeWaves(const Schedule &schedule)
 {
     const QStringList names =
         u"lock install start stop restart rejoin restore remove"_s.split(u' ');
@@ -45,7 +45,7 @@ class TestSchedule : public QObject {
         m_input.pending.emplaceBack().bundle.nodeId = id;
     }
 
-    void changeAll(const PendingFileChange &file)
+    void changeFileOnAllNodes(const PendingFileChange &file)
     {
         for (PendingChanges &pending : m_input.pending)
             pending.files = {file};
@@ -54,16 +54,16 @@ class TestSchedule : public QObject {
     void addSecondBackup(qsizetype node, const QString &previousServer = u"earlier"_s)
     {
         m_state.nodes[node].history.backups.append({.name = u"20260202T100005Z-101"_s,
-                                                    .deployment = kSecond,
+                                                    .deployment = kSecondDeployment,
                                                     .previousServer = previousServer});
     }
 
     KnownNode addFormerNode(const QString &id)
     {
-        const KnownNode former{id, u"192.0.2.99"_s, u"/opt/das"_s};
-        m_input.formerNodes = {former};
-        m_state.nodes.append({.node = former.displayName(), .history = {.identities = {{}}}});
-        return former;
+        const KnownNode formerNode{id, u"192.0.2.99"_s, u"/opt/das"_s};
+        m_input.formerNodes = {formerNode};
+        m_state.nodes.append({.node = formerNode.displayName(), .history = {.identities = {{}}}});
+        return formerNode;
     }
 
     /// Gives the node an ID that owns a shard. An empty address means that it is not a member.
@@ -76,10 +76,10 @@ class TestSchedule : public QObject {
 
     QString inheritedId() const
     {
-        return std::get<StartServer>(scheduled().waves.last()[0].action).indexId;
+        return std::get<StartServer>(currentSchedule().waves.last()[0].action).indexId;
     }
 
-    Schedule scheduled() const { return schedule(m_plan, m_state, m_input).value(); }
+    Schedule currentSchedule() const { return schedule(m_plan, m_state, m_input).value(); }
 
 private slots:
     void init()
@@ -93,9 +93,10 @@ private slots:
         for (NodeState &state : m_state.nodes) {
             state.isInstalled = state.isHostPrepared = true;
             state.server = u"running"_s;
-            state.history = {.backups = {{.name = u"20260101T100005Z-101"_s, .deployment = kFirst}},
-                             .nodes = {{state.node, m_plan.node(state.node)->ip, u"/opt/das"_s}},
-                             .lastFinished = kFirst};
+            state.history = {
+                .backups = {{.name = u"20260101T100005Z-101"_s, .deployment = kFirstDeployment}},
+                .nodes = {{state.node, m_plan.node(state.node)->ip, u"/opt/das"_s}},
+                .lastFinished = kFirstDeployment};
         }
     }
 
@@ -103,27 +104,29 @@ private slots:
     {
         for (NodeState &state : m_state.nodes)
             state = {.node = state.node};
-        QCOMPARE(wavesOf(scheduled()), u"install r1 r2 i1, start r1, start r1 r2, start i1"_s);
-        QVERIFY(std::get<StartServer>(scheduled().waves[1][0].action).isFirstMember);
+        QCOMPARE(describeWaves(currentSchedule()),
+                 u"install r1 r2 i1, start r1, start r1 r2, start i1"_s);
+        QVERIFY(std::get<StartServer>(currentSchedule().waves[1][0].action).isFirstMember);
     }
 
-    void unchanged_cluster_needs_no_wave() { QVERIFY(scheduled().waves.isEmpty()); }
+    void unchanged_cluster_needs_no_wave() { QVERIFY(currentSchedule().waves.isEmpty()); }
 
     void changed_nodes_restart_one_at_a_time_and_the_first_node_last()
     {
-        changeAll({u"carbon.xml"_s});
-        QCOMPARE(wavesOf(scheduled()), u"lock r1 r2 i1, restart i1, restart r2, restart r1"_s);
-        QCOMPARE(std::get<RestartServer>(scheduled().waves[2][0].action).mustBeRunning,
+        changeFileOnAllNodes({u"carbon.xml"_s});
+        QCOMPARE(describeWaves(currentSchedule()),
+                 u"lock r1 r2 i1, restart i1, restart r2, restart r1"_s);
+        QCOMPARE(std::get<RestartServer>(currentSchedule().waves[2][0].action).mustBeRunning,
                  QStringList{u"r1"_s});
-        QVERIFY(scheduled().announcements[0].text.contains("no other node takes over"_L1));
+        QVERIFY(currentSchedule().announcements[0].text.contains("no other node takes over"_L1));
     }
 
     void new_node_joins_without_a_restart()
     {
-        changeAll({u"axis2.xml"_s, EditEffect::NextStart});
+        changeFileOnAllNodes({u"axis2.xml"_s, EditEffect::NextStart});
         addNode(u"i2"_s, Role::Indexer, u"192.0.2.14"_s);
-        QCOMPARE(wavesOf(scheduled()), u"install r1 r2 i1 i2, start i2"_s);
-        QVERIFY(!scheduled().stopsServers);
+        QCOMPARE(describeWaves(currentSchedule()), u"install r1 r2 i1 i2, start i2"_s);
+        QVERIFY(!currentSchedule().stopsServers);
     }
 
     void replacement_starts_after_its_predecessor_has_stopped_and_inherits_its_index_id()
@@ -131,16 +134,17 @@ private slots:
         m_state.nodes[2] = {.node = u"i1"_s};
         m_state.nodes[0].history.indexIds = {{u"i1"_s, u"abc"_s}};
         addFormerNode(u"i1"_s);
-        QCOMPARE(wavesOf(scheduled()),
+        QCOMPARE(describeWaves(currentSchedule()),
                  u"lock r1 r2 i1, remove i1 (192.0.2.99), install i1, start i1"_s);
-        QCOMPARE(std::get<StartServer>(scheduled().waves.last()[0].action).indexId, u"abc"_s);
+        QCOMPARE(std::get<StartServer>(currentSchedule().waves.last()[0].action).indexId, u"abc"_s);
     }
 
     void active_receiver_restarts_last()
     {
-        changeAll({u"carbon.xml"_s});
+        changeFileOnAllNodes({u"carbon.xml"_s});
         m_state.nodes[1].log->haRole.value = u"Active"_s;
-        QCOMPARE(wavesOf(scheduled()), u"lock r1 r2 i1, restart i1, restart r1, restart r2"_s);
+        QCOMPARE(describeWaves(currentSchedule()),
+                 u"lock r1 r2 i1, restart i1, restart r1, restart r2"_s);
     }
 
     void added_indexer_inherits_from_a_removed_one_of_another_name()
@@ -148,9 +152,9 @@ private slots:
         addFormerNode(u"old"_s);
         addShardOwner(3, u"abc"_s);
         addNode(u"i2"_s, Role::Indexer, u"192.0.2.14"_s);
-        QCOMPARE(wavesOf(scheduled()),
+        QCOMPARE(describeWaves(currentSchedule()),
                  u"lock r1 r2 i1 i2, remove old (192.0.2.99), install i2, start i2"_s);
-        QVERIFY(!std::get<RemoveNode>(scheduled().waves[1][0].action).releasesShards);
+        QVERIFY(!std::get<RemoveNode>(currentSchedule().waves[1][0].action).releasesShards);
         QCOMPARE(inheritedId(), u"abc"_s);
     }
 
@@ -166,13 +170,13 @@ private slots:
         QCOMPARE(inheritedId(), QString());
     }
 
-    void removed_node_hands_its_shards_back_if_it_has_any()
+    void removed_node_releases_its_shards_if_it_has_any()
     {
         addFormerNode(u"old"_s);
         m_state.nodes[3].indexId = u"abc"_s;
-        QVERIFY(!std::get<RemoveNode>(scheduled().waves[1][0].action).releasesShards);
+        QVERIFY(!std::get<RemoveNode>(currentSchedule().waves[1][0].action).releasesShards);
         addShardOwner(3, u"abc"_s);
-        QVERIFY(std::get<RemoveNode>(scheduled().waves[1][0].action).releasesShards);
+        QVERIFY(std::get<RemoveNode>(currentSchedule().waves[1][0].action).releasesShards);
     }
 
     void inherited_id_is_never_used_twice()
@@ -180,14 +184,14 @@ private slots:
         addShardOwner(2, u"abc"_s);
         addNode(u"old"_s, Role::Indexer, u"192.0.2.99"_s);
         m_state.nodes[0].history.indexIds = {{u"old"_s, u"abc"_s}};
-        m_state.nodes[0].history.removedNodes[kFirst] = {
+        m_state.nodes[0].history.removedNodes[kFirstDeployment] = {
             {u"old"_s, u"192.0.2.99"_s, u"/opt/das"_s}};
         QCOMPARE(inheritedId(), QString());
         m_state.nodes[3].indexId = u"abc"_s;
         QVERIFY(!schedule(m_plan, m_state, m_input));
     }
 
-    void undo_hands_shards_back_unless_it_removes_the_whole_cluster()
+    void undo_releases_shards_unless_it_removes_the_whole_cluster()
     {
         const auto releasesShards = [this] {
             const Schedule undo = scheduleUndo(m_plan, m_state, true);
@@ -204,48 +208,49 @@ private slots:
     {
         addFormerNode(u"i2"_s);
         m_state.nodes.last().history = {};
-        QCOMPARE(wavesOf(scheduled()), u"lock r1 r2 i1"_s);
+        QCOMPARE(describeWaves(currentSchedule()), u"lock r1 r2 i1"_s);
     }
 
     void tested_new_password_restarts_all_nodes_together()
     {
-        changeAll({u"master-datasources.xml"_s, EditEffect::NeedsRestart, true});
-        QVERIFY(wavesOf(scheduled()).contains("restart i1"_L1));
+        changeFileOnAllNodes({u"master-datasources.xml"_s, EditEffect::NeedsRestart, true});
+        QVERIFY(describeWaves(currentSchedule()).contains("restart i1"_L1));
         m_input.testsPasswords = true;
-        QCOMPARE(wavesOf(scheduled()),
+        QCOMPARE(describeWaves(currentSchedule()),
                  u"install r1 r2 i1, stop r1 r2 i1, start r1, start r1 r2, start i1"_s);
     }
 
     void change_that_splits_a_running_cluster_is_refused()
     {
-        changeAll({u"axis2.xml"_s, EditEffect::SplitsCluster});
+        changeFileOnAllNodes({u"axis2.xml"_s, EditEffect::SplitsCluster});
         QVERIFY(!schedule(m_plan, m_state, m_input));
     }
 
     void server_that_predates_its_files_restarts_and_the_deployment_resumes()
     {
         addSecondBackup(1, u"running"_s);
-        QCOMPARE(wavesOf(scheduled()), u"lock r1 r2 i1, restart r2"_s);
-        QCOMPARE(scheduled().deployment, kSecond);
+        QCOMPARE(describeWaves(currentSchedule()), u"lock r1 r2 i1, restart r2"_s);
+        QCOMPARE(currentSchedule().deployment, kSecondDeployment);
     }
 
     void new_deployment_sorts_last_even_if_the_clock_is_behind()
     {
         m_state.nodes[0].history.lastFinished = u"29990101T100000000Z"_s;
-        QVERIFY(scheduled().deployment > m_state.nodes[0].history.lastFinished);
+        QVERIFY(currentSchedule().deployment > m_state.nodes[0].history.lastFinished);
     }
 
     void undo_restores_only_the_nodes_of_the_last_deployment()
     {
         addSecondBackup(1);
         const Schedule undo = scheduleUndo(m_plan, m_state, true);
-        QCOMPARE(wavesOf(undo), u"lock r1 r2 i1, restart r2"_s);
+        QCOMPARE(describeWaves(undo), u"lock r1 r2 i1, restart r2"_s);
         QCOMPARE(restoreTargetOf(undo.waves[1][0].action), u"20260101T100005Z-101"_s);
     }
 
     void undo_of_the_first_deployment_removes_all_nodes()
     {
-        QCOMPARE(wavesOf(scheduleUndo(m_plan, m_state, true)), u"lock r1 r2 i1, remove r1 r2 i1"_s);
+        QCOMPARE(describeWaves(scheduleUndo(m_plan, m_state, true)),
+                 u"lock r1 r2 i1, remove r1 r2 i1"_s);
     }
 
     void undo_of_a_password_change_restarts_the_nodes_together()
@@ -254,15 +259,16 @@ private slots:
             addSecondBackup(node);
             m_state.nodes[node].history.lastBackupChangesPassword = true;
         }
-        QCOMPARE(wavesOf(scheduleUndo(m_plan, m_state, true)),
+        QCOMPARE(describeWaves(scheduleUndo(m_plan, m_state, true)),
                  u"lock r1 r2 i1, stop r1 r2, restore r1 r2, start r1 r2"_s);
     }
 
-    void installation_by_hand_is_undone_before_the_deployment_below_it()
+    void manual_installation_is_undone_before_the_earlier_deployment()
     {
         m_state.nodes[2].history.backups.append(
             {.name = u"20260303T100005Z-101"_s, .previousServer = u"earlier"_s});
-        QCOMPARE(wavesOf(scheduleUndo(m_plan, m_state, true)), u"lock r1 r2 i1, restart i1"_s);
+        QCOMPARE(describeWaves(scheduleUndo(m_plan, m_state, true)),
+                 u"lock r1 r2 i1, restart i1"_s);
     }
 };
 

@@ -23,8 +23,8 @@ namespace {
 const Secrets kSecrets{{kDatabasePasswordName, uR"(db\[s €)"_s},
                        {kSvnPasswordName, u"svn&secret"_s}};
 
-Result<NodeChanges> changesOf(const ClusterPlan &plan, const NodePlan &node, const PackSource &pack,
-                              const Secrets &secrets = kSecrets)
+Result<NodeChanges> changesForNode(const ClusterPlan &plan, const NodePlan &node,
+                                   const PackSource &pack, const Secrets &secrets = kSecrets)
 {
     return computeChanges(*profileById(plan.product), plan, node, secrets, pack);
 }
@@ -37,18 +37,18 @@ ClusterPlan vaultPlan(Pattern pattern, const QString &product,
     return plan;
 }
 
-QByteArray bytesIn(const PackSource &pack, const QString &path)
+QByteArray packFileContent(const PackSource &pack, const QString &path)
 {
     const Result<std::optional<PackFile>> file = pack.read(path);
     return file && *file ? (*file)->bytes : QByteArray();
 }
 
-/// The last value of each key, as java.util.Properties reads them.
-QMap<QString, QString> propertiesIn(const PackSource &pack, const QString &path)
+/// Parses a properties file of the pack. As in java.util.Properties, the last value of a key wins.
+QMap<QString, QString> packProperties(const PackSource &pack, const QString &path)
 {
     QMap<QString, QString> values;
     const Result<SourceText> source =
-        decodeDocument(DocumentKind::Properties, bytesIn(pack, path), path);
+        decodeDocument(DocumentKind::Properties, packFileContent(pack, path), path);
     if (source) {
         for (const Property &entry : parseProperties(*source))
             values.insert(entry.key, entry.value);
@@ -56,12 +56,13 @@ QMap<QString, QString> propertiesIn(const PackSource &pack, const QString &path)
     return values;
 }
 
-/// Where an alias leads by cipher-tool.properties: "FILE//XPATH,false".
-struct AliasPlace {
+/// The file and XPath of an alias, parsed from a value "FILE//XPATH,false" in
+/// cipher-tool.properties.
+struct AliasTarget {
     QString file;
     QString path;
 
-    AliasPlace(const ProductProfile &profile, const QString &line)
+    AliasTarget(const ProductProfile &profile, const QString &line)
         : file(line.section(u"//"_s, 0, 0)),
           path(line.mid(line.indexOf("//"_L1) + 1).section(u',', 0, 0))
     {
@@ -72,24 +73,26 @@ struct AliasPlace {
     }
 };
 
-/// What ciphertool.sh leaves behind in a file of stored passwords: no comments, cipher text.
-QByteArray encrypted(const PackSource &pack, const QString &path)
+/// Simulates ciphertool.sh on a password file: it drops the comments and replaces each value with
+/// cipher text.
+QByteArray simulateCipherTool(const PackSource &pack, const QString &path)
 {
     QByteArray text = "#Sun Nov 22 10:00:00 UTC 2026\n";
-    const QMap<QString, QString> values = propertiesIn(pack, path);
+    const QMap<QString, QString> values = packProperties(pack, path);
     for (const auto &[key, value] : values.asKeyValueRange())
         text += key.toLatin1() + "=TUFS" + value.toUtf8().toBase64().replace('=', "\\=") + '\n';
     return text;
 }
 
-/// The sample pack's files with a line more.
-NodeChanges added(const QMap<QString, QByteArray> &lines)
+/// Returns changes that append a line to files of the sample pack. `lines` maps each path to its
+/// line.
+NodeChanges appendedLines(const QMap<QString, QByteArray> &lines)
 {
     NodeChanges changes;
     for (const auto &[path, line] : lines.asKeyValueRange()) {
         FileChange file;
         file.path = path;
-        file.after = bytesIn(*samplePack(), path) + line + '\n';
+        file.after = packFileContent(*samplePack(), path) + line + '\n';
         changes.files.append(file);
     }
     return changes;
@@ -100,7 +103,7 @@ NodeChanges added(const QMap<QString, QByteArray> &lines)
 class TestSecureVault : public QObject {
     Q_OBJECT
 
-    static void rowPerPack()
+    static void addRowPerPack()
     {
         QTest::addColumn<QString>("pack");
         QTest::addColumn<Pattern>("pattern");
@@ -116,7 +119,7 @@ class TestSecureVault : public QObject {
     }
 
 private slots:
-    void plain_passwords_remain_only_where_the_vault_is_unreadable_data() { rowPerPack(); }
+    void plain_passwords_remain_only_where_the_vault_is_unreadable_data() { addRowPerPack(); }
     void plain_passwords_remain_only_where_the_vault_is_unreadable()
     {
         QFETCH(QString, pack);
@@ -125,32 +128,34 @@ private slots:
         const auto source = test::openTestPack(pack);
         QVERIFY_OK(source);
         const ClusterPlan plan = vaultPlan(pattern, test::productIdOfPack(pack), store);
-        // (facts: vault, spark)
-        const bool executorsRead =
+        // In these versions, Spark executors can read Secure Vault (facts: vault, spark).
+        const bool executorsCanReadVault =
             QStringList{u"wso2das-3.2.0"_s,          u"wso2ei-6.2.0"_s,
                         u"wso2ei-6.3.0"_s,           u"wso2am-analytics-2.2.0"_s,
                         u"wso2is-analytics-5.4.1"_s, u"wso2is-analytics-5.5.0"_s,
                         u"wso2is-analytics-5.6.0"_s}
                 .contains(plan.product);
         for (const NodePlan &node : plan.nodes) {
-            const Result<NodeChanges> changes = changesOf(plan, node, **source);
+            const Result<NodeChanges> changes = changesForNode(plan, node, **source);
             QVERIFY_OK(changes);
             for (const FileChange &file : changes->files) {
                 const QByteArray text = file.after;
-                const bool mayHold = file.path.endsWith("/cipher-text.properties"_L1) ||
-                                     (file.path.endsWith("/analytics-datasources.xml"_L1) &&
-                                      node.roles.testFlag(Role::Analyzer) && !executorsRead) ||
-                                     (file.path.endsWith("/stats-datasources.xml"_L1) &&
-                                      node.roles.testFlag(Role::Analyzer) &&
-                                      plan.product == "wso2am-analytics-2.0.0"_L1);
-                const bool holds = text.contains("db\\") || text.contains("svn&");
-                QVERIFY2(holds == mayHold, qPrintable(node.id + u": "_s + file.path));
+                const bool expectsPlainPassword =
+                    file.path.endsWith("/cipher-text.properties"_L1) ||
+                    (file.path.endsWith("/analytics-datasources.xml"_L1) &&
+                     node.roles.testFlag(Role::Analyzer) && !executorsCanReadVault) ||
+                    (file.path.endsWith("/stats-datasources.xml"_L1) &&
+                     node.roles.testFlag(Role::Analyzer) &&
+                     plan.product == "wso2am-analytics-2.0.0"_L1);
+                const bool hasPlainPassword = text.contains("db\\") || text.contains("svn&");
+                QVERIFY2(hasPlainPassword == expectsPlainPassword,
+                         qPrintable(node.id + u": "_s + file.path));
                 QVERIFY(!text.contains("${"_ba + "vault"));
             }
         }
     }
 
-    void every_alias_points_to_one_element_that_references_it_data() { rowPerPack(); }
+    void every_alias_points_to_one_element_that_references_it_data() { addRowPerPack(); }
     void every_alias_points_to_one_element_that_references_it()
     {
         QFETCH(QString, pack);
@@ -162,37 +167,37 @@ private slots:
         const ProductProfile &profile = *profileById(plan.product);
         const QString security = profile.configuration + u"/security/"_s;
         for (const NodePlan &node : plan.nodes) {
-            const Result<NodeChanges> changes = changesOf(plan, node, **source);
+            const Result<NodeChanges> changes = changesForNode(plan, node, **source);
             QVERIFY_OK(changes);
             const test::OverlayPack written(**source, *changes);
-            const auto tool = propertiesIn(written, security + u"cipher-tool.properties"_s);
-            const auto text = propertiesIn(written, security + u"cipher-text.properties"_s);
-            QCOMPARE(text.keys(), tool.keys());
-            int ours = 0;
-            for (const auto &[alias, line] : tool.asKeyValueRange()) {
-                if (text[alias] != u'[' + kSecrets[kDatabasePasswordName] + u']' &&
-                    text[alias] != u'[' + kSecrets[kSvnPasswordName] + u']')
+            const auto cipherTool = packProperties(written, security + u"cipher-tool.properties"_s);
+            const auto cipherText = packProperties(written, security + u"cipher-text.properties"_s);
+            QCOMPARE(cipherText.keys(), cipherTool.keys());
+            int planAliasCount = 0;
+            for (const auto &[alias, line] : cipherTool.asKeyValueRange()) {
+                if (cipherText[alias] != u'[' + kSecrets[kDatabasePasswordName] + u']' &&
+                    cipherText[alias] != u'[' + kSecrets[kSvnPasswordName] + u']')
                     continue;
-                ++ours;
-                const AliasPlace place(profile, line);
-                const QByteArray bytes = bytesIn(written, place.file);
-                const auto values = test::valuesAt(place.file, bytes, place.path);
+                ++planAliasCount;
+                const AliasTarget target(profile, line);
+                const QByteArray bytes = packFileContent(written, target.file);
+                const auto values = test::valuesAt(target.file, bytes, target.path);
                 QVERIFY_OK(values);
                 QCOMPARE(*values, QStringList{u"password"_s});
                 const auto names =
-                    test::valuesAt(place.file, bytes, place.path + u"/@svns:secretAlias"_s);
+                    test::valuesAt(target.file, bytes, target.path + u"/@svns:secretAlias"_s);
                 QVERIFY_OK(names);
                 QCOMPARE(*names, QStringList{alias});
                 QVERIFY2(bytes.contains("xmlns:svns=\"http://org.wso2.securevault/configuration\""),
-                         qPrintable(place.file));
+                         qPrintable(target.file));
             }
-            QVERIFY2(ours >= 4, qPrintable(node.id));
-            QCOMPARE(tool.contains(u"Carbon.DeploymentSynchronizer.SvnPassword"_s),
+            QVERIFY2(planAliasCount >= 4, qPrintable(node.id));
+            QCOMPARE(cipherTool.contains(u"Carbon.DeploymentSynchronizer.SvnPassword"_s),
                      plan.deploymentSync.kind == SyncKind::Svn);
         }
     }
 
-    void second_run_after_ciphertool_leaves_vaulted_files_unchanged_data() { rowPerPack(); }
+    void second_run_after_ciphertool_leaves_vaulted_files_unchanged_data() { addRowPerPack(); }
     void second_run_after_ciphertool_leaves_vaulted_files_unchanged()
     {
         QFETCH(QString, pack);
@@ -202,33 +207,33 @@ private slots:
         QVERIFY_OK(source);
         const ClusterPlan plan = vaultPlan(pattern, test::productIdOfPack(pack), store);
         const NodePlan &node = plan.nodes.first();
-        Result<NodeChanges> changes = changesOf(plan, node, **source);
+        Result<NodeChanges> changes = changesForNode(plan, node, **source);
         QVERIFY_OK(changes);
-        const QString stored =
+        const QString cipherTextPath =
             profileById(plan.product)->configuration + u"/security/cipher-text.properties"_s;
         const test::OverlayPack written(**source, *changes);
-        QVERIFY_OK(changesOf(plan, node, written));
-        QCOMPARE(changesOf(plan, node, written)->files.size(), 0);
+        QVERIFY_OK(changesForNode(plan, node, written));
+        QCOMPARE(changesForNode(plan, node, written)->files.size(), 0);
         for (FileChange &file : changes->files) {
-            if (file.path == stored)
-                file.after = encrypted(written, stored);
+            if (file.path == cipherTextPath)
+                file.after = simulateCipherTool(written, cipherTextPath);
         }
-        const Result<NodeChanges> again =
-            changesOf(plan, node, test::OverlayPack(**source, *changes),
-                      {{kDatabasePasswordName, u"another"_s}, {kSvnPasswordName, u"another"_s}});
-        QVERIFY_OK(again);
-        for (const FileChange &file : again->files)
+        const Result<NodeChanges> secondChanges = changesForNode(
+            plan, node, test::OverlayPack(**source, *changes),
+            {{kDatabasePasswordName, u"another"_s}, {kSvnPasswordName, u"another"_s}});
+        QVERIFY_OK(secondChanges);
+        for (const FileChange &file : secondChanges->files)
             QVERIFY2(file.path.endsWith("/analytics-datasources.xml"_L1) ||
                          file.path.endsWith("/stats-datasources.xml"_L1),
                      qPrintable(file.path));
-        QCOMPARE(again->notes.filter(u"encrypted passwords"_s).size(), 1);
+        QCOMPARE(secondChanges->notes.filter(u"encrypted passwords"_s).size(), 1);
     }
 
     void alias_without_a_target_is_refused_data()
     {
         QTest::addColumn<QByteArray>("line");
         QTest::addColumn<QString>("message");
-        // The path of the stock comment (facts: vault, aliases).
+        // The misspelled XPath comes from a comment in the original file (facts: vault, aliases).
         QTest::newRow("misspelt element")
             << "A=repository/conf/carbon.xml//Sever/DeploymentSynchronizer/SvnPassword,false"_ba
             << u":5: the XPath of A matches nothing in repository/conf/carbon.xml"_s;
@@ -259,11 +264,11 @@ private slots:
         QFETCH(QString, message);
         const auto sample = samplePack();
         const ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProductId);
-        const QString tool = u"repository/conf/security/cipher-tool.properties"_s;
-        const QString text = u"repository/conf/security/cipher-text.properties"_s;
-        const NodeChanges edited = added({{tool, line}, {text, "A=[x]"}});
+        const QString cipherTool = u"repository/conf/security/cipher-tool.properties"_s;
+        const QString cipherText = u"repository/conf/security/cipher-text.properties"_s;
+        const NodeChanges edited = appendedLines({{cipherTool, line}, {cipherText, "A=[x]"}});
         const Result<NodeChanges> changes =
-            changesOf(plan, plan.nodes.first(), test::OverlayPack(*sample, edited));
+            changesForNode(plan, plan.nodes.first(), test::OverlayPack(*sample, edited));
         QVERIFY(!changes);
         QVERIFY2(changes.error().text().contains(message), qPrintable(changes.error().text()));
     }
@@ -272,18 +277,18 @@ private slots:
     {
         const auto sample = samplePack();
         const ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProductId);
-        QByteArray tool;
-        QByteArray text;
+        QByteArray cipherTool;
+        QByteArray cipherText;
         for (int i = 0; i < 1000; ++i) {
             const QByteArray name = "A" + QByteArray::number(i);
-            tool += name + "=repository/conf/carbon.xml//Server,false\n";
-            text += name + "=[x]\n";
+            cipherTool += name + "=repository/conf/carbon.xml//Server,false\n";
+            cipherText += name + "=[x]\n";
         }
         const NodeChanges edited =
-            added({{u"repository/conf/security/cipher-tool.properties"_s, tool},
-                   {u"repository/conf/security/cipher-text.properties"_s, text}});
+            appendedLines({{u"repository/conf/security/cipher-tool.properties"_s, cipherTool},
+                           {u"repository/conf/security/cipher-text.properties"_s, cipherText}});
         const Result<NodeChanges> changes =
-            changesOf(plan, plan.nodes.first(), test::OverlayPack(*sample, edited));
+            changesForNode(plan, plan.nodes.first(), test::OverlayPack(*sample, edited));
         QVERIFY(!changes);
         QVERIFY2(changes.error().text().contains(u"more than 500 aliases"_s),
                  qPrintable(changes.error().text()));
@@ -308,14 +313,15 @@ private slots:
         const auto sample = samplePack();
         const ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProductId);
         const QString path = u"repository/conf/security/"_s + file;
-        const NodeChanges edited = added({{path, line}});
+        const NodeChanges edited = appendedLines({{path, line}});
         const Result<NodeChanges> changes =
-            changesOf(plan, plan.nodes.first(), test::OverlayPack(*sample, edited));
+            changesForNode(plan, plan.nodes.first(), test::OverlayPack(*sample, edited));
         QVERIFY(!changes);
         QVERIFY2(changes.error().text().contains(message), qPrintable(changes.error().text()));
     }
 
-    /// ciphertool.sh takes the passwords from that file alone (facts: vault, ciphertool.sh).
+    /// ciphertool.sh reads the passwords only from cipher-text.properties (facts: vault,
+    /// ciphertool.sh).
     void vault_gets_the_passwords_that_the_files_hold_data()
     {
         QTest::addColumn<QString>("file");
@@ -346,19 +352,20 @@ private slots:
             const QString folder = profileById(plan.product)->configuration + u'/';
             FileChange edited;
             edited.path = folder + file;
-            edited.after = bytesIn(**pack, edited.path);
+            edited.after = packFileContent(**pack, edited.path);
             if (!edited.after.contains(before))
-                continue; // a short stand-in
+                continue; // A shortened stand-in pack lacks this setting.
             edited.after.replace(before, after);
             NodeChanges home;
             home.files.append(edited);
-            const test::OverlayPack own(**pack, home);
-            const Result<NodeChanges> changes = changesOf(plan, plan.nodes.first(), own);
+            const test::OverlayPack customizedPack(**pack, home);
+            const Result<NodeChanges> changes =
+                changesForNode(plan, plan.nodes.first(), customizedPack);
             QVERIFY_OK(changes);
-            const test::OverlayPack written(own, *changes);
-            QCOMPARE(propertiesIn(written, folder + u"security/cipher-text.properties"_s)[alias],
+            const test::OverlayPack written(customizedPack, *changes);
+            QCOMPARE(packProperties(written, folder + u"security/cipher-text.properties"_s)[alias],
                      u"[a&b]"_s);
-            QVERIFY(propertiesIn(written, folder + u"security/cipher-tool.properties"_s)
+            QVERIFY(packProperties(written, folder + u"security/cipher-tool.properties"_s)
                         .contains(alias));
         }
     }
@@ -368,10 +375,10 @@ private slots:
         const auto sample = samplePack();
         const ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProductId);
         const NodeChanges edited =
-            added({{u"repository/conf/security/cipher-tool.properties"_s,
-                    "A=repository/conf/carbon.xml//Server/Ports/JMX/*,false"}});
+            appendedLines({{u"repository/conf/security/cipher-tool.properties"_s,
+                            "A=repository/conf/carbon.xml//Server/Ports/JMX/*,false"}});
         const Result<NodeChanges> changes =
-            changesOf(plan, plan.nodes.first(), test::OverlayPack(*sample, edited));
+            changesForNode(plan, plan.nodes.first(), test::OverlayPack(*sample, edited));
         QVERIFY(!changes);
         QVERIFY2(changes.error().text().contains(u"the XPath of A matches different passwords"_s),
                  qPrintable(changes.error().text()));
@@ -382,11 +389,11 @@ private slots:
         const auto sample = samplePack();
         ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProductId);
         const NodePlan &node = plan.nodes.first();
-        const Result<NodeChanges> vaulted = changesOf(plan, node, *sample);
+        const Result<NodeChanges> vaulted = changesForNode(plan, node, *sample);
         QVERIFY_OK(vaulted);
         const test::OverlayPack home(*sample, *vaulted);
         plan.cluster.secureVault = false;
-        const Result<NodeChanges> changes = changesOf(plan, node, home);
+        const Result<NodeChanges> changes = changesForNode(plan, node, home);
         QVERIFY(!changes);
         QVERIFY2(changes.error().text().contains(u"is in Secure Vault as"_s),
                  qPrintable(changes.error().text()));
@@ -397,7 +404,8 @@ private slots:
         QTest::addColumn<QString>("product");
         QTest::addColumn<QString>("folder");
         QTest::newRow("DAS") << u"wso2das-3.1.0"_s << QString();
-        // ciphertool.sh takes the current folder as the home there (facts: vault, ciphertool.sh).
+        // In EI, ciphertool.sh uses the current folder as the installation folder (facts: vault,
+        // ciphertool.sh).
         QTest::newRow("EI") << u"wso2ei-6.1.1"_s << u"/wso2/analytics"_s;
     }
     void runbook_has_the_steps_of_the_vault()
@@ -407,16 +415,16 @@ private slots:
         const test::StandInPack pack(product);
         ClusterPlan plan = vaultPlan(Pattern::MinimumHa, product);
         const NodePlan &node = plan.nodes.first();
-        const Result<NodeChanges> changes = changesOf(plan, node, pack);
+        const Result<NodeChanges> changes = changesForNode(plan, node, pack);
         QVERIFY_OK(changes);
         const ProductProfile &profile = *profileById(product);
-        const QString call = folder + u" && sh bin/ciphertool.sh -Dconfigure\n"_s;
-        const QString book = runbook(profile, plan, {*changes});
+        const QString cipherToolCommand = folder + u" && sh bin/ciphertool.sh -Dconfigure\n"_s;
+        const QString runbookText = runbook(profile, plan, {*changes});
         const QString readme =
             nodeReadme(profile, plan, node, *changes, hostsLines(plan), std::nullopt);
-        QVERIFY(book.contains(u"cd "_s + node.home + call));
-        QVERIFY(readme.contains(u"cd "_s + node.home + call.chopped(1)));
-        QVERIFY(book.contains(u"password-tmp"_s) && readme.contains(u"password-tmp"_s));
+        QVERIFY(runbookText.contains(u"cd "_s + node.home + cipherToolCommand));
+        QVERIFY(readme.contains(u"cd "_s + node.home + cipherToolCommand.chopped(1)));
+        QVERIFY(runbookText.contains(u"password-tmp"_s) && readme.contains(u"password-tmp"_s));
         plan.cluster.secureVault = false;
         QVERIFY(!runbook(profile, plan, {*changes}).contains(u"ciphertool"_s));
         QVERIFY(!nodeReadme(profile, plan, node, *changes, hostsLines(plan), std::nullopt)
@@ -427,17 +435,17 @@ private slots:
     {
         const auto sample = samplePack();
         const ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProductId);
-        const Result<NodeChanges> changes = changesOf(plan, plan.nodes.first(), *sample);
+        const Result<NodeChanges> changes = changesForNode(plan, plan.nodes.first(), *sample);
         QVERIFY_OK(changes);
-        QString shown;
+        QString previewText;
         for (const FileChange &file : changes->files) {
             for (const Change &change : file.changes)
-                shown += change.before + change.after;
-            shown += unifiedDiff(u"n"_s, file, PasswordVisibility::Masked).unified;
+                previewText += change.before + change.after;
+            previewText += unifiedDiff(u"n"_s, file, PasswordVisibility::Masked).unified;
         }
-        QVERIFY(!shown.contains(u"db\\"_s) && !shown.contains(u"svn&secret"_s));
-        QVERIFY(!shown.contains(u"[admin]"_s) && !shown.contains(u"[wso2carbon]"_s));
-        QVERIFY(shown.contains(
+        QVERIFY(!previewText.contains(u"db\\"_s) && !previewText.contains(u"svn&secret"_s));
+        QVERIFY(!previewText.contains(u"[admin]"_s) && !previewText.contains(u"[wso2carbon]"_s));
+        QVERIFY(previewText.contains(
             u"+Carbon.DeploymentSynchronizer.SvnPassword=repository/conf/carbon.xml//Server/"_s));
     }
 };

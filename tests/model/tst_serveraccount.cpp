@@ -12,9 +12,9 @@ using test::ScriptRun;
 
 namespace {
 
-constexpr unsigned kRoot = 0;
-constexpr unsigned kDaemon = 1; ///< A user that every Debian has.
-constexpr int kRefused = 2;
+constexpr unsigned kRootUid = 0;
+constexpr unsigned kDaemonUid = 1; ///< A user that every Debian has.
+constexpr int kRefusedExitCode = 2;
 
 } // namespace
 
@@ -30,7 +30,7 @@ class TestServerAccount : public QObject {
     }
 
     /// Returns the ID of the user that ran the launcher, or an empty text if it did not run.
-    QByteArray startedAs() const
+    QByteArray launcherUid() const
     {
         return readFile(m_node->home + u"/started-as"_s).value_or(QByteArray()).trimmed();
     }
@@ -45,8 +45,8 @@ private slots:
     void job_starts_the_server_as_the_owner_of_its_folder_data()
     {
         QTest::addColumn<unsigned>("owner");
-        QTest::newRow("daemon") << kDaemon;
-        QTest::newRow("root") << kRoot;
+        QTest::newRow("daemon") << kDaemonUid;
+        QTest::newRow("root") << kRootUid;
     }
 
     void job_starts_the_server_as_the_owner_of_its_folder()
@@ -55,7 +55,7 @@ private slots:
         m_node->chownInstallationFolder(owner);
         const ScriptRun job = run(u"start"_s);
         QVERIFY2(job.exitCode == 0, qPrintable(job.output));
-        QCOMPARE(startedAs(), QByteArray::number(owner));
+        QCOMPARE(launcherUid(), QByteArray::number(owner));
         QCOMPARE(run(u"status"_s).exitCode, 0);
         QCOMPARE(run(u"stop"_s).exitCode, 0);
         QCOMPARE(run(u"status"_s).exitCode, 1);
@@ -71,20 +71,22 @@ private slots:
     void root_starts_nothing_from_files_of_another_user()
     {
         QFETCH(const QString, command);
-        m_node->chownInstallationFolder(kDaemon);
-        QCOMPARE(::chown(qPrintable(m_node->home), kRoot, kRoot), 0);
-        const ScriptRun refused = run(command);
-        QCOMPARE(startedAs(), QByteArray());
-        QCOMPARE(refused.exitCode, kRefused);
-        QVERIFY2(refused.output.contains("belongs to another user"_L1), qPrintable(refused.output));
+        m_node->chownInstallationFolder(kDaemonUid);
+        QCOMPARE(::chown(qPrintable(m_node->home), kRootUid, kRootUid), 0);
+        const ScriptRun refusedRun = run(command);
+        QCOMPARE(launcherUid(), QByteArray());
+        QCOMPARE(refusedRun.exitCode, kRefusedExitCode);
+        QVERIFY2(refusedRun.output.contains("belongs to another user"_L1),
+                 qPrintable(refusedRun.output));
     }
 
     /// A job that only stops and restores starts the server again if a step fails.
     void failed_job_does_not_restart_as_root_from_files_of_another_user()
     {
-        m_node->chownInstallationFolder(kRoot);
+        m_node->chownInstallationFolder(kRootUid);
         QCOMPARE(run(u"install"_s).exitCode, 0);
-        QCOMPARE(::chown(qPrintable(m_node->home + u"/bin/wso2server.sh"_s), kDaemon, kDaemon), 0);
+        QCOMPARE(
+            ::chown(qPrintable(m_node->home + u"/bin/wso2server.sh"_s), kDaemonUid, kDaemonUid), 0);
         const QDir backups(m_node->home + u"/das-setup-backup"_s);
         const QString backup = backups.filePath(backups.entryList({u"*Z-*"_s}).first());
         BundleScriptFixture::createFile(backup + u"/files/"_s + m_node->config, "damaged");
@@ -92,16 +94,16 @@ private slots:
         const ScriptRun job = run(u"stop"_s, {u"--undo"_s});
         QVERIFY2(job.output.contains("belongs to another user"_L1), qPrintable(job.output));
         QCOMPARE(job.exitCode, 3);
-        QCOMPARE(startedAs(), QByteArray());
+        QCOMPARE(launcherUid(), QByteArray());
     }
 
     /// The owner could not write the files of that server, so it would not start again.
     void server_that_runs_as_another_user_is_not_stopped_for_a_restart()
     {
-        m_node->chownInstallationFolder(kDaemon);
+        m_node->chownInstallationFolder(kDaemonUid);
         const test::StandInServer server(m_node->home);
         const ScriptRun job = run(u"restart"_s);
-        QCOMPARE(job.exitCode, kRefused);
+        QCOMPARE(job.exitCode, kRefusedExitCode);
         QVERIFY2(job.output.contains("chown -R daemon: "_L1), qPrintable(job.output));
         QCOMPARE(run(u"status"_s).exitCode, 0);
     }

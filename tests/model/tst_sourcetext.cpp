@@ -9,7 +9,7 @@ namespace das {
 
 namespace {
 
-Result<SourceText> utf8(const QByteArray &bytes)
+Result<SourceText> decodeUtf8(const QByteArray &bytes)
 {
     return SourceText::decode(bytes, "UTF-8"_ba, u"a/file"_s);
 }
@@ -75,14 +75,14 @@ private slots:
 
     void most_common_line_ending_is_used()
     {
-        QCOMPARE(utf8("1\r\n2\r\n3\n")->newline(), u"\r\n"_s);
-        QCOMPARE(utf8("1\r\n2\n3\n")->newline(), u"\n"_s);
-        QCOMPARE(utf8("1")->newline(), u"\n"_s);
+        QCOMPARE(decodeUtf8("1\r\n2\r\n3\n")->newline(), u"\r\n"_s);
+        QCOMPARE(decodeUtf8("1\r\n2\n3\n")->newline(), u"\n"_s);
+        QCOMPARE(decodeUtf8("1")->newline(), u"\n"_s);
     }
 
     void lines_are_counted_from_1()
     {
-        const Result<SourceText> source = utf8("1\r\n2\n3");
+        const Result<SourceText> source = decodeUtf8("1\r\n2\n3");
         QCOMPARE(source->lineAt(0), 1);
         QCOMPARE(source->lineAt(2), 1);
         QCOMPARE(source->lineAt(3), 2);
@@ -96,14 +96,14 @@ private slots:
         QVERIFY(latin->canEncode(u"é"));
         QVERIFY(!latin->canEncode(u"€"));
         QVERIFY(!latin->canEncode(u"😀"));
-        QVERIFY(utf8("a")->canEncode(u"€😀"));
-        QVERIFY(!utf8("a")->canEncode(QString(QChar(0xD800))));
+        QVERIFY(decodeUtf8("a")->canEncode(u"€😀"));
+        QVERIFY(!decodeUtf8("a")->canEncode(QString(QChar(0xD800))));
         QVERIFY_ERROR(latin->withEdits({{{0, 1}, u"€"_s}}), u"does not support a character"_s);
     }
 
     void edits_can_be_given_in_any_order()
     {
-        const Result<SourceText> edited = utf8("0123456")->withEdits(
+        const Result<SourceText> edited = decodeUtf8("0123456")->withEdits(
             {{{5, 7}, u"f"_s}, {{2, 2}, u"a"_s}, {{2, 3}, u"c"_s}, {{2, 2}, u"b"_s}, {{0, 1}, {}}});
         QVERIFY_OK(edited);
         QCOMPARE(edited->bytes(), "1abc34f"_ba);
@@ -123,7 +123,7 @@ private slots:
     {
         QFETCH(const qsizetype, begin);
         QFETCH(const qsizetype, end);
-        QVERIFY_ERROR(utf8("0123456")->withEdits({{{2, 4}, u"x"_s}, {{begin, end}, u"y"_s}}),
+        QVERIFY_ERROR(decodeUtf8("0123456")->withEdits({{{2, 4}, u"x"_s}, {{begin, end}, u"y"_s}}),
                       u"overlap"_s);
     }
 

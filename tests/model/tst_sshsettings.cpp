@@ -27,26 +27,29 @@ private slots:
         QTest::addColumn<QString>("output");
         QTest::addColumn<int>("kind");
         QTest::addColumn<QString>("expectedText");
-        const auto add = [](const char *output, SshRefusal::Kind kind, const char *text) {
+        const auto addRow = [](const char *output, SshRefusal::Kind kind, const char *text) {
             QTest::newRow(output) << QString::fromUtf8(output) << int(kind)
                                   << QString::fromUtf8(text);
         };
-        add("ssh: connect to host a port 22: Connection refused", Unreachable, "ssh.port");
-        add("Connection timed out during banner exchange", Unreachable, "timed out");
-        add("ssh: Could not resolve hostname a", Unreachable, "name is unknown");
-        add("Host key verification failed.", UnknownHostKey, "not trusted");
-        add("HOST IDENTIFICATION HAS CHANGED! Host key verification failed.", Other, "has changed");
-        add("no matching host key type found. Their offer: ssh-rsa", Other, "HostKeyAlgorithms");
-        add("Permission denied (publickey).", AccessDenied, "Access denied for admin");
-        add("guest@jump: Permission denied (publickey,password).", NeedsSshPassword, "for guest");
-        add("sh: 1: sudo: not found", Other, "Install sudo");
-        add("Missing sudo password", NeedsSudoPassword, "requires a password");
-        add("Incorrect sudo password", AccessDenied, "is wrong");
-        add("admin is not in the sudoers file.", AccessDenied, "sudoers");
-        add("sudo: a password is required, sudo: may not become root", AccessDenied, "become root");
-        add("sudo: sorry, you must have a tty to run sudo", NeedsTerminal, "requiretty");
-        add("Data could not be sent to remote host", ConnectionLost, "was lost");
-        add("Failed to connect to the host via ssh: odd.", Other, "odd");
+        addRow("ssh: connect to host a port 22: Connection refused", Unreachable, "ssh.port");
+        addRow("Connection timed out during banner exchange", Unreachable, "timed out");
+        addRow("ssh: Could not resolve hostname a", Unreachable, "name is unknown");
+        addRow("Host key verification failed.", UnknownHostKey, "not trusted");
+        addRow("HOST IDENTIFICATION HAS CHANGED! Host key verification failed.", Other,
+               "has changed");
+        addRow("no matching host key type found. Their offer: ssh-rsa", Other, "HostKeyAlgorithms");
+        addRow("Permission denied (publickey).", AccessDenied, "Access denied for admin");
+        addRow("guest@jump: Permission denied (publickey,password).", NeedsSshPassword,
+               "for guest");
+        addRow("sh: 1: sudo: not found", Other, "Install sudo");
+        addRow("Missing sudo password", NeedsSudoPassword, "requires a password");
+        addRow("Incorrect sudo password", AccessDenied, "is wrong");
+        addRow("admin is not in the sudoers file.", AccessDenied, "sudoers");
+        addRow("sudo: a password is required, sudo: may not become root", AccessDenied,
+               "become root");
+        addRow("sudo: sorry, you must have a tty to run sudo", NeedsTerminal, "requiretty");
+        addRow("Data could not be sent to remote host", ConnectionLost, "was lost");
+        addRow("Failed to connect to the host via ssh: odd.", Other, "odd");
     }
 
     void errors_are_explained()

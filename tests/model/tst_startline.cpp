@@ -17,7 +17,7 @@ constexpr auto kIndexer = Role::Indexer;
 constexpr auto kAnalyzer = Role::Analyzer;
 constexpr auto kDashboard = Role::Dashboard;
 
-NodePlan nodeWith(const QString &id, Roles roles)
+NodePlan makeNode(const QString &id, Roles roles)
 {
     NodePlan node;
     node.id = id;
@@ -26,7 +26,7 @@ NodePlan nodeWith(const QString &id, Roles roles)
     return node;
 }
 
-QStringList ids(const QList<NodePlan> &nodes)
+QStringList nodeIds(const QList<NodePlan> &nodes)
 {
     QStringList result;
     for (const NodePlan &node : nodes)
@@ -34,8 +34,8 @@ QStringList ids(const QList<NodePlan> &nodes)
     return result;
 }
 
-/// "ria" for receiver, indexer and analyzer.
-QString mixName(Roles roles)
+/// Returns the initials of the roles, such as "ria" for receiver, indexer and analyzer.
+QString roleInitials(Roles roles)
 {
     QString name;
     for (const Role role : allRoles()) {
@@ -55,15 +55,16 @@ private slots:
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<Roles>("roles");
-        QTest::addColumn<QString>("words"); // behind the launcher
-        // (facts: launcher, flags), role by role and mix by mix: r receiver, i indexer,
-        // a analyzer, d dashboard. One role has its option, all roles need nothing.
+        QTest::addColumn<QString>("words"); // The expected arguments of the launcher.
+        // The expected flags for each combination of roles (facts: launcher, flags): r is receiver,
+        // i indexer, a analyzer and d dashboard. A single role has its own option, and a node with
+        // all roles needs no flags.
         const QString noSink = u"-DdisableEventSink=true -DdisableDataPurging=true"_s;
         const QString noIndex = u"-DdisableIndexing=true"_s;
         const QString noEngine = u"-DdisableAnalyticsEngine=true -DdisableAnalyticsExecution=true"
                                  " -DdisableAnalyticsSparkCtx=true"_s;
         const QString stats = u"-DenableAnalyticsStats=true"_s;
-        const QHash<QString, QStringList> mixes{
+        const QHash<QString, QStringList> flagsByRoles{
             {u"ri"_s, {noEngine}},
             {u"ra"_s, {noIndex, stats}},
             {u"rd"_s, {noIndex, noEngine}},
@@ -80,22 +81,23 @@ private slots:
                                               {u"a"_s, u"-analyzerNode"_s},
                                               {u"d"_s, u"-dashboardNode"_s}};
         for (const ProductProfile &profile : builtInProfiles()) {
-            const bool isFirst = profile.id == u"wso2das-3.0.0"_s;
-            const bool hasMl = profile.id == u"wso2das-3.1.0"_s ||
-                               profile.id == u"wso2das-3.2.0"_s ||
-                               profile.id.startsWith("wso2ei-"_L1);
+            const bool isDas300 = profile.id == u"wso2das-3.0.0"_s;
+            const bool hasMachineLearner = profile.id == u"wso2das-3.1.0"_s ||
+                                           profile.id == u"wso2das-3.2.0"_s ||
+                                           profile.id.startsWith("wso2ei-"_L1);
             for (int bits = 1; bits < 16; ++bits) {
                 const auto roles = Roles::fromInt(Roles::Int(bits));
-                const QString mix = mixName(roles);
+                const QString initials = roleInitials(roles);
                 QStringList words{u"start"_s};
-                if (options.contains(mix) && !(isFirst && mix == u"d"_s))
-                    words.prepend(options[mix]);
-                else if (options.contains(mix)) // 3.0.0 has no -dashboardNode
+                if (options.contains(initials) && !(isDas300 && initials == u"d"_s))
+                    words.prepend(options[initials]);
+                else if (options.contains(initials)) // DAS 3.0.0 has no -dashboardNode option.
                     words += {noSink, noIndex, noEngine};
-                else if (mix != u"riad"_s)
+                else if (initials != u"riad"_s)
                     words +=
-                        mixes[mix] + (hasMl ? QStringList{u"-DdisableMl=true"_s} : QStringList());
-                QTest::addRow("%s %s", qPrintable(profile.id), qPrintable(mix))
+                        flagsByRoles[initials] +
+                        (hasMachineLearner ? QStringList{u"-DdisableMl=true"_s} : QStringList());
+                QTest::addRow("%s %s", qPrintable(profile.id), qPrintable(initials))
                     << profile.id << roles << words.join(u' ');
             }
         }
@@ -107,12 +109,12 @@ private slots:
         QFETCH(Roles, roles);
         QFETCH(QString, words);
         const ProductProfile &profile = *profileById(product);
-        NodePlan node = nodeWith(u"n"_s, roles);
-        node.ip.clear(); // of which Spark is told
+        NodePlan node = makeNode(u"n"_s, roles);
+        node.ip.clear(); // With an address, the command could start with SPARK_LOCAL_IP.
         const QStringList line =
             startCommandLine(profile, node, false).split(u' ', Qt::SkipEmptyParts);
         QCOMPARE(line.mid(0, 2), (QStringList{u"sh"_s, profile.launcher}));
-        // The options come before "start"; the order of the flags behind it does not matter.
+        // Role options come before "start". The order of the flags after it does not matter.
         const auto sorted = [](QStringList list) {
             list.sort();
             return list;
@@ -125,7 +127,7 @@ private slots:
 
     void spark_local_ip_is_set_only_where_needed()
     {
-        NodePlan node = nodeWith(u"a"_s, kAnalyzer);
+        NodePlan node = makeNode(u"a"_s, kAnalyzer);
         node.ip = u"192.0.2.7"_s;
         QCOMPARE(startCommandLine(*profileById(u"wso2das-3.1.0"_s), node, false),
                  u"env SPARK_LOCAL_IP=192.0.2.7 sh bin/wso2server.sh -analyzerNode start"_s);
@@ -139,7 +141,7 @@ private slots:
     void flags_in_the_launcher_are_omitted_from_the_command()
     {
         QCOMPARE(
-            startCommandLine(*profileById(u"wso2das-3.0.0"_s), nodeWith(u"d"_s, kDashboard), true),
+            startCommandLine(*profileById(u"wso2das-3.0.0"_s), makeNode(u"d"_s, kDashboard), true),
             u"sh bin/wso2server.sh start"_s);
     }
 
@@ -147,17 +149,18 @@ private slots:
     {
         QTest::addColumn<QList<Roles>>("nodes");
         QTest::addColumn<QString>("count");
-        const Roles all = kReceiver | kIndexer | kAnalyzer | kDashboard;
+        const Roles allFourRoles = kReceiver | kIndexer | kAnalyzer | kDashboard;
         QTest::newRow("pairs") << QList<Roles>{kReceiver, kReceiver, kAnalyzer, kAnalyzer}
                                << u"2"_s;
         QTest::newRow("one receiver") << QList<Roles>{kReceiver, kAnalyzer, kAnalyzer} << u"1"_s;
         QTest::newRow("one analyzer") << QList<Roles>{kReceiver, kReceiver, kAnalyzer} << u"1"_s;
         QTest::newRow("no analyzer") << QList<Roles>{kReceiver, kReceiver} << u"1"_s;
-        QTest::newRow("minimum HA") << QList<Roles>{all, all} << u"2"_s;
+        QTest::newRow("minimum HA") << QList<Roles>{allFourRoles, allFourRoles} << u"2"_s;
         QTest::newRow("three of each")
             << QList<Roles>{kReceiver, kReceiver, kReceiver, kAnalyzer, kAnalyzer, kAnalyzer}
             << u"2"_s;
-        // It would wait for an analyzer that the runbook starts in the next step.
+        // With a count of 2, the first receiver would wait for an analyzer that starts in a later
+        // step.
         QTest::newRow("one analyzer among the receivers")
             << QList<Roles>{kReceiver | kAnalyzer, kReceiver, kAnalyzer} << u"1"_s;
         QTest::newRow("two analyzers among the receivers")
@@ -170,7 +173,7 @@ private slots:
         QFETCH(QString, count);
         ClusterPlan plan;
         for (const Roles roles : std::as_const(nodes))
-            plan.nodes.append(nodeWith(u"n%1"_s.arg(plan.nodes.size()), roles));
+            plan.nodes.append(makeNode(u"n%1"_s.arg(plan.nodes.size()), roles));
         const ProductProfile &profile = *profileById(u"wso2das-3.1.0"_s);
         for (const NodePlan &node : plan.nodes)
             QCOMPARE(factsFor(profile, plan, node).texts[u"tasks.serverCount"_s], count);
@@ -179,16 +182,16 @@ private slots:
     void committing_node_starts_first_and_nodes_are_grouped_by_role()
     {
         ClusterPlan plan;
-        plan.nodes = {nodeWith(u"d"_s, kDashboard), nodeWith(u"i"_s, kIndexer),
-                      nodeWith(u"r1"_s, kReceiver), nodeWith(u"a"_s, kAnalyzer),
-                      nodeWith(u"r2"_s, kReceiver), nodeWith(u"m"_s, kAnalyzer | kIndexer)};
+        plan.nodes = {makeNode(u"d"_s, kDashboard), makeNode(u"i"_s, kIndexer),
+                      makeNode(u"r1"_s, kReceiver), makeNode(u"a"_s, kAnalyzer),
+                      makeNode(u"r2"_s, kReceiver), makeNode(u"m"_s, kAnalyzer | kIndexer)};
         plan.deploymentSync.autoCommitNode = u"r2"_s;
         const QList<QList<NodePlan>> order = startOrder(plan);
         QCOMPARE(order.size(), 4);
-        QCOMPARE(ids(order[0]), QStringList({u"r2"_s, u"r1"_s}));
-        QCOMPARE(ids(order[1]), QStringList({u"a"_s, u"m"_s}));
-        QCOMPARE(ids(order[2]), QStringList({u"i"_s}));
-        QCOMPARE(ids(order[3]), QStringList({u"d"_s}));
+        QCOMPARE(nodeIds(order[0]), QStringList({u"r2"_s, u"r1"_s}));
+        QCOMPARE(nodeIds(order[1]), QStringList({u"a"_s, u"m"_s}));
+        QCOMPARE(nodeIds(order[2]), QStringList({u"i"_s}));
+        QCOMPARE(nodeIds(order[3]), QStringList({u"d"_s}));
     }
 };
 

@@ -25,7 +25,7 @@ namespace {
 const QString kPassword = u"s3cret: pässword"_s;
 
 /// Returns "KIND NODE OUTCOME" for each step.
-QStringList stepsOf(const TestEventResult &result)
+QStringList stepSummaries(const TestEventResult &result)
 {
     QStringList steps;
     for (const EventHop &hop : result.hops)
@@ -36,14 +36,15 @@ QStringList stepsOf(const TestEventResult &result)
 
 EventHop firstUnpassedHop(const TestEventResult &result)
 {
-    const auto hop = std::ranges::find_if(
-        result.hops, [](const EventHop &each) { return each.outcome != HopOutcome::Passed; });
+    const auto hop = std::ranges::find_if(result.hops, [](const EventHop &candidate) {
+        return candidate.outcome != HopOutcome::Passed;
+    });
     return hop == result.hops.end() ? EventHop() : *hop;
 }
 
 QString firstUnpassedStep(const TestEventResult &result)
 {
-    return stepsOf({{firstUnpassedHop(result)}}).first();
+    return stepSummaries({{firstUnpassedHop(result)}}).first();
 }
 
 /// Two receivers, an indexer and a dashboard, whose servers are stand-ins on loopback addresses.
@@ -60,7 +61,7 @@ struct EventCluster {
             servers[node.id] = std::make_unique<test::StandInReceiver>(node, tls, backend);
         }
         options.confirmDeployment = [](const QString &) { return true; };
-        // The test polls this callback before each attempt, so one attempt is always enough.
+        // sendTestEvent() polls this callback before each attempt, so one attempt is always enough.
         options.isCancelled = [this] {
             runDeployers();
             return isCancelled;
@@ -91,7 +92,7 @@ struct EventCluster {
         return sendTestEvent(monitor, options);
     }
 
-    QStringList leftFiles() const
+    QStringList remainingFiles() const
     {
         QStringList files;
         for (const NodePlan &node : plan.nodes)
@@ -123,14 +124,14 @@ private slots:
         cluster.backend.password = kPassword.toUtf8();
         cluster.options.password = kPassword;
         const TestEventResult result = cluster.send();
-        QCOMPARE(stepsOf(result).join(u", "_s),
+        QCOMPARE(stepSummaries(result).join(u", "_s),
                  u"sign-in receiver1 passed, sign-in receiver2 passed, "
                  "deploy-stream receiver1 passed, deploy-stream receiver2 passed, "
                  "send receiver1 passed, store dashboard passed, index dashboard passed, "
                  "send receiver2 passed, store dashboard passed, index dashboard passed, "
                  "clean-up receiver1 passed"_s);
         QVERIFY(result.hasPassed);
-        QCOMPARE(cluster.leftFiles(), QStringList());
+        QCOMPARE(cluster.remainingFiles(), QStringList());
         QCOMPARE(cluster.backend.openSessionCount, 0);
         QVERIFY(!cluster.backend.unencryptedBytes.contains(kPassword.toUtf8()));
     }
@@ -146,7 +147,7 @@ private slots:
         };
         QVERIFY(cluster.send().hasPassed);
         QVERIFY2(question.contains(u"receiver1, receiver2"_s), qPrintable(question));
-        QCOMPARE(cluster.leftFiles(), QStringList());
+        QCOMPARE(cluster.remainingFiles(), QStringList());
     }
 
     void nothing_is_written_without_confirmation()
@@ -154,18 +155,18 @@ private slots:
         EventCluster cluster(m_tls);
         cluster.options.confirmDeployment = [](const QString &) { return false; };
         const TestEventResult result = cluster.send();
-        QCOMPARE(stepsOf(result).last(), u"deploy-stream receiver1 skipped"_s);
+        QCOMPARE(stepSummaries(result).last(), u"deploy-stream receiver1 skipped"_s);
         QVERIFY(!result.hasPassed);
         QVERIFY(QDir(cluster.home(u"receiver1"_s) + u"/repository/deployment/server"_s).isEmpty());
     }
 
-    void wrong_password_is_tried_once_and_names_the_sign_in()
+    void wrong_password_is_tried_once_and_fails_the_sign_in_step()
     {
         EventCluster cluster(m_tls);
         cluster.options.password = kPassword;
         cluster.options.askPassword = [](const QString &) { return u"admin"_s; };
         const TestEventResult result = cluster.send();
-        QCOMPARE(stepsOf(result), QStringList{u"sign-in receiver1 failed"_s});
+        QCOMPARE(stepSummaries(result), QStringList{u"sign-in receiver1 failed"_s});
         QVERIFY(result.summary.contains(hopTitle(HopKind::SignIn)));
         QCOMPARE(cluster.backend.signInCount, 1);
     }
@@ -204,7 +205,7 @@ private slots:
         QVERIFY(QFile::remove(cluster.home(u"receiver2"_s) +
                               u"/repository/resources/security/wso2carbon.jks"_s));
         const TestEventResult result = cluster.send();
-        QCOMPARE(stepsOf(result),
+        QCOMPARE(stepSummaries(result),
                  QStringList({u"sign-in receiver1 failed"_s, u"sign-in receiver2 failed"_s}));
         QVERIFY(result.hops[0].message.contains(u"is not the one in the node's keystore"_s));
         QVERIFY(result.hops[1].message.contains(u"keystore could not be read"_s));
@@ -227,14 +228,14 @@ private slots:
         QVERIFY(cluster.send().hasPassed);
     }
 
-    void closed_event_port_names_the_sending_and_the_other_receiver_is_tested()
+    void closed_event_port_fails_the_send_step_and_the_other_receiver_is_tested()
     {
         EventCluster cluster(m_tls);
         cluster.servers[u"receiver1"_s]->eventServer.close();
         const TestEventResult result = cluster.send();
         QCOMPARE(firstUnpassedStep(result), u"send receiver1 failed"_s);
         QVERIFY(firstUnpassedHop(result).message.contains(u":21611 "_s));
-        QVERIFY(stepsOf(result).contains(u"index dashboard passed"_s));
+        QVERIFY(stepSummaries(result).contains(u"index dashboard passed"_s));
         QVERIFY(!result.hasPassed);
     }
 
@@ -242,7 +243,7 @@ private slots:
     {
         EventCluster cluster(m_tls);
         cluster.servers.erase(u"receiver1"_s);
-        QCOMPARE(stepsOf(cluster.send()),
+        QCOMPARE(stepSummaries(cluster.send()),
                  QStringList({u"sign-in receiver1 failed"_s, u"sign-in receiver2 passed"_s,
                               u"deploy-stream receiver1 failed"_s}));
     }
@@ -255,14 +256,14 @@ private slots:
         QCOMPARE(firstUnpassedStep(result), u"deploy-stream receiver2 failed"_s);
         QVERIFY(firstUnpassedHop(result).remedy.contains(u"Subversion"_s));
         QCOMPARE(cluster.backend.unencryptedBytes, QByteArray());
-        QCOMPARE(cluster.leftFiles(), QStringList());
+        QCOMPARE(cluster.remainingFiles(), QStringList());
     }
 
     void nothing_is_deployed_while_a_receiver_is_unknown()
     {
         EventCluster cluster(m_tls);
         QVERIFY(QFile::remove(cluster.home(u"receiver2"_s) + u"/bin/version.txt"_s));
-        QCOMPARE(stepsOf(cluster.send()),
+        QCOMPARE(stepSummaries(cluster.send()),
                  QStringList({u"sign-in receiver1 passed"_s, u"sign-in receiver2 skipped"_s,
                               u"deploy-stream receiver2 skipped"_s}));
     }
@@ -283,11 +284,11 @@ private slots:
         cluster.backend.storesEvents = false;
         const TestEventResult result = cluster.send();
         QCOMPARE(firstUnpassedStep(result), u"store dashboard failed"_s);
-        QVERIFY(!stepsOf(result).join(u' ').contains(u"index"_s));
-        QCOMPARE(cluster.leftFiles(), QStringList());
+        QVERIFY(!stepSummaries(result).join(u' ').contains(u"index"_s));
+        QCOMPARE(cluster.remainingFiles(), QStringList());
     }
 
-    void stopped_indexers_name_the_index()
+    void stopped_indexers_fail_the_index_step()
     {
         EventCluster cluster(m_tls);
         cluster.servers.erase(u"indexer1"_s);
@@ -336,14 +337,14 @@ private slots:
         qsizetype fileCount = 0;
         cluster.options.reportHop = [&](const EventHop &hop) {
             if (hop.kind == HopKind::Store && !std::exchange(cluster.isCancelled, true))
-                fileCount = cluster.leftFiles().size();
+                fileCount = cluster.remainingFiles().size();
         };
         const TestEventResult result = cluster.send();
         QCOMPARE(fileCount, 3);
-        QCOMPARE(stepsOf(result).last(2),
+        QCOMPARE(stepSummaries(result).last(2),
                  QStringList({u"store dashboard skipped"_s, u"clean-up receiver1 passed"_s}));
         QVERIFY(!result.hasPassed);
-        QCOMPARE(cluster.leftFiles(), QStringList());
+        QCOMPARE(cluster.remainingFiles(), QStringList());
     }
 
     void file_that_cannot_be_written_is_reported_and_the_others_are_removed()
@@ -355,7 +356,7 @@ private slots:
         const TestEventResult result = cluster.send();
         QCOMPARE(firstUnpassedStep(result), u"deploy-stream receiver1 failed"_s);
         QVERIFY(firstUnpassedHop(result).message.contains(obstacle));
-        QCOMPARE(cluster.leftFiles(), QStringList{obstacle});
+        QCOMPARE(cluster.remainingFiles(), QStringList{obstacle});
     }
 
     void stream_of_a_killed_test_is_undeployed_first()
@@ -382,7 +383,7 @@ private slots:
         QCOMPARE(QProcess::execute(u"chown"_s, {u"-R"_s, u"nobody"_s, cluster.folder.path()}), 0);
         QStringList owners;
         cluster.options.reportHop = [&](const EventHop &) {
-            for (const QString &file : cluster.leftFiles())
+            for (const QString &file : cluster.remainingFiles())
                 owners.append(QFileInfo(file).owner());
         };
         QVERIFY(cluster.send().hasPassed);

@@ -15,21 +15,22 @@ namespace {
 
 constexpr qreal kTolerance = 0.01;
 
-ClusterPlan sample()
+ClusterPlan sevenNodePlan()
 {
     return samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
 }
 
-/// A plan of `count` nodes over the four roles, the first of which commits.
-ClusterPlan planOf(int count)
+/// Returns a plan with `count` nodes of all four roles. The first node commits to Subversion.
+ClusterPlan planWithNodeCount(int count)
 {
-    ClusterPlan plan = sample();
+    ClusterPlan plan = sevenNodePlan();
     plan.nodes.clear();
-    constexpr std::array kTiers{Role::Receiver, Role::Receiver,  Role::Analyzer, Role::Indexer,
-                                Role::Indexer,  Role::Dashboard, Role::Receiver, Role::Analyzer};
+    constexpr std::array kRoleCycle{Role::Receiver, Role::Receiver, Role::Analyzer,
+                                    Role::Indexer,  Role::Indexer,  Role::Dashboard,
+                                    Role::Receiver, Role::Analyzer};
     for (int i = 0; i < count; ++i) {
         NodePlan node;
-        node.roles = kTiers[static_cast<size_t>(i) % kTiers.size()];
+        node.roles = kRoleCycle[static_cast<size_t>(i) % kRoleCycle.size()];
         node.id = u"node"_s + QString::number(i + 1);
         node.ip = u"10.20.%1.%2"_s.arg(i / 250).arg(i % 250 + 1);
         node.database = "db"_L1 + node.id;
@@ -39,17 +40,17 @@ ClusterPlan planOf(int count)
     return plan;
 }
 
-Issue issue(Severity severity, const QString &where)
+Issue makeIssue(Severity severity, const QString &where)
 {
     return {u"rule"_s, severity, where, u"message of "_s + where, {}, {}};
 }
 
-TopologyDiagram layout(const ClusterPlan &plan, const QList<Issue> &issues = {})
+TopologyDiagram layoutPlan(const ClusterPlan &plan, const QList<Issue> &issues = {})
 {
     return layoutTopology(plan, profileById(plan.product), topologyState(plan, issues));
 }
 
-QList<DiagramBox> boxesOf(const TopologyDiagram &diagram, BoxKind kind)
+QList<DiagramBox> boxesOfKind(const TopologyDiagram &diagram, BoxKind kind)
 {
     QList<DiagramBox> found;
     std::ranges::copy_if(diagram.boxes, std::back_inserter(found),
@@ -63,7 +64,7 @@ const DiagramBox *boxNamed(const TopologyDiagram &diagram, const QString &id)
     return found == diagram.boxes.end() ? nullptr : &*found;
 }
 
-QRectF rectOf(const DiagramText &text)
+QRectF textRect(const DiagramText &text)
 {
     const qreal width = textWidth(text.text, text.style.pixelSize, text.style.bold);
     const qreal left = text.anchor == TextAnchor::Left     ? text.baseline.x()
@@ -72,12 +73,12 @@ QRectF rectOf(const DiagramText &text)
     return {left, text.baseline.y() - text.style.pixelSize * 0.75, width, text.style.pixelSize};
 }
 
-bool holds(const QRectF &outer, const QRectF &inner)
+bool containsRect(const QRectF &outer, const QRectF &inner)
 {
     return outer.adjusted(-kTolerance, -kTolerance, kTolerance, kTolerance).contains(inner);
 }
 
-QString iconAt(const TopologyDiagram &diagram, const QString &boxId)
+QString iconNamesInBox(const TopologyDiagram &diagram, const QString &boxId)
 {
     QStringList names;
     for (const DiagramIcon &icon : diagram.icons)
@@ -88,8 +89,8 @@ QString iconAt(const TopologyDiagram &diagram, const QString &boxId)
 
 bool hasText(const TopologyDiagram &diagram, const QString &boxId, const QString &text)
 {
-    return std::ranges::any_of(diagram.texts, [&](const DiagramText &each) {
-        return each.boxId == boxId && each.text == text;
+    return std::ranges::any_of(diagram.texts, [&](const DiagramText &diagramText) {
+        return diagramText.boxId == boxId && diagramText.text == text;
     });
 }
 
@@ -116,22 +117,22 @@ QStringList flowsOf(const TopologyDiagram &diagram)
 }
 
 /// Checks the rules that hold for every plan. Returns the first violation, or an empty string.
-QString brokenRule(const TopologyDiagram &diagram, const ClusterPlan &plan)
+QString firstLayoutViolation(const TopologyDiagram &diagram, const ClusterPlan &plan)
 {
     QSet<QString> ids;
     for (const DiagramBox &box : diagram.boxes) {
         if (ids.contains(box.id))
             return u"two boxes "_s + box.id;
         ids.insert(box.id);
-        if (!holds(diagram.bounds, box.rect))
+        if (!containsRect(diagram.bounds, box.rect))
             return box.id + u" leaves the bounds"_s;
     }
     for (const QString &id : nodeBoxIds(plan))
         if (!ids.contains(id))
             return u"no box "_s + id;
-    const QList<DiagramBox> groups = boxesOf(diagram, BoxKind::Group);
-    const QList<DiagramBox> cards = boxesOf(diagram, BoxKind::Card);
-    for (const QList<DiagramBox> &boxes : {groups + boxesOf(diagram, BoxKind::Client), cards}) {
+    const QList<DiagramBox> groups = boxesOfKind(diagram, BoxKind::Group);
+    const QList<DiagramBox> cards = boxesOfKind(diagram, BoxKind::Card);
+    for (const QList<DiagramBox> &boxes : {groups + boxesOfKind(diagram, BoxKind::Client), cards}) {
         for (qsizetype i = 0; i < boxes.size(); ++i)
             for (qsizetype k = 0; k < i; ++k)
                 if (boxes[i].rect.intersects(boxes[k].rect))
@@ -139,12 +140,13 @@ QString brokenRule(const TopologyDiagram &diagram, const ClusterPlan &plan)
     }
     for (const DiagramBox &card : cards)
         if (card.id != kBalancerBox &&
-            std::ranges::none_of(
-                groups, [&card](const DiagramBox &group) { return holds(group.rect, card.rect); }))
+            std::ranges::none_of(groups, [&card](const DiagramBox &group) {
+                return containsRect(group.rect, card.rect);
+            }))
             return card.id + u" is in no group"_s;
     for (const DiagramText &text : diagram.texts) {
         const DiagramBox *box = boxNamed(diagram, text.boxId);
-        if (!holds(box == nullptr ? diagram.bounds : box->rect, rectOf(text)))
+        if (!containsRect(box == nullptr ? diagram.bounds : box->rect, textRect(text)))
             return u"\"%1\" does not fit in \"%2\""_s.arg(text.text, text.boxId);
     }
     return {};
@@ -175,14 +177,14 @@ private slots:
     void layout_is_valid_for_any_number_of_nodes()
     {
         QFETCH(int, count);
-        const ClusterPlan plan = planOf(count);
+        const ClusterPlan plan = planWithNodeCount(count);
         QList<Issue> issues;
         for (int i = 0; i < count; i += 9)
-            issues.append(
-                issue(i % 2 == 0 ? Severity::Error : Severity::Warning, u"nodes/%1/port"_s.arg(i)));
-        const TopologyDiagram diagram = layout(plan, issues);
-        QCOMPARE(brokenRule(diagram, plan), QString());
-        QCOMPARE(boxesOf(diagram, BoxKind::Card).size(), count + 4);
+            issues.append(makeIssue(i % 2 == 0 ? Severity::Error : Severity::Warning,
+                                    u"nodes/%1/port"_s.arg(i)));
+        const TopologyDiagram diagram = layoutPlan(plan, issues);
+        QCOMPARE(firstLayoutViolation(diagram, plan), QString());
+        QCOMPARE(boxesOfKind(diagram, BoxKind::Card).size(), count + 4);
     }
 
     void layout_is_valid_for_any_text_data()
@@ -204,38 +206,39 @@ private slots:
     {
         QFETCH(QString, text);
         for (const int count : {3, 20, 70}) {
-            ClusterPlan plan = planOf(count);
+            ClusterPlan plan = planWithNodeCount(count);
             plan.cluster.domain = plan.connection().host = plan.eventStore.dfsDataDir = text;
             plan.eventStore.hbaseMaster = text;
             plan.eventStore.zookeeperQuorum = QStringList(count, text);
             plan.deploymentSync.url = "https://"_L1 + text + "/"_L1 + text;
             for (NodePlan &node : plan.nodes)
                 node.id = node.ip = text;
-            const TopologyDiagram diagram = layout(plan, {issue(Severity::Error, u"nodes/2"_s)});
-            QCOMPARE(brokenRule(diagram, plan), QString());
-            for (const DiagramText &each : diagram.texts)
-                QCOMPARE(drawable(each.text), each.text);
+            const TopologyDiagram diagram =
+                layoutPlan(plan, {makeIssue(Severity::Error, u"nodes/2"_s)});
+            QCOMPARE(firstLayoutViolation(diagram, plan), QString());
+            for (const DiagramText &diagramText : diagram.texts)
+                QCOMPARE(drawable(diagramText.text), diagramText.text);
         }
     }
 
     void layout_is_valid_for_any_mix_of_roles()
     {
-        ClusterPlan plan = planOf(16);
+        ClusterPlan plan = planWithNodeCount(16);
         for (int i = 0; i < 16; ++i) {
             plan.nodes[i].roles = Roles::fromInt(Roles::Int(i));
             plan.nodes[i].portOffset = 1000 * i;
             plan.nodes[i].port = 40000 + i;
         }
-        const TopologyDiagram diagram = layout(plan);
-        QCOMPARE(brokenRule(diagram, plan), QString());
+        const TopologyDiagram diagram = layoutPlan(plan);
+        QCOMPARE(firstLayoutViolation(diagram, plan), QString());
         plan.nodes.resize(12); // These nodes have full cards, which name their roles.
-        QCOMPARE(brokenRule(layout(plan), plan), QString());
-        QVERIFY(hasText(layout(plan), u"node:node4"_s, u"Receiver, Indexer"_s));
+        QCOMPARE(firstLayoutViolation(layoutPlan(plan), plan), QString());
+        QVERIFY(hasText(layoutPlan(plan), u"node:node4"_s, u"Receiver, Indexer"_s));
     }
 
     void arrows_follow_the_events()
     {
-        QCOMPARE(flowsOf(layout(sample())),
+        QCOMPARE(flowsOf(layoutPlan(sevenNodePlan())),
                  (QStringList{u"publishers > receivers"_s, u"receivers > event-store"_s,
                               u"event-store > analyzers"_s, u"analyzers > event-store"_s,
                               u"event-store > indexers"_s, u"event-store > dashboards"_s,
@@ -244,23 +247,23 @@ private slots:
 
     void load_balancer_is_between_the_dashboards_and_their_users()
     {
-        for (ClusterPlan plan :
-             {sample(), planOf(40), samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s)}) {
+        for (ClusterPlan plan : {sevenNodePlan(), planWithNodeCount(40),
+                                 samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s)}) {
             plan.cluster.publicName = u"das.example.com"_s;
-            const TopologyDiagram diagram = layout(plan);
-            QCOMPARE(brokenRule(diagram, plan), QString());
+            const TopologyDiagram diagram = layoutPlan(plan);
+            QCOMPARE(firstLayoutViolation(diagram, plan), QString());
             QVERIFY(hasText(diagram, kBalancerBox, plan.cluster.publicName));
             QCOMPARE(flowsOf(diagram).last(), u"load-balancer > users"_s);
             plan.cluster.publicName = QString(200, u'w');
-            QCOMPARE(brokenRule(layout(plan), plan), QString());
+            QCOMPARE(firstLayoutViolation(layoutPlan(plan), plan), QString());
         }
     }
 
     void pair_is_one_group_that_writes_and_reads()
     {
         const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
-        const TopologyDiagram diagram = layout(plan);
-        QCOMPARE(brokenRule(diagram, plan), QString());
+        const TopologyDiagram diagram = layoutPlan(plan);
+        QCOMPARE(firstLayoutViolation(diagram, plan), QString());
         QVERIFY(hasText(diagram, u"group:receivers"_s, u"High-availability pair"_s));
         QCOMPARE(flowsOf(diagram),
                  (QStringList{u"publishers > receivers"_s, u"receivers > event-store"_s,
@@ -274,13 +277,13 @@ private slots:
             .mark = Mark::Passed, .status = u"Running"_s, .badges = {{u"Active"_s, true}}};
         state.elements[kDatabaseBox] = {.product = u"MariaDB"_s, .version = u"10.11.19"_s};
         const TopologyDiagram diagram =
-            layoutTopology(sample(), profileById(sample().product), state);
-        QCOMPARE(brokenRule(diagram, sample()), QString());
+            layoutTopology(sevenNodePlan(), profileById(sevenNodePlan().product), state);
+        QCOMPARE(firstLayoutViolation(diagram, sevenNodePlan()), QString());
         for (const QString &text : {u"receiver1"_s, u"192.0.2.205"_s, u"Running"_s})
             QVERIFY2(hasText(diagram, u"node:receiver1"_s, text), qPrintable(text));
         QCOMPARE(boxNamed(diagram, u"node:receiver1"_s)->label, u"receiver1, Running, Active"_s);
-        QCOMPARE(iconAt(diagram, u"node:receiver1"_s), u"ok"_s);
-        QCOMPARE(iconAt(diagram, u"node:receiver2"_s), u"server"_s);
+        QCOMPARE(iconNamesInBox(diagram, u"node:receiver1"_s), u"ok"_s);
+        QCOMPARE(iconNamesInBox(diagram, u"node:receiver2"_s), u"server"_s);
         QVERIFY(hasText(diagram, kDatabaseBox, u"MariaDB 10.11.19"_s));
         QVERIFY(hasText(diagram, {}, u"Thrift 7611"_s));
     }
@@ -289,23 +292,24 @@ private slots:
     {
         TopologyState state;
         state.elements[u"node:indexer1"_s] = {.mark = Mark::Error, .status = u"x"_s.repeated(80)};
-        const ProductProfile *profile = profileById(sample().product);
-        QCOMPARE(boxNamed(layoutTopology(sample(), profile, state), u"node:indexer2"_s)->rect,
-                 boxNamed(layoutTopology(sample(), profile, {}), u"node:indexer2"_s)->rect);
+        const ProductProfile *profile = profileById(sevenNodePlan().product);
+        QCOMPARE(
+            boxNamed(layoutTopology(sevenNodePlan(), profile, state), u"node:indexer2"_s)->rect,
+            boxNamed(layoutTopology(sevenNodePlan(), profile, {}), u"node:indexer2"_s)->rect);
     }
 
     void different_offsets_move_the_ports_to_the_cards()
     {
-        ClusterPlan plan = sample();
+        ClusterPlan plan = sevenNodePlan();
         plan.nodes[0].portOffset = 1;
-        const TopologyDiagram diagram = layout(plan);
+        const TopologyDiagram diagram = layoutPlan(plan);
         QVERIFY(hasText(diagram, u"node:receiver1"_s, u"192.0.2.205:9444"_s));
         QVERIFY(!hasText(diagram, {}, u"Thrift 7611"_s));
     }
 
     void responding_zookeeper_is_shown_when_hbase_does_not_respond()
     {
-        const ClusterPlan plan = sample();
+        const ClusterPlan plan = sevenNodePlan();
         TopologyState state = topologyState(plan, {});
         state.elements[kHBaseBox] = {.mark = Mark::Error, .reachable = false};
         state.elements[quorumKey(plan.eventStore.zookeeperQuorum.first())].mark = Mark::Passed;
@@ -346,14 +350,14 @@ private slots:
         QFETCH(EventStoreKind, store);
         QFETCH(QString, url);
         QFETCH(QStringList, links);
-        ClusterPlan plan = sample();
+        ClusterPlan plan = sevenNodePlan();
         plan.product = product;
         plan.eventStore.kind = store;
         plan.deploymentSync.url = url;
-        QStringList found;
+        QStringList actualLinks;
         for (const TopologyService &service : topologyServices(plan, profileById(product), {}))
-            found.append(service.link);
-        QCOMPARE(found, links);
+            actualLinks.append(service.link);
+        QCOMPARE(actualLinks, links);
     }
 
     void issues_mark_their_box_data()
@@ -371,21 +375,21 @@ private slots:
     {
         QFETCH(QString, where);
         QFETCH(QString, box);
-        const TopologyState state =
-            topologyState(sample(), {issue(Severity::Hint, where), issue(Severity::Error, where),
-                                     issue(Severity::Warning, where)});
+        const TopologyState state = topologyState(
+            sevenNodePlan(), {makeIssue(Severity::Hint, where), makeIssue(Severity::Error, where),
+                              makeIssue(Severity::Warning, where)});
         QCOMPARE(state.element(box).mark, Mark::Error);
         QCOMPARE(state.element(box).issue, u"message of "_s + where);
         QCOMPARE(state.errors + state.warnings + state.hints, 3);
         const TopologyDiagram diagram =
-            layoutTopology(sample(), profileById(u"wso2das-3.0.0"), state);
-        QVERIFY(iconAt(diagram, box).contains(u"error"_s));
+            layoutTopology(sevenNodePlan(), profileById(u"wso2das-3.0.0"), state);
+        QVERIFY(iconNamesInBox(diagram, box).contains(u"error"_s));
         QCOMPARE(boxNamed(diagram, box)->fill, ColourRole::ErrorTint);
     }
 
     void ids_are_stable_and_unique()
     {
-        ClusterPlan plan = planOf(4);
+        ClusterPlan plan = planWithNodeCount(4);
         plan.nodes[1].id = plan.nodes[0].id;
         plan.nodes[2].id.clear();
         plan.nodes[3].id = u"node1#2"_s;
@@ -394,7 +398,7 @@ private slots:
         QCOMPARE(QSet<QString>(ids.begin(), ids.end()).size(), 4);
         plan.nodes[0].ip = u"10.0.0.1"_s;
         QCOMPARE(nodeBoxIds(plan), ids);
-        QCOMPARE(brokenRule(layout(plan), plan), QString());
+        QCOMPARE(firstLayoutViolation(layoutPlan(plan), plan), QString());
     }
 
     void width_of_a_text_depends_on_its_letters()

@@ -14,24 +14,24 @@ namespace das {
 
 namespace {
 
-QByteArray svgOf(const ClusterPlan &plan, const TopologyState &state, const QString &name)
+QByteArray renderSvg(const ClusterPlan &plan, const TopologyState &state, const QString &name)
 {
     const ProductProfile *profile = profileById(plan.product);
     return topologySvg(layoutTopology(plan, profile, state), svgTitle(name, plan, profile, state));
 }
 
-QByteArray svgOf(const ClusterPlan &plan)
+QByteArray renderSvg(const ClusterPlan &plan)
 {
-    return svgOf(plan, topologyState(plan, {}), u"orders-cluster"_s);
+    return renderSvg(plan, topologyState(plan, {}), u"orders-cluster"_s);
 }
 
-ClusterPlan sample()
+ClusterPlan sevenNodePlan()
 {
     return samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
 }
 
-/// All text of the file that a reader sees, a line each.
-QStringList textsOf(const QByteArray &svg)
+/// Returns the content of every <text> element of the SVG.
+QStringList visibleTexts(const QByteArray &svg)
 {
     QStringList texts;
     QXmlStreamReader xml(svg);
@@ -73,7 +73,7 @@ private slots:
     void svg_is_well_formed_with_any_text()
     {
         QFETCH(QString, text);
-        ClusterPlan plan = sample();
+        ClusterPlan plan = sevenNodePlan();
         plan.cluster.domain = text;
         plan.connection().host = text;
         plan.eventStore.zookeeperQuorum = {text, text};
@@ -84,11 +84,11 @@ private slots:
         }
         TopologyState state = topologyState(
             plan, {{u"x"_s, Severity::Error, u"nodes/1/port"_s, text, text, {text, {}}}});
-        const QByteArray svg = svgOf(plan, state, text);
+        const QByteArray svg = renderSvg(plan, state, text);
         QCOMPARE(parseError(svg), QString());
         QVERIFY(!svg.contains("<script"));
-        for (const char bad : {'\x01', '\x1b'})
-            QVERIFY(!svg.contains(bad));
+        for (const char controlCharacter : {'\x01', '\x1b'})
+            QVERIFY(!svg.contains(controlCharacter));
         QVERIFY(!svg.contains(u"\u202e"_s.toUtf8()));
 
         const QString xmllint = QStandardPaths::findExecutable(u"xmllint"_s);
@@ -102,17 +102,20 @@ private slots:
         QVERIFY2(process.exitCode() == 0, process.readAllStandardError().constData());
     }
 
-    void same_plan_gives_the_same_bytes() { QCOMPARE(svgOf(sample()), svgOf(sample())); }
+    void same_plan_gives_the_same_bytes()
+    {
+        QCOMPARE(renderSvg(sevenNodePlan()), renderSvg(sevenNodePlan()));
+    }
 
     void title_summarises_the_plan_and_its_issues()
     {
-        const ClusterPlan plan = sample();
+        const ClusterPlan plan = sevenNodePlan();
         const QList<Issue> issues{
             {u"a"_s, Severity::Error, u"nodes/1/port"_s, u"shared"_s, {}, {}},
             {u"b"_s, Severity::Warning, u"spark"_s, u"x"_s, {}, {}},
             {u"b"_s, Severity::Warning, u"connections/main/host"_s, u"y"_s, {}, {}}};
         const QStringList texts =
-            textsOf(svgOf(plan, topologyState(plan, issues), u"orders-cluster"_s));
+            visibleTexts(renderSvg(plan, topologyState(plan, issues), u"orders-cluster"_s));
         QCOMPARE(texts.value(0), u"orders-cluster"_s);
         QCOMPARE(texts.value(1),
                  u"WSO2 DAS 3.0.0, fully distributed, 7 nodes, 1 error, 2 warnings"_s);
@@ -120,13 +123,13 @@ private slots:
 
     void origin_is_printed_only_when_given()
     {
-        const ClusterPlan plan = sample();
+        const ClusterPlan plan = sevenNodePlan();
         const TopologyDiagram diagram =
             layoutTopology(plan, profileById(plan.product), topologyState(plan, {}));
         SvgTitle title{u"a"_s, u"b"_s, {}};
-        const qsizetype before = textsOf(topologySvg(diagram, title)).size();
+        const qsizetype before = visibleTexts(topologySvg(diagram, title)).size();
         title.origin = u"Made by DAS Setup, 14 March 2025"_s;
-        const QStringList after = textsOf(topologySvg(diagram, title));
+        const QStringList after = visibleTexts(topologySvg(diagram, title));
         QCOMPARE(after.size(), before + 1);
         QVERIFY(after.contains(title.origin));
     }
@@ -135,7 +138,7 @@ private slots:
     {
         TopologyState state;
         state.elements[kDatabaseBox].mark = Mark::Passed;
-        const QByteArray svg = svgOf(sample(), state, u"a"_s);
+        const QByteArray svg = renderSvg(sevenNodePlan(), state, u"a"_s);
         QVERIFY(!svg.contains("currentColor"));
         QVERIFY(svg.contains("M4.7 8.3l2.3 2.3 4.3-4.8")); // The check mark of the icon.
         QVERIFY(svg.contains("fill=\"#1a6b3c\""));

@@ -1,5 +1,5 @@
-// The texts in translations/*.ts fit where they are put in. That they are complete is asked by
-// packaging/release.sh.
+// Tests that the translations in translations/*.ts are consistent with their source texts.
+// packaging/release.sh checks that they are complete.
 #include "export/bundle.h"
 #include "export/databasesql.h"
 #include "plan/sampleplan.h"
@@ -19,33 +19,33 @@ namespace {
 struct Message {
     QString context;
     QString source;
-    bool hasForms = false;
+    bool hasPluralForms = false;
     bool isFinished = false;
-    QStringList translations; ///< one for each plural form
+    QStringList translations; ///< One text for each plural form.
 };
 
-QString fileOf(const QString &code)
+QString translationFilePath(const QString &code)
 {
     return test::projectRootFolder() + u"/translations/das-setup_%1.ts"_s.arg(code);
 }
 
-QList<Message> messagesOf(const QString &code)
+QList<Message> readMessages(const QString &code)
 {
-    QFile file(fileOf(code));
+    QFile file(translationFilePath(code));
     QDomDocument document;
     if (!file.open(QIODevice::ReadOnly) || !document.setContent(&file))
         return {};
     QList<Message> messages;
-    const QDomNodeList found = document.elementsByTagName(u"message"_s);
-    for (int i = 0; i < found.size(); ++i) {
-        const QDomElement element = found.at(i).toElement();
+    const QDomNodeList elements = document.elementsByTagName(u"message"_s);
+    for (int i = 0; i < elements.size(); ++i) {
+        const QDomElement element = elements.at(i).toElement();
         const QDomElement translation = element.firstChildElement(u"translation"_s);
         Message message{element.parentNode().firstChildElement(u"name"_s).text(),
                         element.firstChildElement(u"source"_s).text(),
                         element.attribute(u"numerus"_s) == "yes"_L1,
                         translation.attribute(u"type"_s).isEmpty(),
                         {}};
-        if (message.hasForms) {
+        if (message.hasPluralForms) {
             for (QDomElement form = translation.firstChildElement(); !form.isNull();
                  form = form.nextSiblingElement())
                 message.translations.append(form.text());
@@ -68,26 +68,27 @@ QStringList placeholdersIn(const QString &text)
     return found;
 }
 
-int shortcutsIn(QString text)
+int countShortcuts(QString text)
 {
     static const QRegularExpression shortcut(u"&[\\p{L}\\p{N}]"_s);
     return int(text.remove(u"&&"_s).count(shortcut));
 }
 
-/// What does not go together in a translation; empty: nothing.
-QString faultOf(const Message &message, const QString &text, bool isFewForm)
+/// Describes how the translation `text` is inconsistent with its source, or returns an empty
+/// string.
+QString findInconsistency(const Message &message, const QString &text, bool mayOmitCount)
 {
     if (text.trimmed().isEmpty())
         return u"is empty"_s;
     QStringList expected = placeholdersIn(message.source);
     QStringList found = placeholdersIn(text);
-    if (isFewForm) { // "no node", "two nodes"
+    if (mayOmitCount) { // Forms such as "no node" and "two nodes" need no number.
         expected.removeAll(u"%n"_s);
         found.removeAll(u"%n"_s);
     }
     if (expected != found)
         return u"has other placeholders"_s;
-    if (shortcutsIn(message.source) != shortcutsIn(text))
+    if (countShortcuts(message.source) != countShortcuts(text))
         return u"has another number of shortcuts"_s;
     if (message.source.front().isSpace() != text.front().isSpace() ||
         message.source.back().isSpace() != text.back().isSpace())
@@ -105,27 +106,28 @@ class TestTranslations : public QObject {
     Q_OBJECT
 
 private slots:
-    void translations_are_consistent_with_their_source_texts_data() { addLanguages(); }
+    void translations_are_consistent_with_their_source_texts_data() { addLanguageRows(); }
     void translations_are_consistent_with_their_source_texts()
     {
         QFETCH(QString, code);
-        const QList<Message> messages = messagesOf(code);
+        const QList<Message> messages = readMessages(code);
         QVERIFY(messages.size() > (code == "en"_L1 ? 20 : 2000));
-        QStringList faults;
+        QStringList inconsistencies;
         for (const Message &message : messages) {
             if (!message.isFinished)
-                continue; // English stands until somebody translates it
+                continue; // An unfinished text is shown in English.
             for (qsizetype form = 0; form < message.translations.size(); ++form) {
-                // Arabic has forms for none, one and two; English says "add node".
-                const bool isFewForm = message.hasForms && form < (code == "ar"_L1   ? 3
-                                                                   : code == "en"_L1 ? 1
-                                                                                     : 0);
+                // The Arabic forms for zero, one and two, and the English singular, may omit %n.
+                const bool mayOmitCount = message.hasPluralForms && form < (code == "ar"_L1   ? 3
+                                                                            : code == "en"_L1 ? 1
+                                                                                              : 0);
                 const QString &text = message.translations[form];
-                if (const QString fault = faultOf(message, text, isFewForm); !fault.isEmpty())
-                    faults.append(text + u' ' + fault + u": "_s + message.source);
+                if (const QString inconsistency = findInconsistency(message, text, mayOmitCount);
+                    !inconsistency.isEmpty())
+                    inconsistencies.append(text + u' ' + inconsistency + u": "_s + message.source);
             }
         }
-        QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
+        QVERIFY2(inconsistencies.isEmpty(), qPrintable(inconsistencies.join(u'\n')));
     }
 
     void plural_form_count_matches_the_language_data()
@@ -133,10 +135,10 @@ private slots:
         QTest::addColumn<QString>("code");
         QTest::addColumn<int>("forms");
         for (const Language &language : languages()) {
-            const bool hasNone = language.code == "zh_CN"_L1;
+            const bool hasNoPlural = language.code == "zh_CN"_L1;
             QTest::newRow(qPrintable(language.code)) << language.code
                                                      << (language.code == "ar"_L1 ? 6
-                                                         : hasNone                ? 1
+                                                         : hasNoPlural            ? 1
                                                                                   : 2);
         }
     }
@@ -144,14 +146,14 @@ private slots:
     {
         QFETCH(QString, code);
         QFETCH(int, forms);
-        int counted = 0;
-        for (const Message &message : messagesOf(code)) {
-            if (!message.hasForms)
+        int pluralMessageCount = 0;
+        for (const Message &message : readMessages(code)) {
+            if (!message.hasPluralForms)
                 continue;
             QVERIFY2(message.translations.size() == forms, qPrintable(message.source));
-            ++counted;
+            ++pluralMessageCount;
         }
-        QVERIFY(counted > 20);
+        QVERIFY(pluralMessageCount > 20);
     }
 
     void plural_form_follows_the_count_data()
@@ -200,7 +202,7 @@ private slots:
         QTEST(bestSupportedLanguage(wanted), "code");
     }
 
-    void arabic_writes_numbers_with_the_digits_of_addresses()
+    void arabic_locale_uses_western_digits()
     {
         useLanguage(u"ar"_s);
         const QLocale locale;
@@ -236,20 +238,20 @@ private slots:
         useLanguage(u"de"_s);
         const QList<BundleFile> german = clusterFolder(*profile, plan, {});
         const QString germanSql = createDatabasesSql(*profile, plan);
-        const QString after = QCoreApplication::translate("profile", "Thrift events");
+        const QString germanAfterExport = QCoreApplication::translate("profile", "Thrift events");
         useLanguage(u"en"_s);
         QCOMPARE(german.size(), english.size());
         for (qsizetype i = 0; i < english.size(); ++i)
             QVERIFY2(german[i].bytes == english[i].bytes, qPrintable(english[i].path));
         QCOMPARE(germanSql, sql);
-        QVERIFY(after != "Thrift events"_L1);
+        QVERIFY(germanAfterExport != "Thrift events"_L1);
     }
 
-    void unfinished_texts_are_shown_in_english_data() { addLanguages(); }
+    void unfinished_texts_are_shown_in_english_data() { addLanguageRows(); }
     void unfinished_texts_are_shown_in_english()
     {
         QFETCH(QString, code);
-        QList<Message> unfinished = messagesOf(code);
+        QList<Message> unfinished = readMessages(code);
         unfinished.removeIf([](const Message &message) { return message.isFinished; });
         const auto textsIn = [&unfinished](const QString &language) {
             useLanguage(language);
@@ -257,7 +259,7 @@ private slots:
             for (const Message &message : std::as_const(unfinished))
                 texts.append(QCoreApplication::translate(qUtf8Printable(message.context),
                                                          qUtf8Printable(message.source), nullptr,
-                                                         message.hasForms ? 1 : -1));
+                                                         message.hasPluralForms ? 1 : -1));
             return texts;
         };
         const QStringList shown = textsIn(code);
@@ -266,7 +268,7 @@ private slots:
 
     void english_has_all_plural_forms()
     {
-        for (const Message &message : messagesOf(u"en"_s))
+        for (const Message &message : readMessages(u"en"_s))
             QVERIFY2(message.isFinished, qPrintable(message.source));
     }
 
@@ -279,7 +281,7 @@ private slots:
     }
 
 private:
-    static void addLanguages()
+    static void addLanguageRows()
     {
         QTest::addColumn<QString>("code");
         for (const Language &language : languages())

@@ -22,7 +22,7 @@ QString writePackZip(const QTemporaryDir &folder, QList<BundleFile> files)
     return written ? path : QString();
 }
 
-QStringList entriesOf(const QTemporaryDir &folder)
+QStringList folderEntries(const QTemporaryDir &folder)
 {
     return QDir(folder.path()).entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot);
 }
@@ -54,14 +54,14 @@ private slots:
         QCOMPARE(QDir(home).entryList(QDir::Dirs | QDir::NoDotAndDotDot), QStringList{u"mine"_s});
     }
 
-    void cancelled_call_leaves_nothing()
+    void cancelled_unpacking_leaves_no_folder()
     {
         const QTemporaryDir folder;
         const QString zip = writePackZip(folder, {{u"das/second"_s, "2"}});
         int checkCount = 0;
         QVERIFY_ERROR(unpackPack(zip, folder.filePath(u"home"_s), [&] { return ++checkCount > 1; }),
                       u"cancelled"_s);
-        QCOMPARE(entriesOf(folder), QStringList{u"pack.zip"_s});
+        QCOMPARE(folderEntries(folder), QStringList{u"pack.zip"_s});
     }
 };
 

@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The sample plan with its events in MySQL and not a word about HBase.
+/// Returns the sample plan with its events in MySQL and without any HBase setting.
 ClusterPlan planWithoutHBase(Pattern pattern, const QString &product)
 {
     ClusterPlan plan = samplePlan(pattern, product);
@@ -29,18 +29,18 @@ ClusterPlan planWithoutHBase(Pattern pattern, const QString &product)
     return plan;
 }
 
-Result<QStringList> valuesIn(const PackSource &home, const QString &file, const QString &place)
+Result<QStringList> readValues(const PackSource &home, const QString &file, const QString &location)
 {
     const Result<std::optional<PackFile>> read = home.read(file);
     if (!read)
         return tl::unexpected(read.error());
-    return valuesAt(file, read->value().bytes, place);
+    return valuesAt(file, read->value().bytes, location);
 }
 
 } // namespace
 
-/// Every product can keep its events in MySQL, in every pattern: then nothing that a node reads
-/// names HBase or HDFS, and no store is left on a file of the node (facts: event store, stores).
+/// Tests that every product can store its events in MySQL in every pattern. No change then mentions
+/// HBase or HDFS, and no record store stays in a local file (facts: event store, stores).
 class TestWithoutHBase : public QObject {
     Q_OBJECT
 
@@ -82,7 +82,7 @@ void TestWithoutHBase::plan_without_hbase_has_no_errors()
     issues.first().fix.apply(plan);
     QCOMPARE(plan.databases.eventStore.name, u"analytics_event_store"_s);
 
-    // What is left of an HBase plan is of no account.
+    // Leftover HBase settings are ignored.
     plan.eventStore.hbaseMaster = u"not an endpoint"_s;
     plan.eventStore.zookeeperQuorum = {u"a b"_s, u"c"_s};
     plan.eventStore.zookeeperPort = 0;
@@ -92,7 +92,7 @@ void TestWithoutHBase::plan_without_hbase_has_no_errors()
 
 void TestWithoutHBase::every_record_store_uses_mysql_data()
 {
-    QTest::addColumn<QString>("tree"); // empty: the sample pack
+    QTest::addColumn<QString>("tree"); // An empty name selects the sample pack.
     QTest::addColumn<Pattern>("pattern");
     QStringList trees{QString()};
     for (const QString &tree : unpackedPackNames())
@@ -116,7 +116,8 @@ void TestWithoutHBase::every_record_store_uses_mysql()
                        : openPack(unpackedPacksFolder() + u'/' + tree);
     QVERIFY_OK(pack);
     const ClusterPlan plan = planWithoutHBase(pattern, profile.id);
-    const QString sources = profile.configuration + u"/datasources/analytics-datasources.xml"_s;
+    const QString datasourcesFile =
+        profile.configuration + u"/datasources/analytics-datasources.xml"_s;
     const QString config = profile.configuration + u"/analytics/analytics-config.xml"_s;
     const QString dataSource = u"/datasources-configuration/datasources/datasource"_s;
     for (const NodePlan &node : plan.nodes) {
@@ -131,29 +132,30 @@ void TestWithoutHBase::every_record_store_uses_mysql()
                          qPrintable(change.editId));
 
         const OverlayPack home(**pack, *changes);
-        const auto urls = valuesIn(home, sources, dataSource + u"/definition/configuration/url"_s);
+        const auto urls =
+            readValues(home, datasourcesFile, dataSource + u"/definition/configuration/url"_s);
         QVERIFY_OK(urls);
         QCOMPARE_EQ(urls->size(), profile.traits.hasAnalyticsFileSystem ? 3 : 2);
         for (const QString &url : *urls)
             QVERIFY2(url.startsWith(u"jdbc:mysql://192.0.2.53:3306/analytics_"_s), qPrintable(url));
-        const auto types = valuesIn(home, sources, dataSource + u"/definition/@type"_s);
+        const auto types = readValues(home, datasourcesFile, dataSource + u"/definition/@type"_s);
         QVERIFY_OK(types);
         QCOMPARE(QSet<QString>(types->begin(), types->end()), QSet<QString>{u"RDBMS"_s});
 
-        const auto names = valuesIn(home, sources, dataSource + u"/name"_s);
+        const auto names = readValues(home, datasourcesFile, dataSource + u"/name"_s);
         QVERIFY_OK(names);
         const QString store = u"/analytics-dataservice-configuration/analytics-record-store"_s;
-        const auto classes = valuesIn(home, config, store + u"/implementation"_s);
+        const auto classes = readValues(home, config, store + u"/implementation"_s);
         QVERIFY_OK(classes);
         QCOMPARE_GE(classes->size(), 2);
         for (const QString &name : *classes)
             QCOMPARE(name,
                      u"org.wso2.carbon.analytics.datasource.rdbms.RDBMSAnalyticsRecordStore"_s);
-        const auto used =
-            valuesIn(home, config, store + u"/properties/property[@name='datasource']"_s);
-        QVERIFY_OK(used);
-        QCOMPARE_EQ(used->size(), classes->size());
-        for (const QString &name : *used)
+        const auto usedDatasources =
+            readValues(home, config, store + u"/properties/property[@name='datasource']"_s);
+        QVERIFY_OK(usedDatasources);
+        QCOMPARE_EQ(usedDatasources->size(), classes->size());
+        for (const QString &name : *usedDatasources)
             QVERIFY2(names->contains(name), qPrintable(name));
     }
 }

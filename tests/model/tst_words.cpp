@@ -1,5 +1,5 @@
-// One word for one thing: phrases that the texts of the programs had once, and the terms that took
-// their place. Names that others use stay: verbs, options, keys, ids and names of files.
+// Tests that user-visible texts and type names use the project's standard terms instead of obsolete
+// ones. Public names, such as commands, options, keys, IDs and file names, are exempt.
 #include "support/stock.h"
 
 #include <QDirIterator>
@@ -12,12 +12,12 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct OldPhrase {
+struct ObsoleteTerm {
     const char *pattern;
-    const char *better;
+    const char *replacement;
 };
 
-constexpr OldPhrase kOldPhrases[]{
+constexpr ObsoleteTerm kObsoletePhrases[]{
     {R"(\bstock packs?\b)", "product pack"},
     {R"((?<![\w\x22/.-])[Hh]omes?\b(?![\x22/]| directory))", "installation folder"},
     {R"(\b[Ff]indings?\b)", "issue"},
@@ -40,8 +40,8 @@ constexpr OldPhrase kOldPhrases[]{
     {R"(\b(knocks?|speaks?|wants?|lies|stands?|says)\b)", "a literal verb"},
 };
 
-/// Of types: whoever reads the code would search the web for the others.
-constexpr OldPhrase kOldNames[]{
+/// Obsolete words in type names, with the standard terms that replace them.
+constexpr ObsoleteTerm kObsoleteTypeNames[]{
     {"Findings?", "Issue"},
     {"RollOut|RolledOut", "Rollout, Deployment"},
     {"WayBack", "Restore"},
@@ -62,10 +62,10 @@ QString fileText(const QString &path)
     return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
 }
 
-/// What the sources below a folder say to people, one text each.
-QStringList textsBelow(const QString &folder)
+/// Returns the user-visible texts of all sources and XML resources below `folder`.
+QStringList userTextsBelow(const QString &folder)
 {
-    static const QRegularExpression split(u"\"\\s*\\n\\s*u?\""_s);
+    static const QRegularExpression literalBreak(u"\"\\s*\\n\\s*u?\""_s);
     static const QRegularExpression text(u"(?:\\btr\\(|(?:translate|NOOP)\\(\\s*\"[^\"]*\",)\\s*"
                                          "\"((?:\\\\.|[^\"\\\\])*)\""_s);
     static const QRegularExpression attribute(u"\\b(?:why|what|means|cure)=\"([^\"]*)\""_s);
@@ -75,8 +75,9 @@ QStringList textsBelow(const QString &folder)
                        QDirIterator::Subdirectories);
     while (files.hasNext()) {
         const QString path = files.next();
-        const QRegularExpression &said = path.endsWith(".xml"_L1) ? attribute : text;
-        for (const QRegularExpressionMatch &match : said.globalMatch(fileText(path).remove(split)))
+        const QRegularExpression &textPattern = path.endsWith(".xml"_L1) ? attribute : text;
+        for (const QRegularExpressionMatch &match :
+             textPattern.globalMatch(fileText(path).remove(literalBreak)))
             texts.append(match.captured(1));
     }
     return texts;
@@ -97,15 +98,16 @@ private slots:
     void texts_use_the_standard_terms()
     {
         QFETCH(QString, folder);
-        const QStringList texts = textsBelow(folder);
+        const QStringList texts = userTextsBelow(folder);
         QVERIFY(texts.size() > 100);
-        QStringList found;
-        for (const OldPhrase &old : kOldPhrases) {
-            const QRegularExpression pattern(QString::fromLatin1(old.pattern));
+        QStringList violations;
+        for (const ObsoleteTerm &term : kObsoletePhrases) {
+            const QRegularExpression pattern(QString::fromLatin1(term.pattern));
             for (const QString &text : texts.filter(pattern))
-                found.append(u"say \"%1\": %2"_s.arg(QString::fromLatin1(old.better), text));
+                violations.append(
+                    u"say \"%1\": %2"_s.arg(QString::fromLatin1(term.replacement), text));
         }
-        QVERIFY2(found.isEmpty(), qPrintable(found.join(u'\n')));
+        QVERIFY2(violations.isEmpty(), qPrintable(violations.join(u'\n')));
     }
 
     void type_names_use_the_standard_terms()
@@ -121,12 +123,13 @@ private slots:
                     names.append(match.captured(1));
         }
         QVERIFY(names.size() > 300);
-        QStringList found;
-        for (const OldPhrase &old : kOldNames)
+        QStringList violations;
+        for (const ObsoleteTerm &term : kObsoleteTypeNames)
             for (const QString &name :
-                 names.filter(QRegularExpression(QString::fromLatin1(old.pattern))))
-                found.append(u"call \"%1\": %2"_s.arg(QString::fromLatin1(old.better), name));
-        QVERIFY2(found.isEmpty(), qPrintable(found.join(u'\n')));
+                 names.filter(QRegularExpression(QString::fromLatin1(term.pattern))))
+                violations.append(
+                    u"call \"%1\": %2"_s.arg(QString::fromLatin1(term.replacement), name));
+        QVERIFY2(violations.isEmpty(), qPrintable(violations.join(u'\n')));
     }
 
     void test_functions_are_snake_case()

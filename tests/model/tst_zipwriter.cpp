@@ -15,7 +15,7 @@ namespace das {
 
 namespace {
 
-QList<BundleFile> someFiles()
+QList<BundleFile> sampleFiles()
 {
     return {{u"bin/version.txt"_s, "version\n", 0644},
             {u"bin/run me.sh"_s, "#!/bin/sh\n", 0755},
@@ -53,34 +53,34 @@ private slots:
     void same_input_gives_same_bytes()
     {
         QFETCH(QByteArray, timeZone);
-        const Result<Zip> first = zipOf(someFiles());
+        const Result<Zip> first = zipOf(sampleFiles());
         QVERIFY_OK(first);
         qputenv("TZ", timeZone);
         ::tzset();
-        const Result<Zip> second = zipOf(someFiles());
+        const Result<Zip> second = zipOf(sampleFiles());
         QVERIFY_OK(second);
         QCOMPARE(second->bytes, first->bytes);
     }
 
     void reusing_the_previous_zip_gives_the_same_bytes()
     {
-        QList<BundleFile> files = someFiles();
-        const Result<Zip> fresh = zipOf(files);
-        QVERIFY_OK(fresh);
+        QList<BundleFile> files = sampleFiles();
+        const Result<Zip> freshZip = zipOf(files);
+        QVERIFY_OK(freshZip);
         files[0].bytes = "another\n";
         files.swapItemsAt(1, 2);
-        const Result<Zip> last = zipOf(files);
-        QVERIFY_OK(last);
-        const Result<Zip> again = zipOf(someFiles(), *last);
-        QVERIFY_OK(again);
-        QCOMPARE(again->bytes, fresh->bytes);
+        const Result<Zip> previousZip = zipOf(files);
+        QVERIFY_OK(previousZip);
+        const Result<Zip> rebuiltZip = zipOf(sampleFiles(), *previousZip);
+        QVERIFY_OK(rebuiltZip);
+        QCOMPARE(rebuiltZip->bytes, freshZip->bytes);
     }
 
     void unzip_sees_names_modes_and_the_fixed_date()
     {
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"a.zip"_s);
-        const Result<Zip> zip = zipOf(someFiles());
+        const Result<Zip> zip = zipOf(sampleFiles());
         QVERIFY_OK(zip);
         QVERIFY_OK(writeFile(path, zip->bytes, kPrivateFileMode));
         const QString listing = runTool(u"unzip"_s, {u"-Z"_s, u"-T"_s, path});
@@ -95,12 +95,12 @@ private slots:
     void files_are_read_back_as_written()
     {
         const QTemporaryDir folder;
-        const Result<Zip> zip = zipOf(someFiles());
+        const Result<Zip> zip = zipOf(sampleFiles());
         QVERIFY_OK(zip);
         QVERIFY_OK(writeFile(folder.filePath(u"a.zip"_s), zip->bytes, kPrivateFileMode));
         const auto pack = openPack(folder.filePath(u"a.zip"_s));
         QVERIFY_OK(pack);
-        for (const BundleFile &file : someFiles()) {
+        for (const BundleFile &file : sampleFiles()) {
             const auto read = (*pack)->read(file.path);
             QVERIFY_OK(read);
             QVERIFY(read->has_value());

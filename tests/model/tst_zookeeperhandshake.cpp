@@ -8,15 +8,15 @@ namespace das {
 
 namespace {
 
-/// An answer with session 0x1234 and a time-out of 4 s.
-QByteArray answer(const char *lastByte = "00")
+/// Returns a connect response with the session ID 0x1234 and a timeout of 4 s.
+QByteArray connectResponse(const char *readOnlyFlagHex = "00")
 {
     return QByteArray::fromHex("00000000"
                                "00000fa0"
                                "0000000000001234"
                                "00000010"
                                "000102030405060708090a0b0c0d0e0f" +
-                               QByteArray(lastByte));
+                               QByteArray(readOnlyFlagHex));
 }
 
 } // namespace
@@ -60,14 +60,15 @@ private slots:
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<bool>("isRead");
-        QTest::newRow("since 3.4") << answer() << true;
-        QTest::newRow("before 3.4") << answer("") << true;
-        QTest::newRow("read-only") << answer("01") << true;
-        QTest::newRow("too long") << answer("0000") << false;
-        QTest::newRow("cut") << answer().first(20) << false;
+        QTest::newRow("since 3.4") << connectResponse() << true;
+        QTest::newRow("before 3.4") << connectResponse("") << true;
+        QTest::newRow("read-only") << connectResponse("01") << true;
+        QTest::newRow("too long") << connectResponse("0000") << false;
+        QTest::newRow("cut") << connectResponse().first(20) << false;
         QTest::newRow("empty") << QByteArray() << false;
-        QTest::newRow("other version") << answer().replace(0, 1, "\x01") << false;
-        QTest::newRow("password of another size") << answer().replace(19, 1, "\x7f") << false;
+        QTest::newRow("other version") << connectResponse().replace(0, 1, "\x01") << false;
+        QTest::newRow("password of another size")
+            << connectResponse().replace(19, 1, "\x7f") << false;
     }
     void session_id_is_parsed()
     {
