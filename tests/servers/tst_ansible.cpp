@@ -32,7 +32,7 @@ const QString kThreeHosts = u"receiver1,receiver2,analyzer1"_s;
 struct PlaybookRun {
     int exitCode = -1;
     QByteArray output;
-    QMap<QString, int> changed; ///< The number of changed tasks, by host.
+    QMap<QString, int> changedTasksByHost;
 };
 
 } // namespace
@@ -46,8 +46,8 @@ class TestAnsible : public QObject {
 
     QString path(const QString &name) const { return m_cluster.path(name); }
 
-    /// Enters the settings and the passwords, as a user would.
-    void fillIn()
+    /// Fills in the playbooks' settings files and password vault, as a user would.
+    void writeSettingsAndVault()
     {
         m_cluster.createFile(u"out/group_vars/all/settings.yml"_s,
                              m_cluster.settings() +
@@ -56,20 +56,22 @@ class TestAnsible : public QObject {
                                  path(u"known"_s).toUtf8() + '\n');
         auto server = m_cluster.servers.begin();
         for (const QString &host : ansibleHosts(m_plan))
-            nameHost(host, *server++);
-        const auto quoted = [](QString text) {
+            writeHostVariables(host, *server++);
+        const auto toYamlString = [](QString text) {
             return (u'\'' + text.replace(u'\'', u"''"_s) + u"'\n"_s).toUtf8();
         };
         m_cluster.createFile(u"out/group_vars/all/vault.yml"_s,
-                             "vault_mysql_password: !unsafe " + quoted(kMySqlPassword) +
-                                 "vault_svn_password: !unsafe " + quoted(kSvnPassword));
+                             "vault_mysql_password: !unsafe " + toYamlString(kMySqlPassword) +
+                                 "vault_svn_password: !unsafe " + toYamlString(kSvnPassword));
         m_cluster.createFile(u"vault-password"_s, "of the vault\n");
-        QCOMPARE(run(u"ansible-vault"_s, {u"encrypt"_s, u"group_vars/all/vault.yml"_s}).exitCode,
-                 0);
+        QCOMPARE(
+            runAnsibleProgram(u"ansible-vault"_s, {u"encrypt"_s, u"group_vars/all/vault.yml"_s})
+                .exitCode,
+            0);
     }
 
-    void nameHost(const QString &host, const test::SshServer &server,
-                  const QString &shell = u"/bin/sh"_s) const
+    void writeHostVariables(const QString &host, const test::SshServer &server,
+                            const QString &shell = u"/bin/sh"_s) const
     {
         m_cluster.createFile(
             u"out/host_vars/"_s + host + u"/settings.yml"_s,
@@ -78,7 +80,7 @@ class TestAnsible : public QObject {
                 shell.toUtf8() + '\n');
     }
 
-    PlaybookRun run(const QString &program, const QStringList &arguments) const
+    PlaybookRun runAnsibleProgram(const QString &program, const QStringList &arguments) const
     {
         QProcess process;
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
@@ -93,14 +95,14 @@ class TestAnsible : public QObject {
         if (process.waitForFinished(280'000))
             result.exitCode = process.exitCode();
         result.output = process.readAll();
-        static const QRegularExpression recap(u"^(\\S+) +: ok=\\d+ +changed=(\\d+) "_s,
-                                              QRegularExpression::MultilineOption);
-        for (const auto &match : recap.globalMatch(QString::fromUtf8(result.output)))
-            result.changed.insert(match.captured(1), match.captured(2).toInt());
+        static const QRegularExpression playRecapPattern(u"^(\\S+) +: ok=\\d+ +changed=(\\d+) "_s,
+                                                         QRegularExpression::MultilineOption);
+        for (const auto &match : playRecapPattern.globalMatch(QString::fromUtf8(result.output)))
+            result.changedTasksByHost.insert(match.captured(1), match.captured(2).toInt());
         return result;
     }
 
-    /// Returns true if `text` contains no password, whether escaped or not.
+    /// Returns true if `text` contains none of the test's passwords, whether escaped or not.
     static bool showsNoPassword(const QByteArray &text)
     {
         return !text.contains("mysql-&") && !text.contains("svn-$x") && !text.contains("-secret");
@@ -117,63 +119,64 @@ private slots:
         const QByteArrayView name = "own.invalid";
         QVERIFY(::unshare(CLONE_NEWUTS) == 0 && ::sethostname(name.data(), name.size()) == 0);
         m_cluster.start();
-        const test::CliRun written = test::runCliCommand(
+        const test::CliRun exportRun = test::runCliCommand(
             {u"ansible"_s, path(u"cluster.dasplan"_s), u"--out"_s, path(u"out"_s)});
-        QVERIFY2(written.exitCode == 0, written.err.constData());
-        fillIn();
+        QVERIFY2(exportRun.exitCode == 0, exportRun.err.constData());
+        writeSettingsAndVault();
     }
 
     void playbooks_pass_ansible_lint()
     {
         DAS_NEEDS_PROGRAM("ansible-lint");
-        const PlaybookRun lint = run(u"ansible-lint"_s, {u"--offline"_s, u"--nocolor"_s});
-        QVERIFY2(lint.exitCode == 0, lint.output.constData());
+        const PlaybookRun lintRun =
+            runAnsibleProgram(u"ansible-lint"_s, {u"--offline"_s, u"--nocolor"_s});
+        QVERIFY2(lintRun.exitCode == 0, lintRun.output.constData());
     }
 
     void check_run_shows_the_changes_and_makes_none()
     {
-        const PlaybookRun checked =
-            run(u"ansible-playbook"_s, {u"--check"_s, u"--diff"_s, u"--limit"_s,
-                                        u"receiver1,analyzer1,dashboard"_s, u"site.yml"_s});
-        QVERIFY2(checked.exitCode == 0, checked.output.constData());
-        QVERIFY(checked.output.contains("+++ b/receiver1/repository/conf/carbon.xml"));
-        QVERIFY(showsNoPassword(checked.output));
+        const PlaybookRun checkRun = runAnsibleProgram(
+            u"ansible-playbook"_s, {u"--check"_s, u"--diff"_s, u"--limit"_s,
+                                    u"receiver1,analyzer1,dashboard"_s, u"site.yml"_s});
+        QVERIFY2(checkRun.exitCode == 0, checkRun.output.constData());
+        QVERIFY(checkRun.output.contains("+++ b/receiver1/repository/conf/carbon.xml"));
+        QVERIFY(showsNoPassword(checkRun.output));
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
     }
 
     void refused_pack_leaves_every_host_unchanged()
     {
-        const QString edited = m_plan.nodes[1].home + u"/repository/conf/carbon.xml"_s;
-        const QByteArray stock = readFile(edited).value();
-        QVERIFY_OK(writeFile(edited, stock + "\n", kPublicFileMode));
-        m_cluster.chownToServerUser(edited);
-        const PlaybookRun refused =
-            run(u"ansible-playbook"_s, {u"--limit"_s, u"receiver1,receiver2"_s, u"site.yml"_s});
-        QVERIFY(refused.exitCode != 0);
-        QVERIFY2(refused.output.contains("fatal: [receiver2]: FAILED!") &&
-                     refused.output.contains("carbon.xml is neither the original file"),
-                 refused.output.constData());
+        const QString editedFile = m_plan.nodes[1].home + u"/repository/conf/carbon.xml"_s;
+        const QByteArray originalContent = readFile(editedFile).value();
+        QVERIFY_OK(writeFile(editedFile, originalContent + "\n", kPublicFileMode));
+        m_cluster.chownToServerUser(editedFile);
+        const PlaybookRun refusedRun = runAnsibleProgram(
+            u"ansible-playbook"_s, {u"--limit"_s, u"receiver1,receiver2"_s, u"site.yml"_s});
+        QVERIFY(refusedRun.exitCode != 0);
+        QVERIFY2(refusedRun.output.contains("fatal: [receiver2]: FAILED!") &&
+                     refusedRun.output.contains("carbon.xml is neither the original file"),
+                 refusedRun.output.constData());
         QCOMPARE(test::firstDifference(m_cluster.snapshotHome(m_plan.nodes[0]),
                                        m_cluster.homeSnapshots[m_plan.nodes[0].id]),
                  QString());
         QCOMPARE(m_cluster.java.runningServerCount(), 0);
-        QVERIFY(QFile::remove(edited));
+        QVERIFY(QFile::remove(editedFile));
         m_cluster.homeSnapshots.insert(m_plan.nodes[1].id, {});
-        QVERIFY_OK(writeFile(edited, stock, kPublicFileMode));
-        m_cluster.chownToServerUser(edited);
+        QVERIFY_OK(writeFile(editedFile, originalContent, kPublicFileMode));
+        m_cluster.chownToServerUser(editedFile);
         m_cluster.homeSnapshots.insert(m_plan.nodes[1].id, m_cluster.snapshotHome(m_plan.nodes[1]));
     }
 
     void unwritable_host_leaves_every_host_unchanged()
     {
-        const QString fixed = m_plan.nodes[1].home + u"/repository/conf/carbon.xml"_s;
-        QCOMPARE(QProcess::execute(u"chattr"_s, {u"+i"_s, fixed}), 0);
-        const PlaybookRun refused =
-            run(u"ansible-playbook"_s, {u"--limit"_s, kThreeHosts, u"site.yml"_s});
-        QCOMPARE(QProcess::execute(u"chattr"_s, {u"-i"_s, fixed}), 0);
-        QVERIFY(refused.exitCode != 0);
-        QVERIFY2(refused.output.contains("Nothing was changed on the others"),
-                 refused.output.constData());
+        const QString immutableFile = m_plan.nodes[1].home + u"/repository/conf/carbon.xml"_s;
+        QCOMPARE(QProcess::execute(u"chattr"_s, {u"+i"_s, immutableFile}), 0);
+        const PlaybookRun refusedRun =
+            runAnsibleProgram(u"ansible-playbook"_s, {u"--limit"_s, kThreeHosts, u"site.yml"_s});
+        QCOMPARE(QProcess::execute(u"chattr"_s, {u"-i"_s, immutableFile}), 0);
+        QVERIFY(refusedRun.exitCode != 0);
+        QVERIFY2(refusedRun.output.contains("Nothing was changed on the others"),
+                 refusedRun.output.constData());
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
         QCOMPARE(m_cluster.java.runningServerCount(), 0);
     }
@@ -181,23 +184,23 @@ private slots:
     /// The host loses its connection as soon as its files are installed, before the step has ended.
     void lost_host_is_reported_and_the_others_are_restored()
     {
-        const auto dying = std::next(m_cluster.servers.begin());
-        const QByteArray process = QByteArray::number(dying->processId());
-        const QString axis2 = u"/repository/conf/axis2/axis2.xml"_s;
-        m_cluster.createFile(
-            u"shell"_s,
-            "#!/bin/sh\n/bin/sh \"$@\"\nstatus=$?\ncmp -s " +
-                (m_plan.nodes[1].home + axis2 + u' ' + m_plan.nodes[3].home + axis2).toUtf8() +
-                " || { pkill -KILL -P " + process + "; kill -KILL " + process +
-                "; }\nexit $status\n");
+        const auto failingServer = std::next(m_cluster.servers.begin());
+        const QByteArray processId = QByteArray::number(failingServer->processId());
+        const QString axis2Path = u"/repository/conf/axis2/axis2.xml"_s;
+        m_cluster.createFile(u"shell"_s, "#!/bin/sh\n/bin/sh \"$@\"\nstatus=$?\ncmp -s " +
+                                             (m_plan.nodes[1].home + axis2Path + u' ' +
+                                              m_plan.nodes[3].home + axis2Path)
+                                                 .toUtf8() +
+                                             " || { pkill -KILL -P " + processId + "; kill -KILL " +
+                                             processId + "; }\nexit $status\n");
         QCOMPARE(::chmod(qPrintable(path(u"shell"_s)), 0755), 0);
-        nameHost(u"receiver2"_s, *dying, path(u"shell"_s));
-        const PlaybookRun lost =
-            run(u"ansible-playbook"_s, {u"--limit"_s, kThreeHosts, u"site.yml"_s});
-        QVERIFY(lost.exitCode != 0);
-        QVERIFY2(
-            lost.output.contains("receiver2 cannot be reached: its files are all old or all new"),
-            lost.output.constData());
+        writeHostVariables(u"receiver2"_s, *failingServer, path(u"shell"_s));
+        const PlaybookRun interruptedRun =
+            runAnsibleProgram(u"ansible-playbook"_s, {u"--limit"_s, kThreeHosts, u"site.yml"_s});
+        QVERIFY(interruptedRun.exitCode != 0);
+        QVERIFY2(interruptedRun.output.contains(
+                     "receiver2 cannot be reached: its files are all old or all new"),
+                 interruptedRun.output.constData());
         QCOMPARE(m_cluster.java.runningServerCount(), 0);
         for (const NodePlan &node : m_plan.nodes) {
             if (node.id != u"receiver2"_s)
@@ -207,18 +210,20 @@ private slots:
         }
         // The host responds again. It still has the lock, so the next test has to resume this run.
         QVERIFY(QFileInfo::exists(path(u"out/unfinished-run.json"_s)));
-        const auto again = m_cluster.servers.emplace(m_cluster.servers.erase(dying));
-        QVERIFY2(again->start(path(u"key.pub"_s)), again->output().constData());
-        nameHost(u"receiver2"_s, *again);
+        const auto restartedServer =
+            m_cluster.servers.emplace(m_cluster.servers.erase(failingServer));
+        QVERIFY2(restartedServer->start(path(u"key.pub"_s)), restartedServer->output().constData());
+        writeHostVariables(u"receiver2"_s, *restartedServer);
     }
 
     void first_run_configures_and_starts_every_node()
     {
-        const PlaybookRun first = run(u"ansible-playbook"_s, {u"site.yml"_s});
+        const PlaybookRun firstRun = runAnsibleProgram(u"ansible-playbook"_s, {u"site.yml"_s});
         // QTest shows only the first thousand bytes of a message.
-        QVERIFY2(first.exitCode == 0, first.output.mid(first.output.indexOf("fatal:")).constData());
-        QVERIFY(showsNoPassword(first.output));
-        QCOMPARE(first.changed.size(), m_plan.nodes.size());
+        QVERIFY2(firstRun.exitCode == 0,
+                 firstRun.output.mid(firstRun.output.indexOf("fatal:")).constData());
+        QVERIFY(showsNoPassword(firstRun.output));
+        QCOMPARE(firstRun.changedTasksByHost.size(), m_plan.nodes.size());
         QVERIFY(!QFileInfo::exists(path(u"out/unfinished-run.json"_s)));
         const ProductProfile &profile = *profileById(m_plan.product);
         const auto pack = samplePack();
@@ -239,57 +244,59 @@ private slots:
                 readFile(path(u"hosts/"_s + node.id))->contains(node.ip.toUtf8() + " own.invalid"));
         }
         QCOMPARE(QFileInfo(m_plan.spark.symbolicLink).symLinkTarget(), m_plan.nodes[2].home);
-        const QStringList started = m_cluster.java.startedServerFolders();
-        QCOMPARE(started.size(), m_plan.nodes.size());
-        QCOMPARE(started.first(), m_plan.nodes.first().home);
-        QCOMPARE(started.last(), m_plan.node(u"dashboard"_s)->home);
+        const QStringList startedFolders = m_cluster.java.startedServerFolders();
+        QCOMPARE(startedFolders.size(), m_plan.nodes.size());
+        QCOMPARE(startedFolders.first(), m_plan.nodes.first().home);
+        QCOMPARE(startedFolders.last(), m_plan.node(u"dashboard"_s)->home);
     }
 
     void second_run_changes_nothing()
     {
-        const PlaybookRun second = run(u"ansible-playbook"_s, {u"site.yml"_s});
-        QVERIFY2(second.exitCode == 0, second.output.constData());
-        QCOMPARE(second.changed.size(), m_plan.nodes.size());
-        for (const auto &[host, changed] : second.changed.asKeyValueRange())
-            QVERIFY2(changed == 0, second.output.constData());
+        const PlaybookRun secondRun = runAnsibleProgram(u"ansible-playbook"_s, {u"site.yml"_s});
+        QVERIFY2(secondRun.exitCode == 0, secondRun.output.constData());
+        QCOMPARE(secondRun.changedTasksByHost.size(), m_plan.nodes.size());
+        for (const auto &[host, changedTaskCount] : secondRun.changedTasksByHost.asKeyValueRange())
+            QVERIFY2(changedTaskCount == 0, secondRun.output.constData());
     }
 
     void lock_of_another_deployment_is_respected_until_it_is_taken_over()
     {
-        const QString lock = m_plan.nodes[1].home + u"/das-setup-backup/deployment-lock"_s;
-        QVERIFY(QDir().mkpath(lock));
-        QVERIFY_OK(writeFile(lock + u"/other"_s, "ann@laptop\n", kPublicFileMode));
-        m_cluster.chownToServerUser(lock);
+        const QString lockFolder = m_plan.nodes[1].home + u"/das-setup-backup/deployment-lock"_s;
+        QVERIFY(QDir().mkpath(lockFolder));
+        QVERIFY_OK(writeFile(lockFolder + u"/other"_s, "ann@laptop\n", kPublicFileMode));
+        m_cluster.chownToServerUser(lockFolder);
         QStringList arguments{u"--limit"_s, u"receiver2"_s, u"site.yml"_s};
-        const PlaybookRun refused = run(u"ansible-playbook"_s, arguments);
-        QVERIFY2(refused.exitCode != 0 && refused.output.contains("ann@laptop has not finished"),
-                 refused.output.constData());
+        const PlaybookRun refusedRun = runAnsibleProgram(u"ansible-playbook"_s, arguments);
+        QVERIFY2(refusedRun.exitCode != 0 &&
+                     refusedRun.output.contains("ann@laptop has not finished"),
+                 refusedRun.output.constData());
         arguments += {u"-e"_s, u"das_take_over=true"_s};
-        const PlaybookRun taken = run(u"ansible-playbook"_s, arguments);
-        QVERIFY2(taken.exitCode == 0, taken.output.right(900).constData());
-        QVERIFY(!QFileInfo::exists(lock));
+        const PlaybookRun takeOverRun = runAnsibleProgram(u"ansible-playbook"_s, arguments);
+        QVERIFY2(takeOverRun.exitCode == 0, takeOverRun.output.right(900).constData());
+        QVERIFY(!QFileInfo::exists(lockFolder));
     }
 
     void edited_file_blocks_the_rollback_on_every_host()
     {
-        const QString edited = m_plan.nodes[1].home + u"/repository/conf/registry.xml"_s;
-        const QByteArray configured = readFile(edited).value();
-        QVERIFY_OK(writeFile(edited, configured + "\n", kPublicFileMode));
-        const PlaybookRun refused =
-            run(u"ansible-playbook"_s, {u"--limit"_s, u"receiver1,receiver2"_s, u"rollback.yml"_s});
-        QVERIFY(refused.exitCode != 0);
-        QVERIFY2(refused.output.contains("registry.xml was edited since"),
-                 refused.output.constData());
+        const QString editedFile = m_plan.nodes[1].home + u"/repository/conf/registry.xml"_s;
+        const QByteArray configuredContent = readFile(editedFile).value();
+        QVERIFY_OK(writeFile(editedFile, configuredContent + "\n", kPublicFileMode));
+        const PlaybookRun refusedRun = runAnsibleProgram(
+            u"ansible-playbook"_s, {u"--limit"_s, u"receiver1,receiver2"_s, u"rollback.yml"_s});
+        QVERIFY(refusedRun.exitCode != 0);
+        QVERIFY2(refusedRun.output.contains("registry.xml was edited since"),
+                 refusedRun.output.constData());
         QVERIFY(m_cluster.snapshotHome(m_plan.nodes[0]) !=
                 m_cluster.homeSnapshots[m_plan.nodes[0].id]);
         QCOMPARE(m_cluster.java.runningServerCount(), m_plan.nodes.size());
-        QVERIFY_OK(writeFile(edited, configured, kPublicFileMode));
+        QVERIFY_OK(writeFile(editedFile, configuredContent, kPublicFileMode));
     }
 
     void rollback_restores_every_byte()
     {
-        const PlaybookRun back = run(u"ansible-playbook"_s, {u"rollback.yml"_s});
-        QVERIFY2(back.exitCode == 0, back.output.constData());
+        const PlaybookRun rollbackRun =
+            runAnsibleProgram(u"ansible-playbook"_s, {u"rollback.yml"_s});
+        QVERIFY2(rollbackRun.exitCode == 0, rollbackRun.output.constData());
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
         QCOMPARE(m_cluster.java.runningServerCount(), 0);
     }
@@ -300,14 +307,17 @@ private slots:
         QVERIFY(QDir(home).removeRecursively());
         QStringList arguments{u"--limit"_s, u"receiver1,receiver2"_s, u"site.yml"_s, u"-e"_s,
                               u"das_pack_zip="_s + path(m_plan.source)};
-        const PlaybookRun first = run(u"ansible-playbook"_s, arguments);
-        QVERIFY2(first.exitCode == 0, first.output.mid(first.output.indexOf("fatal:")).constData());
-        const QByteArray process = readFile(home + u"/wso2carbon.pid"_s).value();
+        const PlaybookRun firstRun = runAnsibleProgram(u"ansible-playbook"_s, arguments);
+        QVERIFY2(firstRun.exitCode == 0,
+                 firstRun.output.mid(firstRun.output.indexOf("fatal:")).constData());
+        const QByteArray processId = readFile(home + u"/wso2carbon.pid"_s).value();
 
         arguments += {u"-e"_s, u"vault_mysql_password=another-password"_s};
-        const PlaybookRun next = run(u"ansible-playbook"_s, arguments);
-        QVERIFY2(next.exitCode == 0, next.output.mid(next.output.indexOf("fatal:")).constData());
-        QVERIFY(readFile(home + u"/wso2carbon.pid"_s).value() != process);
+        const PlaybookRun passwordChangeRun = runAnsibleProgram(u"ansible-playbook"_s, arguments);
+        QVERIFY2(
+            passwordChangeRun.exitCode == 0,
+            passwordChangeRun.output.mid(passwordChangeRun.output.indexOf("fatal:")).constData());
+        QVERIFY(readFile(home + u"/wso2carbon.pid"_s).value() != processId);
         QVERIFY(readFile(home + u"/repository/conf/datasources/master-datasources.xml"_s)
                     ->contains("another-password"));
         QCOMPARE(m_cluster.java.runningServerCount(), 2);

@@ -39,9 +39,9 @@ namespace {
 
 constexpr int kCheckTimeoutMs = 120'000;
 
-/// The wizard on its Cluster page.
-struct Page {
-    explicit Page(const ClusterPlan &plan) : driver(plan)
+/// Opens the wizard on its Cluster page, and reads what the page shows.
+struct ClusterPageFixture {
+    explicit ClusterPageFixture(const ClusterPlan &plan) : driver(plan)
     {
         driver.wizard().resize(1180, 800);
         driver.wizard().goToStep(u"cluster"_s);
@@ -51,7 +51,7 @@ struct Page {
     QString label(const QString &node) const { return view->card(u"node:"_s + node).label; }
     QString headline() { return driver.find<QLabel>(u"clusterHeadline"_s)->text(); }
     StepStatus status() { return driver.wizard().page(u"cluster"_s)->status(); }
-    QString firstRow()
+    QString firstDetailTitle()
     {
         return driver.find<IssuesView>(u"clusterDetails"_s)->rows().value(0).title;
     }
@@ -67,15 +67,15 @@ struct Page {
     /// Waits for a password dialog and answers it. Returns its label, or nothing if none appears.
     static QString enterPassword(const QString &password)
     {
-        const auto prompt = [] {
+        const auto findPasswordDialog = [] {
             return qobject_cast<QInputDialog *>(QApplication::activeModalWidget());
         };
-        if (!QTest::qWaitFor([&] { return prompt() != nullptr; }, kCheckTimeoutMs) ||
-            prompt()->textEchoMode() != QLineEdit::Password)
+        if (!QTest::qWaitFor([&] { return findPasswordDialog() != nullptr; }, kCheckTimeoutMs) ||
+            findPasswordDialog()->textEchoMode() != QLineEdit::Password)
             return {};
-        const QString label = prompt()->labelText();
-        prompt()->setTextValue(password);
-        prompt()->accept();
+        const QString label = findPasswordDialog()->labelText();
+        findPasswordDialog()->setTextValue(password);
+        findPasswordDialog()->accept();
         return label;
     }
     bool waitForLabel(const QString &node, const QString &state) const
@@ -88,7 +88,7 @@ struct Page {
     DiagramView *view = nullptr;
 };
 
-ClusterPlan remotePair()
+ClusterPlan remotePairPlan()
 {
     return samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
 }
@@ -105,18 +105,18 @@ class TestClusterPage : public QObject {
     test::StandInJava m_java;
     ClusterPlan m_plan;
 
-    Result<> start(const QString &node) const
+    Result<> startServer(const QString &node) const
     {
         return controlServer({m_plan, {}, {}, profileById(m_plan.product)},
                              {.settings = {.areOnThisComputer = true}}, node, NodeControl::Start);
     }
-    int processOf(const QString &node) const
+    int serverProcessIdOf(const QString &node) const
     {
         return test::StandInJava::serverProcessId(m_plan.node(node)->home);
     }
-    bool kill(const QString &node) const
+    bool killServer(const QString &node) const
     {
-        return processOf(node) > 0 && ::kill(processOf(node), SIGKILL) == 0;
+        return serverProcessIdOf(node) > 0 && ::kill(serverProcessIdOf(node), SIGKILL) == 0;
     }
 
 private slots:
@@ -140,7 +140,7 @@ private slots:
     void no_host_is_contacted_until_the_user_asks()
     {
         const test::FakeNodes nodes;
-        Page page(remotePair());
+        ClusterPageFixture page(remotePairPlan());
         QCOMPARE(page.headline(), u"Nodes not checked yet"_s);
         QCOMPARE(page.label(u"node1"_s), u"node1, Unknown"_s);
         QVERIFY(!page.hasGreenIcon());
@@ -156,15 +156,15 @@ private slots:
     {
         ClusterPlan plan = m_plan;
         plan.nodes[0].ip = u"203.0.113.9"_s;
-        Page page(plan);
+        ClusterPageFixture page(plan);
         QCOMPARE(page.headline(), u"Nodes not checked yet"_s);
     }
 
     void declined_host_key_leaves_the_node_unreachable()
     {
         const test::FakeNodes nodes;
-        nodes.setUnknownKey(remotePair().nodes[1].ip, "SHA256:abc");
-        Page page(remotePair());
+        nodes.setUnknownKey(remotePairPlan().nodes[1].ip, "SHA256:abc");
+        ClusterPageFixture page(remotePairPlan());
         page.driver.dialogs().shouldAcceptQuestions = false;
         page.driver.click(u"checkClusterButton"_s);
         QVERIFY(page.waitForLabel(u"node2"_s, u"Unreachable"_s));
@@ -189,22 +189,22 @@ private slots:
         QFETCH(const QString, program);
         QFETCH(const QString, denial);
         const test::FakeNodes nodes;
-        ClusterPlan plan = remotePair();
+        ClusterPlan plan = remotePairPlan();
         plan.ssh.owner = u"wso2"_s;
         if (program == "SSH"_L1)
             nodes.setSshPassword(plan.nodes[1].ip, "right");
         else
             nodes.setSudoPassword(plan.nodes[1].ip, "right");
         const QString question = u"Password for %1 on %2"_s.arg(program, plan.nodes[1].ip);
-        Page page(plan);
+        ClusterPageFixture page(plan);
         page.driver.click(u"checkClusterButton"_s);
-        QCOMPARE(Page::enterPassword(u"wrong"_s), question);
+        QCOMPARE(ClusterPageFixture::enterPassword(u"wrong"_s), question);
         QVERIFY(page.waitForLabel(u"node2"_s, u"Unreachable"_s));
         page.view->selectCard(u"node:node2"_s);
-        QVERIFY2(page.firstRow().contains(denial), qPrintable(page.firstRow()));
+        QVERIFY2(page.firstDetailTitle().contains(denial), qPrintable(page.firstDetailTitle()));
 
         page.driver.click(u"checkClusterButton"_s);
-        QCOMPARE(Page::enterPassword(u"right"_s), question);
+        QCOMPARE(ClusterPageFixture::enterPassword(u"right"_s), question);
         QVERIFY(page.waitForLabel(u"node2"_s, u"Stopped"_s));
 
         page.driver.click(u"checkClusterButton"_s);
@@ -217,13 +217,13 @@ private slots:
         const test::FakeNodes nodes;
         test::WizardDriver driver;
         const QString file = driver.files().path(u"pair.dasplan"_s);
-        QVERIFY(writeFile(file, planToJson(remotePair()), kPublicFileMode));
-        QList<NodeProgress> progress = initialProgress(remotePair());
+        QVERIFY(writeFile(file, planToJson(remotePairPlan()), kPublicFileMode));
+        QList<NodeProgress> progress = initialProgress(remotePairPlan());
         for (NodeProgress &node : progress) {
             node.step = DeploymentStep::Joined;
             node.hasChangedFiles = true;
         }
-        recordDeployment(remotePair(), DeploymentKind::Deploy, progress);
+        recordDeployment(remotePairPlan(), DeploymentKind::Deploy, progress);
         QVERIFY(driver.session().open(file));
         driver.wizard().showOpenedPlan();
         QCOMPARE(driver.step(), u"cluster"_s);
@@ -234,14 +234,14 @@ private slots:
     void running_cluster_is_green_only_while_it_is_watched()
     {
         for (const NodePlan &node : std::as_const(m_plan.nodes)) {
-            const Result<> started = start(node.id);
-            QVERIFY2(started, qPrintable(started.error().text()));
+            const Result<> startResult = startServer(node.id);
+            QVERIFY2(startResult, qPrintable(startResult.error().text()));
         }
         // Every stand-in logs that it leads Spark, but only one real analyzer does.
         const QString log = m_plan.node(u"analyzer2")->home + u"/repository/logs/wso2carbon.log"_s;
         QVERIFY(
             writeFile(log, readFile(log)->replace("Started Spark CLIENT", "-"), kPublicFileMode));
-        Page page(m_plan);
+        ClusterPageFixture page(m_plan);
         QVERIFY(page.waitForLabel(u"receiver1"_s, u"Running"_s));
         page.driver.saveScreenshot(u"cluster"_s);
         // packaging/pictures.sh copies this picture into the guide.
@@ -252,7 +252,7 @@ private slots:
         QCOMPARE(page.status().summary, u"7 of 7 running"_s);
         QVERIFY(page.status().state == StepState::Complete);
         QVERIFY(page.driver.find<ElidedLabel>(u"clusterObservation"_s)->text().contains(u':'));
-        QVERIFY(page.firstRow().contains("https://"_L1));
+        QVERIFY(page.firstDetailTitle().contains("https://"_L1));
 
         page.driver.wizard().goToStep(u"nodes"_s);
         QTRY_VERIFY(page.status().state == StepState::NotVisited);
@@ -263,9 +263,9 @@ private slots:
 
     void killed_node_turns_red_shows_its_log_and_can_be_started()
     {
-        Page page(m_plan);
+        ClusterPageFixture page(m_plan);
         QVERIFY(page.waitForLabel(u"indexer2"_s, u"Running"_s));
-        QVERIFY(kill(u"indexer2"_s));
+        QVERIFY(killServer(u"indexer2"_s));
         QVERIFY(page.waitForLabel(u"indexer2"_s, u"Stopped"_s));
         QCOMPARE(page.view->selectedCard().id, u"node:indexer2"_s);
         QCOMPARE(page.view->selectedCard().fill, ColourRole::ErrorTint);
@@ -273,12 +273,12 @@ private slots:
         page.driver.saveScreenshot(u"cluster-node-stopped"_s);
 
         page.driver.click(u"showLogButton"_s);
-        const auto viewer = [&] {
+        const auto findLogViewer = [&] {
             return page.driver.wizard().findChild<QTextBrowser *>(u"helpText"_s);
         };
-        QTRY_VERIFY_WITH_TIMEOUT(viewer() != nullptr, kCheckTimeoutMs);
-        QVERIFY(viewer()->toPlainText().contains("WSO2 Carbon started"_L1));
-        viewer()->window()->close();
+        QTRY_VERIFY_WITH_TIMEOUT(findLogViewer() != nullptr, kCheckTimeoutMs);
+        QVERIFY(findLogViewer()->toPlainText().contains("WSO2 Carbon started"_L1));
+        findLogViewer()->window()->close();
 
         page.driver.click(u"controlServerButton"_s);
         QCOMPARE(page.label(u"indexer2"_s), u"indexer2, Starting"_s);
@@ -288,9 +288,9 @@ private slots:
 
     void restart_asks_first()
     {
-        Page page(m_plan);
+        ClusterPageFixture page(m_plan);
         QVERIFY(page.waitForLabel(u"dashboard"_s, u"Running"_s));
-        const int process = processOf(u"dashboard"_s);
+        const int oldProcessId = serverProcessIdOf(u"dashboard"_s);
         page.view->selectCard(u"node:dashboard"_s);
         page.driver.dialogs().shouldAcceptQuestions = false;
         page.driver.click(u"controlServerButton"_s);
@@ -300,7 +300,7 @@ private slots:
         page.driver.dialogs().shouldAcceptQuestions = true;
         page.driver.click(u"controlServerButton"_s);
         QVERIFY(page.waitForLabel(u"dashboard"_s, u"Running"_s));
-        QVERIFY(processOf(u"dashboard"_s) != process);
+        QVERIFY(serverProcessIdOf(u"dashboard"_s) != oldProcessId);
     }
 
     void log_is_limited_to_its_last_lines()
@@ -315,10 +315,10 @@ private slots:
 
     void dead_cluster_has_nothing_green()
     {
-        Page page(m_plan);
+        ClusterPageFixture page(m_plan);
         QVERIFY(page.waitForLabel(u"receiver1"_s, u"Running"_s));
         for (const NodePlan &node : std::as_const(m_plan.nodes))
-            QVERIFY(kill(node.id));
+            QVERIFY(killServer(node.id));
         QTRY_COMPARE_WITH_TIMEOUT(page.status().summary, u"0 of 7 running"_s, kCheckTimeoutMs);
         QVERIFY(!page.hasGreenIcon());
         QCOMPARE(page.driver.find<StateIcon>(u"clusterIcon"_s)->iconName(), u"error"_s);
@@ -344,25 +344,25 @@ private slots:
             node.portOffset = 100;
             servers.emplace_back(node, tls, backend);
         }
-        QTimer deployer;
-        deployer.callOnTimeout([&] {
+        QTimer artifactDeploymentTimer;
+        artifactDeploymentTimer.callOnTimeout([&] {
             for (test::StandInReceiver &server : servers)
                 server.deployArtifactsFrom(plan.node(plan.deploymentSync.autoCommitNode)->home);
         });
-        deployer.start(50);
+        artifactDeploymentTimer.start(50);
 
-        Page page(plan);
+        ClusterPageFixture page(plan);
         QTRY_VERIFY_WITH_TIMEOUT(page.driver.find(u"sendTestEventButton"_s)->isEnabled(),
                                  kCheckTimeoutMs);
         page.driver.click(u"sendTestEventButton"_s);
-        QCOMPARE(Page::enterPassword(isPasswordRight ? u"other"_s : u"wrong"_s),
+        QCOMPARE(ClusterPageFixture::enterPassword(isPasswordRight ? u"other"_s : u"wrong"_s),
                  u"Password of the DAS user admin"_s);
         const auto *title = page.driver.find<ElidedLabel>(u"clusterDetailsTitle"_s);
         QTRY_VERIFY_WITH_TIMEOUT(title->text().startsWith("Test event at"_L1), kCheckTimeoutMs);
         page.driver.saveScreenshot(isPasswordRight ? u"cluster-event"_s
                                                    : u"cluster-event-denied"_s);
-        QVERIFY2(page.firstRow().startsWith(isPasswordRight ? "Index"_L1 : "Sign in"_L1),
-                 qPrintable(page.firstRow()));
+        QVERIFY2(page.firstDetailTitle().startsWith(isPasswordRight ? "Index"_L1 : "Sign in"_L1),
+                 qPrintable(page.firstDetailTitle()));
         QCOMPARE(page.arrowColour(kPublishFlow),
                  isPasswordRight ? ColourRole::Passed : ColourRole::Error);
         QCOMPARE(page.arrowColour(kIndexFlow),
@@ -374,10 +374,10 @@ private slots:
         const QString lock = m_plan.nodes[0].home + u"/das-setup-backup/deployment-lock"_s;
         QVERIFY(QDir().mkpath(lock));
         QVERIFY(writeFile(lock + u"/0123456789abcdef"_s, "alice@laptop\n", kPrivateFileMode));
-        const Result<> started = start(m_plan.nodes[0].id);
-        QVERIFY(!started);
-        QVERIFY2(started.error().message.contains("alice@laptop"_L1),
-                 qPrintable(started.error().message));
+        const Result<> startResult = startServer(m_plan.nodes[0].id);
+        QVERIFY(!startResult);
+        QVERIFY2(startResult.error().message.contains("alice@laptop"_L1),
+                 qPrintable(startResult.error().message));
     }
 };
 

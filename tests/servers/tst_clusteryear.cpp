@@ -23,26 +23,29 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-/// Six nodes and then seven, each a host behind its own ssh server, after their first day.
+/// Tests the maintenance of a running cluster: changed passwords, added, replaced and removed
+/// nodes, and a reboot. Each node has its own SSH server.
 class TestClusterYear : public QObject {
     Q_OBJECT
 
     test::NetworkSandbox m_network;
     test::SshCluster m_cluster;
     ClusterPlan &m_plan = m_cluster.plan;
-    QHash<QString, Roles> m_roles; ///< of each home
-    qsizetype m_seen = 0;          ///< of the history
+    /// The roles of every node that was ever deployed, by installation folder.
+    QHash<QString, Roles> m_rolesByHome;
+    /// The number of entries in the start and stop history that were already returned.
+    qsizetype m_reportedEventCount = 0;
 
-    test::CliRun run(const QStringList &more = {})
+    test::CliRun runDeployment(const QStringList &extraArguments = {})
     {
         for (const NodePlan &node : std::as_const(m_plan.nodes))
-            m_roles.insert(node.home, node.roles);
+            m_rolesByHome.insert(node.home, node.roles);
         m_cluster.createFile(u"cluster.dasplan"_s, planToJson(m_plan));
         m_cluster.writeAnsibleAndSshSettings();
         return test::runCliCommand(QStringList{u"rollout"_s, m_cluster.path(u"cluster.dasplan"_s),
                                                u"--settings"_s, m_cluster.path(u"settings.yml"_s),
                                                u"--no-databases"_s} +
-                                   more);
+                                   extraArguments);
     }
 
     static void setPassword(const QByteArray &password)
@@ -51,19 +54,20 @@ class TestClusterYear : public QObject {
         qputenv(kSvnPasswordVariable, "svn-Passw0rd");
     }
 
-    /// What happened since it was asked last: "-receiver2 +receiver2".
-    QString news()
+    /// Returns the server stops and starts since the last call, such as "-receiver2 +receiver2".
+    QString takeStartsAndStops()
     {
         const QStringList lines = m_cluster.java.startStopHistory().mid(
-            std::exchange(m_seen, m_cluster.java.startStopHistory().size()));
-        QStringList news;
+            std::exchange(m_reportedEventCount, m_cluster.java.startStopHistory().size()));
+        QStringList events;
         for (const QString &line : lines)
-            news.append(line.first(1) + line.section(u'/', -1));
-        return news.join(u' ');
+            events.append(line.first(1) + line.section(u'/', -1));
+        return events.join(u' ');
     }
 
-    /// How many files of the home are not what the plan and the password of now make of them.
-    qsizetype filesBehind(const NodePlan &node) const
+    /// Returns the number of the node's files that differ from what the plan and the current
+    /// passwords require.
+    qsizetype outdatedFileCount(const NodePlan &node) const
     {
         const Result<NodeChanges> changes = computeChanges(
             *profileById(m_plan.product), m_plan, node, secretsFromEnvironment(), *samplePack());
@@ -72,20 +76,21 @@ class TestClusterYear : public QObject {
         });
     }
 
-    void verifyAllAreNew() const
+    void verifyAllNodesRunWithCurrentFiles() const
     {
         for (const NodePlan &node : m_plan.nodes)
-            QVERIFY2(filesBehind(node) == 0, qPrintable(node.id));
+            QVERIFY2(outdatedFileCount(node) == 0, qPrintable(node.id));
         QCOMPARE(m_cluster.java.runningServerCount(), m_plan.nodes.size());
     }
 
-    /// The home of a machine that was just set up.
+    /// Creates the installation folder `home` with the original files, as on a new host.
     void unpackHome(const QString &home) const
     {
-        const QTemporaryDir other;
-        test::samplePlanWithHomes(other.path());
+        const QTemporaryDir temporaryFolder;
+        test::samplePlanWithHomes(temporaryFolder.path());
         QDir().mkpath(QFileInfo(home).path());
-        QCOMPARE(QProcess::execute(u"cp"_s, {u"-a"_s, other.filePath(u"homes/receiver1"_s), home}),
+        QCOMPARE(QProcess::execute(u"cp"_s,
+                                   {u"-a"_s, temporaryFolder.filePath(u"homes/receiver1"_s), home}),
                  0);
         test::SshCluster::chownToServerUser(home);
     }
@@ -104,13 +109,13 @@ private slots:
         m_cluster.start({u"receiver1"_s, u"receiver2"_s, u"analyzer1"_s, u"indexer1"_s,
                          u"indexer2"_s, u"dashboard"_s});
         setPassword("first-Passw0rd");
-        const test::CliRun first = run();
-        QVERIFY2(first.exitCode == ExitDone, (first.out + first.err).constData());
-        verifyAllAreNew();
-        news();
+        const test::CliRun firstRun = runDeployment();
+        QVERIFY2(firstRun.exitCode == ExitDone, (firstRun.out + firstRun.err).constData());
+        verifyAllNodesRunWithCurrentFiles();
+        takeStartsAndStops();
     }
 
-    /// Root has deployed without naming an owner.
+    /// The cluster was deployed by root, and the plan names no owner for the files.
     void servers_run_as_the_owner_of_their_installation_folder()
     {
         for (const NodePlan &node : std::as_const(m_plan.nodes)) {
@@ -123,31 +128,33 @@ private slots:
     void new_password_restarts_one_node_after_another()
     {
         setPassword("second-Passw0rd");
-        const test::CliRun done = run();
-        QVERIFY2(done.exitCode == ExitDone, (done.out + done.err).constData());
-        QVERIFY(!(done.out + done.err).contains("-Passw0rd"));
-        QVERIFY2(done.err.contains("dashboard  restarts: password (master-datasources.xml"),
-                 done.err.constData());
-        verifyAllAreNew();
-        QCOMPARE(news(), u"-dashboard +dashboard -indexer2 +indexer2 -indexer1 +indexer1 "
-                         "-analyzer1 +analyzer1 -receiver2 +receiver2 -receiver1 +receiver1"_s);
+        const test::CliRun deployRun = runDeployment();
+        QVERIFY2(deployRun.exitCode == ExitDone, (deployRun.out + deployRun.err).constData());
+        QVERIFY(!(deployRun.out + deployRun.err).contains("-Passw0rd"));
+        QVERIFY2(deployRun.err.contains("dashboard  restarts: password (master-datasources.xml"),
+                 deployRun.err.constData());
+        verifyAllNodesRunWithCurrentFiles();
+        QCOMPARE(takeStartsAndStops(),
+                 u"-dashboard +dashboard -indexer2 +indexer2 -indexer1 +indexer1 "
+                 "-analyzer1 +analyzer1 -receiver2 +receiver2 -receiver1 +receiver1"_s);
     }
 
     void manual_edit_survives_later_deployments()
     {
         const QString file = m_plan.node(u"dashboard"_s)->home + u"/repository/conf/carbon.xml"_s;
-        const QByteArray edit = "<!-- <password>own</password> -->";
-        QVERIFY_OK(writeFile(file, readFile(file).value() + edit, kPublicFileMode));
+        const QByteArray manualEdit = "<!-- <password>own</password> -->";
+        QVERIFY_OK(writeFile(file, readFile(file).value() + manualEdit, kPublicFileMode));
         const auto node = std::ranges::find(m_plan.nodes, u"dashboard"_s, &NodePlan::id);
         for (const QString &name : {u"first.example.com"_s, u"second.example.com"_s}) {
             node->hostName = name;
-            const test::CliRun done = run();
-            QVERIFY2(done.exitCode == ExitDone, (done.out + done.err).constData());
-            QCOMPARE(news(), u"-dashboard +dashboard"_s);
+            const test::CliRun deployRun = runDeployment();
+            QVERIFY2(deployRun.exitCode == ExitDone, (deployRun.out + deployRun.err).constData());
+            QCOMPARE(takeStartsAndStops(), u"-dashboard +dashboard"_s);
             QVERIFY(readFile(file).value().contains(name.toUtf8()));
-            QVERIFY(readFile(file).value().endsWith(edit));
+            QVERIFY(readFile(file).value().endsWith(manualEdit));
         }
-        QVERIFY_OK(writeFile(file, readFile(file).value().chopped(edit.size()), kPublicFileMode));
+        QVERIFY_OK(
+            writeFile(file, readFile(file).value().chopped(manualEdit.size()), kPublicFileMode));
     }
 
     void new_node_joins_while_the_others_keep_running()
@@ -162,126 +169,135 @@ private slots:
         unpackHome(node.home);
         m_cluster.addHost(node);
         m_plan.nodes.append(node);
-        const test::CliRun done = run();
-        QVERIFY2(done.exitCode == ExitDone, (done.out + done.err).constData());
-        verifyAllAreNew();
-        QCOMPARE(news(), u"+indexer3"_s);
+        const test::CliRun deployRun = runDeployment();
+        QVERIFY2(deployRun.exitCode == ExitDone, (deployRun.out + deployRun.err).constData());
+        verifyAllNodesRunWithCurrentFiles();
+        QCOMPARE(takeStartsAndStops(), u"+indexer3"_s);
     }
 
     void one_node_is_replaced_and_one_removed()
     {
         const auto node = std::ranges::find(m_plan.nodes, u"receiver2"_s, &NodePlan::id);
-        const NodePlan old = *node;
-        const NodePlan gone = *m_plan.node(u"indexer2"_s);
+        const NodePlan replacedNode = *node;
+        const NodePlan removedNode = *m_plan.node(u"indexer2"_s);
         node->ip = u"192.0.2.32"_s;
         node->home = m_cluster.path(u"homes/receiver2-new"_s);
         unpackHome(node->home);
         m_cluster.addHost(*node);
-        m_plan.nodes.removeIf([&gone](const NodePlan &one) { return one.id == gone.id; });
-        const test::CliRun unasked = run();
-        QCOMPARE(unasked.exitCode, int(ExitUsage));
-        QVERIFY2(unasked.err.contains("indexer2 (192.0.2.25)"), unasked.err.constData());
-        QCOMPARE(news(), QString());
-        const test::CliRun done = run({u"--yes"_s});
-        QVERIFY2(done.exitCode == ExitDone, (done.out + done.err).constData());
-        QVERIFY2(done.out.contains("removed     receiver2 (192.0.2.21)"), done.out.constData());
-        verifyAllAreNew();
-        QCOMPARE(news(), u"-receiver2 +receiver2-new -indexer2"_s);
+        m_plan.nodes.removeIf(
+            [&removedNode](const NodePlan &candidate) { return candidate.id == removedNode.id; });
+        const test::CliRun unconfirmedRun = runDeployment();
+        QCOMPARE(unconfirmedRun.exitCode, int(ExitUsage));
+        QVERIFY2(unconfirmedRun.err.contains("indexer2 (192.0.2.25)"),
+                 unconfirmedRun.err.constData());
+        QCOMPARE(takeStartsAndStops(), QString());
+        const test::CliRun deployRun = runDeployment({u"--yes"_s});
+        QVERIFY2(deployRun.exitCode == ExitDone, (deployRun.out + deployRun.err).constData());
+        QVERIFY2(deployRun.out.contains("removed     receiver2 (192.0.2.21)"),
+                 deployRun.out.constData());
+        verifyAllNodesRunWithCurrentFiles();
+        QCOMPARE(takeStartsAndStops(), u"-receiver2 +receiver2-new -indexer2"_s);
         const QByteArray history =
             *readFile(m_plan.nodes.first().home + u"/das-setup-backup/history"_s);
         QCOMPARE(history.count("\nremoved="), 2);
-        for (const NodePlan &stopped : {old, gone})
-            QCOMPARE(test::firstDifference(m_cluster.snapshotHome(stopped),
-                                           m_cluster.homeSnapshots[stopped.id]),
+        for (const NodePlan &stoppedNode : {replacedNode, removedNode})
+            QCOMPARE(test::firstDifference(m_cluster.snapshotHome(stoppedNode),
+                                           m_cluster.homeSnapshots[stoppedNode.id]),
                      QString());
     }
 
-    /// As after a power cut: the server is gone without a word, and its host starts it again.
+    /// Simulates a power cut: the server is killed, and its host starts it again without DAS Setup.
     void server_starts_again_after_its_host_reboots()
     {
         const NodePlan &node = *m_plan.node(u"indexer1"_s);
         const int pid = test::StandInJava::serverProcessId(node.home);
         QCOMPARE(::kill(pid, SIGKILL), 0);
         QVERIFY(QFile::remove(m_cluster.java.home() + u"/members/%1"_s.arg(pid)));
-        QProcess boot;
-        boot.setWorkingDirectory(node.home);
+        QProcess bootProcess;
+        bootProcess.setWorkingDirectory(node.home);
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
         environment.insert(u"JAVA_HOME"_s, m_cluster.java.home());
-        boot.setProcessEnvironment(environment);
-        boot.start(u"su"_s, {QString::fromLatin1(test::kServerUserName), u"-s"_s, u"/bin/sh"_s,
-                             u"-c"_s, u"sh bin/wso2server.sh -indexerNode start"_s});
-        QVERIFY(boot.waitForFinished());
+        bootProcess.setProcessEnvironment(environment);
+        bootProcess.start(u"su"_s,
+                          {QString::fromLatin1(test::kServerUserName), u"-s"_s, u"/bin/sh"_s,
+                           u"-c"_s, u"sh bin/wso2server.sh -indexerNode start"_s});
+        QVERIFY(bootProcess.waitForFinished());
         QTRY_COMPARE_WITH_TIMEOUT(m_cluster.java.runningServerCount(), m_plan.nodes.size(), 60'000);
-        QCOMPARE(news(), u"+indexer1"_s);
+        QCOMPARE(takeStartsAndStops(), u"+indexer1"_s);
     }
 
     void change_that_fails_half_way_can_be_undone()
     {
-        const QByteArray before = qgetenv(kDatabasePasswordVariable);
+        const QByteArray previousPassword = qgetenv(kDatabasePasswordVariable);
         m_cluster.java.setFault(u"refused"_s, m_plan.node(u"analyzer1"_s)->home);
         setPassword("refused-Passw0rd");
-        const test::CliRun failed = run();
-        QCOMPARE(failed.exitCode, int(ExitIssuesFound));
-        QVERIFY2(failed.out.contains("failed      analyzer1"), failed.out.constData());
+        const test::CliRun failedRun = runDeployment();
+        QCOMPARE(failedRun.exitCode, int(ExitIssuesFound));
+        QVERIFY2(failedRun.out.contains("failed      analyzer1"), failedRun.out.constData());
         QCOMPARE(m_cluster.java.runningServerCount(), m_plan.nodes.size());
-        const QStringList changed{u"dashboard"_s, u"indexer3"_s, u"indexer1"_s};
+        const QStringList updatedNodeIds{u"dashboard"_s, u"indexer3"_s, u"indexer1"_s};
         for (const NodePlan &node : std::as_const(m_plan.nodes))
-            QCOMPARE(filesBehind(node) == 0, changed.contains(node.id));
-        news();
+            QCOMPARE(outdatedFileCount(node) == 0, updatedNodeIds.contains(node.id));
+        takeStartsAndStops();
 
-        const test::CliRun back = run({u"--back"_s, u"--yes"_s});
-        QVERIFY2(back.exitCode == ExitDone, (back.out + back.err).constData());
-        setPassword(before);
-        verifyAllAreNew();
-        QCOMPARE(news(), u"-dashboard +dashboard -indexer3 +indexer3 -indexer1 +indexer1"_s);
+        const test::CliRun undoRun = runDeployment({u"--back"_s, u"--yes"_s});
+        QVERIFY2(undoRun.exitCode == ExitDone, (undoRun.out + undoRun.err).constData());
+        setPassword(previousPassword);
+        verifyAllNodesRunWithCurrentFiles();
+        QCOMPARE(takeStartsAndStops(),
+                 u"-dashboard +dashboard -indexer3 +indexer3 -indexer1 +indexer1"_s);
     }
 
-    /// As for a test system. Nothing in it says yet that it is another one.
+    /// An installation folder is copied to set up a test system. The deployment records in the copy
+    /// still describe the original cluster.
     void deploying_to_a_copied_home_leaves_the_original_cluster_alone()
     {
         const ClusterPlan plan = m_plan;
-        NodePlan copy = *m_plan.node(u"receiver1"_s);
-        copy.id = u"copy"_s;
-        copy.ip = u"192.0.2.40"_s;
-        copy.home = m_cluster.path(u"homes/copy"_s);
-        copy.roles = Role::Receiver | Role::Analyzer | Role::Indexer | Role::Dashboard;
-        QCOMPARE(
-            QProcess::execute(u"cp"_s, {u"-a"_s, m_plan.node(u"receiver1"_s)->home, copy.home}), 0);
-        m_cluster.addHost(copy);
-        m_plan.nodes = {copy};
+        NodePlan copiedNode = *m_plan.node(u"receiver1"_s);
+        copiedNode.id = u"copy"_s;
+        copiedNode.ip = u"192.0.2.40"_s;
+        copiedNode.home = m_cluster.path(u"homes/copy"_s);
+        copiedNode.roles = Role::Receiver | Role::Analyzer | Role::Indexer | Role::Dashboard;
+        QCOMPARE(QProcess::execute(u"cp"_s,
+                                   {u"-a"_s, m_plan.node(u"receiver1"_s)->home, copiedNode.home}),
+                 0);
+        m_cluster.addHost(copiedNode);
+        m_plan.nodes = {copiedNode};
         m_plan.cluster.domain = u"copy.domain"_s;
-        m_plan.spark.symbolicLink = m_cluster.path(u"links/copy"_s); // both are on this machine
-        m_plan.deploymentSync.autoCommitNode = copy.id;
+        // The copy needs its own Spark link, because both clusters run on this computer.
+        m_plan.spark.symbolicLink = m_cluster.path(u"links/copy"_s);
+        m_plan.deploymentSync.autoCommitNode = copiedNode.id;
         m_plan.pattern = Pattern::Custom;
-        const test::CliRun back = run({u"--back"_s, u"--yes"_s});
-        const test::CliRun done = run();
+        const test::CliRun undoRun = runDeployment({u"--back"_s, u"--yes"_s});
+        const test::CliRun deployRun = runDeployment();
         m_plan = plan;
-        QVERIFY2(back.out.contains("copy  does not change"), back.out.constData());
-        QVERIFY2(done.exitCode == ExitDone, (done.out + done.err).constData());
-        QCOMPARE(news(), u"+copy"_s);
-        QCOMPARE(::kill(test::StandInJava::serverProcessId(copy.home), SIGTERM), 0);
+        QVERIFY2(undoRun.out.contains("copy  does not change"), undoRun.out.constData());
+        QVERIFY2(deployRun.exitCode == ExitDone, (deployRun.out + deployRun.err).constData());
+        QCOMPARE(takeStartsAndStops(), u"+copy"_s);
+        QCOMPARE(::kill(test::StandInJava::serverProcessId(copiedNode.home), SIGTERM), 0);
         QTRY_COMPARE(m_cluster.java.runningServerCount(), m_plan.nodes.size());
     }
 
-    /// Of those that several nodes have.
+    /// Checks the history of all previous tests, for the two roles that several nodes have.
     void receiver_and_indexer_roles_were_available_at_all_times()
     {
-        QMap<QString, Roles> running;
-        bool isComplete = false;
+        QMap<QString, Roles> rolesByRunningHome;
+        bool hasClusterStarted = false;
         const QStringList history = m_cluster.java.startStopHistory();
         for (const QString &line : history) {
             if (line.startsWith(u'+'))
-                running.insert(line.mid(1), m_roles[line.mid(1)]);
+                rolesByRunningHome.insert(line.mid(1), m_rolesByHome[line.mid(1)]);
             else
-                running.remove(line.mid(1));
-            isComplete = isComplete || running.size() == 6;
+                rolesByRunningHome.remove(line.mid(1));
+            hasClusterStarted = hasClusterStarted || rolesByRunningHome.size() == 6;
             for (const Role role : {Role::Receiver, Role::Indexer}) {
-                const bool isThere = std::ranges::any_of(
-                    running, [role](Roles roles) { return roles.testFlag(role); });
-                QVERIFY2(isThere || !isComplete, qPrintable(roleName(role) + u" after "_s + line));
+                const bool isRoleAvailable = std::ranges::any_of(
+                    rolesByRunningHome, [role](Roles roles) { return roles.testFlag(role); });
+                QVERIFY2(isRoleAvailable || !hasClusterStarted,
+                         qPrintable(roleName(role) + u" after "_s + line));
             }
         }
-        QVERIFY(isComplete);
+        QVERIFY(hasClusterStarted);
     }
 
     void plan_imported_from_the_homes_shows_no_difference()
@@ -289,12 +305,12 @@ private slots:
         QStringList arguments{u"import"_s, u"--out"_s, m_cluster.path(u"read.dasplan"_s)};
         for (const NodePlan &node : std::as_const(m_plan.nodes))
             arguments.append(node.home);
-        const test::CliRun read = test::runCliCommand(arguments);
-        QVERIFY2(read.exitCode == ExitDone, (read.out + read.err).constData());
-        const test::CliRun compared =
+        const test::CliRun importRun = test::runCliCommand(arguments);
+        QVERIFY2(importRun.exitCode == ExitDone, (importRun.out + importRun.err).constData());
+        const test::CliRun diffRun =
             test::runCliCommand({u"diff"_s, m_cluster.path(u"read.dasplan"_s)});
-        QVERIFY2(compared.exitCode == ExitDone, (compared.out + compared.err).constData());
-        QCOMPARE(compared.out, QByteArray());
+        QVERIFY2(diffRun.exitCode == ExitDone, (diffRun.out + diffRun.err).constData());
+        QCOMPARE(diffRun.out, QByteArray());
     }
 };
 

@@ -15,8 +15,9 @@ namespace das {
 
 namespace {
 
-/// With the habits of the product's script for MySQL 5.6: comments, zero dates, foreign keys.
-const QByteArray kMySql = R"(-- Stand-in; no product file.
+/// A SQL script with the features of the product's script for MySQL 5.6: comments, zero dates and
+/// foreign keys.
+const QByteArray kMySql56Script = R"(-- Stand-in; no product file.
 REM neither; is this
 
 CREATE TABLE IF NOT EXISTS REG_PATH (
@@ -29,9 +30,10 @@ CREATE TABLE UM_USER (
     FOREIGN KEY (UM_ID) REFERENCES REG_PATH (REG_PATH_ID)
 )ENGINE INNODB; 
 CREATE INDEX UM_USER_IND USING HASH ON UM_USER(UM_ID))";
-const QByteArray kNewMySql = QByteArray(kMySql).replace("DEFAULT 0", "DEFAULT CURRENT_TIMESTAMP");
-const QByteArray kMetrics = "CREATE TABLE METRIC_GAUGE (ID INTEGER);\n";
-const QByteArray kPostgres = R"(DROP TABLE IF EXISTS REG_PATH;
+const QByteArray kMySql57Script =
+    QByteArray(kMySql56Script).replace("DEFAULT 0", "DEFAULT CURRENT_TIMESTAMP");
+const QByteArray kMetricsScript = "CREATE TABLE METRIC_GAUGE (ID INTEGER);\n";
+const QByteArray kPostgresScript = R"(DROP TABLE IF EXISTS REG_PATH;
 CREATE SEQUENCE REG_PATH_PK_SEQ;
 CREATE TABLE REG_PATH (
     REG_PATH_ID INTEGER DEFAULT NEXTVAL('REG_PATH_PK_SEQ'),
@@ -43,21 +45,22 @@ const QString kPassword = u"pa\"ss'w\\örd"_s;
 
 } // namespace
 
-/// The tables that the servers want before their first start, on a server of each kind.
+/// Tests the creation of the tables that the nodes need before their first start, on real MariaDB
+/// and PostgreSQL servers.
 class TestCreateTables : public QObject {
     Q_OBJECT
 
     test::MariaDbServer m_mysql;
     test::PostgresProcess m_postgres;
 
-    static ProbeInput inputFor(const QString &product)
+    static ProbeInput probeInputFor(const QString &product)
     {
         return {samplePlan(Pattern::FullyDistributed, product),
                 profileById(product),
                 {{kDatabasePasswordName, kPassword}}};
     }
 
-    QString tablesOf(const QString &database)
+    QString tableNamesIn(const QString &database)
     {
         QStringList names;
         for (const QStringList &row :
@@ -91,75 +94,78 @@ private slots:
         QTest::addColumn<TableScriptsByPath>("scripts");
         QTest::newRow("the old script, with dates that are none")
             << u"wso2das-3.0.0"_s
-            << TableScriptsByPath{{u"dbscripts/mysql.sql"_s, kMySql},
-                                  {u"dbscripts/metrics/mysql.sql"_s, kMetrics}};
+            << TableScriptsByPath{{u"dbscripts/mysql.sql"_s, kMySql56Script},
+                                  {u"dbscripts/metrics/mysql.sql"_s, kMetricsScript}};
         QTest::newRow("the script for MySQL 5.7")
             << u"wso2das-3.1.0"_s
             << TableScriptsByPath{{u"dbscripts/mysql.sql"_s, "NEVER RUN"},
-                                  {u"dbscripts/mysql5.7.sql"_s, kNewMySql},
-                                  {u"dbscripts/metrics/mysql.sql"_s, kMetrics}};
+                                  {u"dbscripts/mysql5.7.sql"_s, kMySql57Script},
+                                  {u"dbscripts/metrics/mysql.sql"_s, kMetricsScript}};
     }
     void mysql_databases_get_the_tables_of_their_version_once()
     {
         QFETCH(const QString, product);
         QFETCH(const TableScriptsByPath, scripts);
-        ProbeInput input = inputFor(product);
+        ProbeInput input = probeInputFor(product);
         m_mysql.configurePlan(input.plan, u"das"_s);
         dropDatabases(input.plan);
         QVERIFY_OK(createMissingDatabases(input));
         QVERIFY(m_mysql.execute({u"CREATE TABLE regdb.SOMEBODYS (ID INTEGER)"_s}));
 
-        const Result<QStringList> filled = createMissingTables(input, scripts);
-        QVERIFY_OK(filled);
-        QCOMPARE(filled->size(), input.plan.nodes.size() + 2); // users and metrics
-        QCOMPARE(tablesOf(u"regdb"_s), u"SOMEBODYS"_s);
-        QCOMPARE(tablesOf(u"userdb"_s), u"REG_PATH UM_USER"_s);
-        QCOMPARE(tablesOf(input.plan.nodes.last().database), u"REG_PATH UM_USER"_s);
-        QCOMPARE(tablesOf(u"metrics"_s), u"METRIC_GAUGE"_s);
-        QCOMPARE(tablesOf(u"analytics_processed_data_store"_s), QString());
-        const Result<QStringList> again = createMissingTables(input, scripts);
-        QVERIFY_OK(again);
-        QCOMPARE(*again, QStringList());
+        const Result<QStringList> filledDatabases = createMissingTables(input, scripts);
+        QVERIFY_OK(filledDatabases);
+        // Each node's local registry gets tables, and so do the user and metrics databases.
+        QCOMPARE(filledDatabases->size(), input.plan.nodes.size() + 2);
+        QCOMPARE(tableNamesIn(u"regdb"_s), u"SOMEBODYS"_s);
+        QCOMPARE(tableNamesIn(u"userdb"_s), u"REG_PATH UM_USER"_s);
+        QCOMPARE(tableNamesIn(input.plan.nodes.last().database), u"REG_PATH UM_USER"_s);
+        QCOMPARE(tableNamesIn(u"metrics"_s), u"METRIC_GAUGE"_s);
+        QCOMPARE(tableNamesIn(u"analytics_processed_data_store"_s), QString());
+        const Result<QStringList> secondResult = createMissingTables(input, scripts);
+        QVERIFY_OK(secondResult);
+        QCOMPARE(*secondResult, QStringList());
     }
 
     void database_is_created_on_the_server_of_its_url()
     {
-        test::MariaDbServer other;
-        QVERIFY2(other.start(), other.output().constData());
-        QVERIFY(other.execute({u"CREATE USER 'metering'@'127.0.0.1' IDENTIFIED BY 'own'"_s,
-                               u"GRANT ALL PRIVILEGES ON *.* TO 'metering'@'127.0.0.1'"_s}));
-        ProbeInput input = inputFor(u"wso2das-3.1.0"_s);
-        other.configurePlan(input.plan, u"metering"_s);
+        test::MariaDbServer otherServer;
+        QVERIFY2(otherServer.start(), otherServer.output().constData());
+        QVERIFY(otherServer.execute({u"CREATE USER 'metering'@'127.0.0.1' IDENTIFIED BY 'own'"_s,
+                                     u"GRANT ALL PRIVILEGES ON *.* TO 'metering'@'127.0.0.1'"_s}));
+        ProbeInput input = probeInputFor(u"wso2das-3.1.0"_s);
+        otherServer.configurePlan(input.plan, u"metering"_s);
         input.plan.databases.metrics = {.user = u"metering"_s,
                                         .url = jdbcUrl(input.plan.connection(), u"elsewhere"_s)};
         m_mysql.configurePlan(input.plan, u"das"_s);
-        // The password of the first server is not sent to another one.
+        // The password of the plan's first database server must not be sent to another server.
         QVERIFY(!databaseServers(input.plan, input.secrets)
                      .last()
                      .secrets.contains(kDatabasePasswordName));
         input.secrets.insert(databasePasswordName(u"metrics"_s), u"own"_s);
         QVERIFY_OK(createMissingDatabases(input));
         const QString query = u"SHOW DATABASES LIKE 'elsewhere'"_s;
-        QCOMPARE(other.rows(query).size(), 1);
+        QCOMPARE(otherServer.rows(query).size(), 1);
         QCOMPARE(m_mysql.rows(query).size(), 0);
     }
 
     void each_url_has_its_own_server_and_password()
     {
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
-        DatabaseConnection &further =
+        DatabaseConnection &secondConnection =
             plan.connections.emplaceBack(DatabaseConnection(plan.connection()));
-        further.name = plan.databases.metrics.connection = u"users"_s; // as a purpose is called
-        further.host = u"further"_s;
+        // The connection deliberately has the same name as the shared database "users".
+        secondConnection.name = plan.databases.metrics.connection = u"users"_s;
+        secondConnection.host = u"further"_s;
         plan.databases.users.url = u"jdbc:mysql://own/um"_s;
         plan.databases.local.url = u"jdbc:mysql://local/{database}"_s;
         plan.nodes[1].databaseUrl = u"jdbc:mysql://local/other"_s;
         QStringList lines;
-        for (const auto &[on, secrets] :
+        for (const auto &[serverPlan, secrets] :
              databaseServers(plan, {{kDatabasePasswordName, u"1"_s},
                                     {u"connections.users.password"_s, u"2"_s}})) {
-            lines.append(on.connection().host + u' ' + secrets.value(kDatabasePasswordName));
-            for (const PlannedDatabase &database : plannedDatabases(on))
+            lines.append(serverPlan.connection().host + u' ' +
+                         secrets.value(kDatabasePasswordName));
+            for (const PlannedDatabase &database : plannedDatabases(serverPlan))
                 lines.last() += u' ' + database.name;
         }
         QCOMPARE(lines.mid(1), (QStringList{u"further 2 metrics"_s, u"own 1 um"_s,
@@ -168,21 +174,21 @@ private slots:
 
     void script_that_fails_on_mysql_leaves_no_table()
     {
-        ProbeInput input = inputFor(u"wso2das-3.0.0"_s);
+        ProbeInput input = probeInputFor(u"wso2das-3.0.0"_s);
         m_mysql.configurePlan(input.plan, u"das"_s);
         dropDatabases(input.plan);
         QVERIFY_OK(createMissingDatabases(input));
         const TableScriptsByPath scripts{
-            {u"dbscripts/mysql.sql"_s, kMySql + ";\nCREATE NONSENSE;\n"},
-            {u"dbscripts/metrics/mysql.sql"_s, kMetrics}};
+            {u"dbscripts/mysql.sql"_s, kMySql56Script + ";\nCREATE NONSENSE;\n"},
+            {u"dbscripts/metrics/mysql.sql"_s, kMetricsScript}};
         QVERIFY_ERROR(createMissingTables(input, scripts), u"NONSENSE"_s);
         for (const PlannedDatabase &database : plannedDatabases(input.plan))
-            QCOMPARE(tablesOf(database.name), QString());
+            QCOMPARE(tableNamesIn(database.name), QString());
     }
 
     void pack_without_table_scripts_is_reported()
     {
-        ProbeInput input = inputFor(u"wso2das-3.0.0"_s);
+        ProbeInput input = probeInputFor(u"wso2das-3.0.0"_s);
         m_mysql.configurePlan(input.plan, u"das"_s);
         QVERIFY_OK(createMissingDatabases(input));
         QVERIFY_ERROR(createMissingTables(input, {}),
@@ -196,30 +202,30 @@ private slots:
         QVERIFY2(m_postgres.start({}), m_postgres.output().constData());
         QVERIFY(!m_postgres.run({u"CREATE ROLE das LOGIN CREATEDB PASSWORD 'pa\"ss''w\\örd'"_s})
                      .isEmpty());
-        ProbeInput input = inputFor(u"wso2das-3.0.0"_s);
+        ProbeInput input = probeInputFor(u"wso2das-3.0.0"_s);
         m_postgres.configurePlan(input.plan, u"das"_s);
         QVERIFY_OK(createMissingDatabases(input));
         TableScriptsByPath scripts{
-            {u"dbscripts/postgresql.sql"_s, kPostgres + "CREATE NONSENSE;\n"},
-            {u"dbscripts/metrics/postgresql.sql"_s, kMetrics}};
-        const QString count =
+            {u"dbscripts/postgresql.sql"_s, kPostgresScript + "CREATE NONSENSE;\n"},
+            {u"dbscripts/metrics/postgresql.sql"_s, kMetricsScript}};
+        const QString countQuery =
             u"SELECT count(*) FROM pg_class WHERE relname IN ('reg_path', 'reg_path_pk_seq')"_s;
         QVERIFY_ERROR(createMissingTables(input, scripts), u"NONSENSE"_s);
-        QVERIFY(m_postgres.run({count}, input.plan.nodes.first().database).contains("\n0"));
-        scripts.insert(u"dbscripts/postgresql.sql"_s, kPostgres);
-        const Result<QStringList> filled = createMissingTables(input, scripts);
-        QVERIFY_OK(filled);
-        QCOMPARE(filled->size(), input.plan.nodes.size() + 3);
-        QVERIFY(m_postgres.run({count}, u"regdb"_s).contains("\n2"));
+        QVERIFY(m_postgres.run({countQuery}, input.plan.nodes.first().database).contains("\n0"));
+        scripts.insert(u"dbscripts/postgresql.sql"_s, kPostgresScript);
+        const Result<QStringList> filledDatabases = createMissingTables(input, scripts);
+        QVERIFY_OK(filledDatabases);
+        QCOMPARE(filledDatabases->size(), input.plan.nodes.size() + 3);
+        QVERIFY(m_postgres.run({countQuery}, u"regdb"_s).contains("\n2"));
         // Users with longer names could not write there (facts: databases, postgresql).
         QVERIFY(m_postgres
                     .run({u"SELECT character_maximum_length FROM information_schema.columns "
                           "WHERE column_name = 'reg_user_id'"_s},
                          u"regdb"_s)
                     .contains("\n31"));
-        const Result<QStringList> again = createMissingTables(input, scripts);
-        QVERIFY_OK(again);
-        QCOMPARE(*again, QStringList());
+        const Result<QStringList> secondResult = createMissingTables(input, scripts);
+        QVERIFY_OK(secondResult);
+        QCOMPARE(*secondResult, QStringList());
     }
 };
 

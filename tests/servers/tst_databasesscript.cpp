@@ -16,27 +16,28 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-/// databases.sh of the cluster folder, on a real server.
+/// Runs the generated script databases.sh against real database servers.
 class TestDatabasesScript : public QObject {
     Q_OBJECT
 
-    static void put(const QString &path, const QByteArray &bytes)
+    static void createFile(const QString &path, const QByteArray &bytes)
     {
         QVERIFY(QDir().mkpath(QFileInfo(path).path()));
         QVERIFY_OK(writeFile(path, bytes, kPublicFileMode));
     }
 
-    /// Runs it in a home whose scripts make one table each; the only question gets the password.
+    /// Runs databases.sh for an installation folder whose SQL scripts each create one table. Enters
+    /// `password` at the prompt, and verifies that there is only one prompt.
     static void runScript(const ClusterPlan &plan, const QByteArray &password)
     {
         const ProductProfile &profile = *profileById(plan.product);
         const QTemporaryDir folder(QDir::tempPath() + u"/it's \"here\" XXXXXX"_s);
-        const QString scripts = folder.filePath(u"home 1/dbscripts/"_s);
+        const QString scriptsFolder = folder.filePath(u"home 1/dbscripts/"_s);
         const QString name = plan.connection().type->tableScriptBaseName + u".sql"_s;
         for (const QString &script : {name, u"metrics/"_s + name})
-            put(scripts + script, "CREATE TABLE t (id INT);\n");
+            createFile(scriptsFolder + script, "CREATE TABLE t (id INT);\n");
         for (const BundleFile &file : clusterFolder(profile, plan, {}))
-            put(folder.filePath(u"cluster/"_s + file.path), file.bytes);
+            createFile(folder.filePath(u"cluster/"_s + file.path), file.bytes);
 
         QProcess script;
         script.setProcessChannelMode(QProcess::MergedChannels);
@@ -45,9 +46,9 @@ class TestDatabasesScript : public QObject {
         script.write(password + '\n');
         script.closeWriteChannel();
         QVERIFY(script.waitForFinished());
-        const QByteArray said = script.readAll();
-        QVERIFY2(script.exitCode() == 0, said.constData());
-        QCOMPARE(said.count("Password for"), 1);
+        const QByteArray output = script.readAll();
+        QVERIFY2(script.exitCode() == 0, output.constData());
+        QCOMPARE(output.count("Password for"), 1);
     }
 
 private slots:
@@ -60,9 +61,9 @@ private slots:
         server.configurePlan(plan, u"root"_s);
         runScript(plan, test::MariaDbServer::kRootPassword);
         for (const PlannedDatabase &database : plannedDatabases(plan)) {
-            const bool isByScript = tableMaker(database.tables).isEmpty();
+            const bool areTablesCreatedByScript = tableMaker(database.tables).isEmpty();
             QCOMPARE(server.rows(u"SHOW TABLES FROM `%1`"_s.arg(database.name)).size(),
-                     isByScript ? 1 : 0);
+                     areTablesCreatedByScript ? 1 : 0);
         }
     }
 
@@ -75,11 +76,12 @@ private slots:
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
         server.configurePlan(plan, u"postgres"_s);
         runScript(plan, test::PostgresProcess::kRootPassword);
-        const QString count = u"SELECT count(*) FROM pg_tables WHERE tablename = 't'"_s;
+        const QString countQuery = u"SELECT count(*) FROM pg_tables WHERE tablename = 't'"_s;
         for (const PlannedDatabase &database : plannedDatabases(plan)) {
-            const bool isByScript = tableMaker(database.tables).isEmpty();
-            const QByteArray found = server.run({count}, database.name).trimmed();
-            QCOMPARE(found.split('\n').last(), QByteArray(isByScript ? "1" : "0"));
+            const bool areTablesCreatedByScript = tableMaker(database.tables).isEmpty();
+            const QByteArray queryOutput = server.run({countQuery}, database.name).trimmed();
+            QCOMPARE(queryOutput.split('\n').last(),
+                     QByteArray(areTablesCreatedByScript ? "1" : "0"));
         }
     }
 
@@ -102,15 +104,17 @@ private slots:
             node.database = u"one"_s;
         }
         runScript(plan, test::PostgresProcess::kRootPassword);
-        const QByteArray found =
+        const QByteArray queryOutput =
             server.run({u"SELECT string_agg(schemaname, ' ' ORDER BY schemaname) FROM pg_tables "
                         "WHERE tablename = 't'"_s},
                        u"one"_s);
-        QStringList wanted{u"um"_s, u"reg"_s}; // without quotes the server takes small letters
+        // PostgreSQL converts unquoted schema names to lower case.
+        QStringList expectedSchemas{u"um"_s, u"reg"_s};
         for (const NodePlan &node : plan.nodes)
-            wanted.append(node.databaseSchema.toLower());
-        wanted.sort();
-        QCOMPARE(QString::fromUtf8(found.trimmed().split('\n').last()), wanted.join(u' '));
+            expectedSchemas.append(node.databaseSchema.toLower());
+        expectedSchemas.sort();
+        QCOMPARE(QString::fromUtf8(queryOutput.trimmed().split('\n').last()),
+                 expectedSchemas.join(u' '));
     }
 };
 

@@ -21,10 +21,10 @@ class TestDatabasesWindow : public QObject {
     Q_OBJECT
 
     test::MariaDbServer m_server;
-    QTemporaryDir m_pack;
+    QTemporaryDir m_packFolder;
     std::unique_ptr<test::SimulatedUser> m_user;
 
-    ConnectionTests &tests() { return ConnectionTests::of(m_user->driver().session()); }
+    ConnectionTests &connectionTests() { return ConnectionTests::of(m_user->driver().session()); }
 
     QPushButton *visibleButton(const QString &text)
     {
@@ -37,7 +37,7 @@ class TestDatabasesWindow : public QObject {
 
     void clickWhenShown(const QString &text)
     {
-        QTRY_VERIFY_WITH_TIMEOUT(tests().counts().runningCount == 0 &&
+        QTRY_VERIFY_WITH_TIMEOUT(connectionTests().counts().runningCount == 0 &&
                                      visibleButton(text) != nullptr,
                                  test::kBackgroundWorkTimeoutMs);
         m_user->driver().saveScreenshot(u"databases-"_s + text);
@@ -46,8 +46,8 @@ class TestDatabasesWindow : public QObject {
 
     bool hasPassedWithTables()
     {
-        const QList<ProbeReport> reports = tests().reports({kDatabaseProbeName});
-        return tests().counts({kDatabaseProbeName}).notPassedCount == 0 &&
+        const QList<ProbeReport> reports = connectionTests().reports({kDatabaseProbeName});
+        return connectionTests().counts({kDatabaseProbeName}).notPassedCount == 0 &&
                std::ranges::any_of(reports, [](const ProbeReport &report) {
                    return report.facts.value(u"tableCounts"_s)[u"regdb"_s].toInt() == 2;
                });
@@ -60,25 +60,25 @@ private slots:
         QVERIFY2(m_server.start({u"--max-connections=1000"_s}), m_server.output().constData());
         QVERIFY(m_server.execute({u"CREATE USER das@127.0.0.1 IDENTIFIED BY 'secret'"_s,
                                   u"GRANT ALL PRIVILEGES ON *.* TO das@127.0.0.1"_s}));
-        QVERIFY_OK(test::StandInPack(u"wso2das-3.1.0"_s).writeTo(m_pack.path()));
-        QVERIFY(QDir(m_pack.path()).mkpath(u"dbscripts/metrics"_s));
-        QVERIFY_OK(writeFile(m_pack.filePath(u"dbscripts/mysql.sql"_s),
+        QVERIFY_OK(test::StandInPack(u"wso2das-3.1.0"_s).writeTo(m_packFolder.path()));
+        QVERIFY(QDir(m_packFolder.path()).mkpath(u"dbscripts/metrics"_s));
+        QVERIFY_OK(writeFile(m_packFolder.filePath(u"dbscripts/mysql.sql"_s),
                              "CREATE TABLE REG_PATH (ID INT);\n"
                              "CREATE TABLE UM_USER (ID INT PRIMARY KEY);\n",
                              kPublicFileMode));
-        QVERIFY_OK(writeFile(m_pack.filePath(u"dbscripts/metrics/mysql.sql"_s),
+        QVERIFY_OK(writeFile(m_packFolder.filePath(u"dbscripts/metrics/mysql.sql"_s),
                              "CREATE TABLE METRIC_GAUGE (ID INT PRIMARY KEY);\n", kPublicFileMode));
     }
 
     void init()
     {
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
-        plan.source = m_pack.path();
+        plan.source = m_packFolder.path();
         m_server.configurePlan(plan, u"das"_s);
         for (const PlannedDatabase &database : plannedDatabases(plan))
             QVERIFY(m_server.execute({u"DROP DATABASE IF EXISTS "_s + database.name}));
         m_user = std::make_unique<test::SimulatedUser>(plan);
-        tests().setTaskFactory(
+        connectionTests().setTaskFactory(
             [](const ProbeInput &input) { return probeTasks(input, {kDatabaseProbeName}); });
         m_user->driver().session().setSecret(kDatabasePasswordName, u"secret"_s);
         m_user->driver().wizard().resize(1024, 700);

@@ -22,15 +22,16 @@ namespace das {
 
 namespace {
 
-/// Like the product's scripts, these create one table without a primary key.
-const QByteArray kScript = "CREATE TABLE REG_PATH (ID INTEGER, PRIMARY KEY (ID));\n"
-                           "CREATE TABLE REG_RESOURCE_TAG (\nTAG_ID INTEGER NOT NULL\n);\n"
-                           "CREATE TABLE UM_USER (ID INTEGER PRIMARY KEY);\n";
+/// Like the product's SQL scripts, this script creates one table without a primary key.
+const QByteArray kTableScript = "CREATE TABLE REG_PATH (ID INTEGER, PRIMARY KEY (ID));\n"
+                                "CREATE TABLE REG_RESOURCE_TAG (\nTAG_ID INTEGER NOT NULL\n);\n"
+                                "CREATE TABLE UM_USER (ID INTEGER PRIMARY KEY);\n";
 const QByteArray kMetricsScript = "CREATE TABLE METRIC_GAUGE (ID INTEGER PRIMARY KEY);\n";
-const TableScriptsByPath kScripts{{u"dbscripts/mysql.sql"_s, kScript},
-                                  {u"dbscripts/postgresql.sql"_s, kScript},
-                                  {u"dbscripts/metrics/mysql.sql"_s, kMetricsScript},
-                                  {u"dbscripts/metrics/postgresql.sql"_s, kMetricsScript}};
+const TableScriptsByPath kTableScriptsByPath{
+    {u"dbscripts/mysql.sql"_s, kTableScript},
+    {u"dbscripts/postgresql.sql"_s, kTableScript},
+    {u"dbscripts/metrics/mysql.sql"_s, kMetricsScript},
+    {u"dbscripts/metrics/postgresql.sql"_s, kMetricsScript}};
 
 QVersionNumber pgBouncerVersion()
 {
@@ -40,17 +41,18 @@ QVersionNumber pgBouncerVersion()
 
 } // namespace
 
-#define VERIFY_CHECK(checkId, expectedStatus, words)                                               \
+#define VERIFY_CHECK(checkId, expectedStatus, expectedText)                                        \
     do {                                                                                           \
-        m_report = test::reportOf(probe(), checkId);                                               \
+        m_report = test::reportOf(runProbe(), checkId);                                            \
         QVERIFY2(m_report.status == ProbeStatus::expectedStatus &&                                 \
-                     (m_report.summary + m_report.hint).contains(words),                           \
+                     (m_report.summary + m_report.hint).contains(expectedText),                    \
                  qPrintable(test::textOf({m_report})));                                            \
     } while (false)
-#define VERIFY_SETTINGS(expectedStatus, words) VERIFY_CHECK(u"settings"_s, expectedStatus, words)
+#define VERIFY_SETTINGS(expectedStatus, expectedText)                                              \
+    VERIFY_CHECK(u"settings"_s, expectedStatus, expectedText)
 
-/// Tests the servers that let a user sign in with all privileges, and still refuse or lose writes.
-/// Group replication needs MySQL, so tests/realservers/writes.py covers it.
+/// Tests database servers that allow a user to sign in with all privileges, and still refuse or
+/// lose writes. Group replication needs MySQL, so tests/realservers/writes.py covers it.
 class TestDatabaseWrites : public QObject {
     Q_OBJECT
 
@@ -60,14 +62,14 @@ class TestDatabaseWrites : public QObject {
     ClusterPlan m_plan;
     ProbeReport m_report;
 
-    ProbeInput input() const
+    ProbeInput probeInput() const
     {
         return {m_plan, profileById(m_plan.product), {{kDatabasePasswordName, u"secret"_s}}};
     }
 
-    QList<ProbeReport> probe() const
+    QList<ProbeReport> runProbe() const
     {
-        return test::runProbeTask(databaseProbe().tasks(input()).first(), 60s);
+        return test::runProbeTask(databaseProbe().tasks(probeInput()).first(), 60s);
     }
 
     void applyOfferedFix()
@@ -88,7 +90,7 @@ class TestDatabaseWrites : public QObject {
         for (const PlannedDatabase &database : plannedDatabases(m_plan))
             statements.append(u"DROP DATABASE IF EXISTS "_s + database.name);
         QVERIFY(m_mariaDb.execute(statements));
-        QVERIFY_OK(createMissingDatabases(input()));
+        QVERIFY_OK(createMissingDatabases(probeInput()));
     }
 
     void usePostgres()
@@ -97,7 +99,7 @@ class TestDatabaseWrites : public QObject {
         for (const PlannedDatabase &database : plannedDatabases(m_plan))
             QVERIFY(!m_postgres.run({u"DROP DATABASE IF EXISTS %1 (FORCE)"_s.arg(database.name)})
                          .isEmpty());
-        QVERIFY_OK(createMissingDatabases(input()));
+        QVERIFY_OK(createMissingDatabases(probeInput()));
     }
 
     /// Starts PgBouncer with entries for the plan's databases only, and points the plan to it.
@@ -161,19 +163,19 @@ private slots:
     void mariadb_write_changes_neither_tables_nor_the_binary_log()
     {
         useMariaDb();
-        const auto state = [this] {
+        const auto readServerState = [this] {
             return m_mariaDb.rows(u"SHOW MASTER STATUS"_s) +
                    m_mariaDb.rows(u"SELECT COUNT(*) FROM information_schema.TABLES"_s);
         };
-        QList<QStringList> before = state();
+        QList<QStringList> stateBefore = readServerState();
         VERIFY_SETTINGS(Passed, u"a test write succeeded"_s);
-        QCOMPARE(state(), before);
-        QVERIFY_OK(createMissingTables(input(), kScripts));
+        QCOMPARE(readServerState(), stateBefore);
+        QVERIFY_OK(createMissingTables(probeInput(), kTableScriptsByPath));
         const QString table = m_plan.nodes.first().database + u".REG_RESOURCE_TAG"_s;
         QVERIFY(m_mariaDb.execute({u"INSERT INTO %1 VALUES (7)"_s.arg(table)}));
-        before = state();
+        stateBefore = readServerState();
         VERIFY_SETTINGS(Passed, u"a test write succeeded"_s);
-        QCOMPARE(state(), before);
+        QCOMPARE(readServerState(), stateBefore);
         QCOMPARE(m_mariaDb.rows(u"SELECT * FROM "_s + table), QList<QStringList>{{u"7"_s}});
     }
 
@@ -182,7 +184,7 @@ private slots:
         useMariaDb();
         m_plan.connection().user = u"least"_s;
         VERIFY_SETTINGS(Passed, u"no write was tested"_s);
-        QVERIFY_OK(createMissingTables(input(), kScripts));
+        QVERIFY_OK(createMissingTables(probeInput(), kTableScriptsByPath));
         VERIFY_SETTINGS(Passed, u"a test write succeeded"_s);
     }
 
@@ -191,7 +193,7 @@ private slots:
         useMariaDb();
         QVERIFY(m_mariaDb.execute({u"SET GLOBAL binlog_format = STATEMENT"_s}));
         VERIFY_SETTINGS(Failed, u"binlog_format is STATEMENT"_s);
-        QVERIFY_OK(createMissingTables(input(), kScripts));
+        QVERIFY_OK(createMissingTables(probeInput(), kTableScriptsByPath));
         VERIFY_SETTINGS(Failed, u"ROW or MIXED"_s);
         QVERIFY(m_mariaDb.execute({u"SET GLOBAL binlog_format = MIXED"_s}));
         VERIFY_SETTINGS(Passed, u"a test write succeeded"_s);
@@ -200,7 +202,7 @@ private slots:
     void refusal_that_no_variable_shows_is_found_by_the_write()
     {
         useMariaDb();
-        QVERIFY_OK(createMissingTables(input(), kScripts));
+        QVERIFY_OK(createMissingTables(probeInput(), kTableScriptsByPath));
         m_plan.connection().user = u"least"_s;
         QVERIFY(m_mariaDb.execute(
             {u"SET GLOBAL init_connect = 'SET SESSION TRANSACTION READ ONLY'"_s}));
@@ -214,7 +216,7 @@ private slots:
         QVERIFY(m_mariaDb.execute({u"SET GLOBAL innodb_force_primary_key = ON"_s}));
         VERIFY_SETTINGS(Failed, u"--create --tables"_s);
         QCOMPARE(m_report.facts.value(kFixReportKey).toString(), kCreateTablesFixId);
-        QVERIFY_OK(createMissingTables(input(), kScripts));
+        QVERIFY_OK(createMissingTables(probeInput(), kTableScriptsByPath));
         VERIFY_SETTINGS(Passed, u"a test write succeeded"_s);
         QVERIFY(m_mariaDb.execute({u"INSERT INTO regdb.REG_RESOURCE_TAG VALUES (7), (7)"_s}));
         QCOMPARE(m_mariaDb.rows(u"SELECT * FROM regdb.REG_RESOURCE_TAG"_s),
@@ -224,17 +226,18 @@ private slots:
     void refused_myisam_is_fixed_by_innodb_or_by_substitution()
     {
         useMariaDb();
-        const QString creation = u"CREATE TABLE events.t (id INT PRIMARY KEY) ENGINE='MyISAM'"_s;
+        const QString createTableStatement =
+            u"CREATE TABLE events.t (id INT PRIMARY KEY) ENGINE='MyISAM'"_s;
         QVERIFY(m_mariaDb.execute({u"SET GLOBAL enforce_storage_engine = InnoDB"_s}));
         QTest::ignoreMessage(QtWarningMsg, QRegularExpression(u"NO_ENGINE_SUBSTITUTION"_s));
-        QVERIFY(!m_mariaDb.execute({creation}));
+        QVERIFY(!m_mariaDb.execute({createTableStatement}));
         VERIFY_SETTINGS(Failed, u"MyISAM is disabled"_s);
         applyOfferedFix();
         VERIFY_SETTINGS(Passed, u"correct"_s);
 
         m_plan.eventStore.innoDb = false;
         QVERIFY(m_mariaDb.execute({u"SET GLOBAL sql_mode = ''"_s}));
-        QVERIFY(m_mariaDb.execute({creation}));
+        QVERIFY(m_mariaDb.execute({createTableStatement}));
         VERIFY_SETTINGS(Passed, u"correct"_s);
     }
 
@@ -252,7 +255,7 @@ private slots:
         usePostgres();
         QVERIFY(!m_postgres.run({u"CREATE PUBLICATION p FOR ALL TABLES"_s}, u"regdb"_s).isEmpty());
         VERIFY_SETTINGS(Failed, u"REPLICA IDENTITY FULL"_s);
-        QVERIFY_OK(createMissingTables(input(), kScripts));
+        QVERIFY_OK(createMissingTables(probeInput(), kTableScriptsByPath));
         VERIFY_SETTINGS(Failed, u"reg_resource_tag"_s);
         QVERIFY(
             !m_postgres.run({u"ALTER TABLE reg_resource_tag REPLICA IDENTITY FULL"_s}, u"regdb"_s)
@@ -275,8 +278,8 @@ private slots:
         QCOMPARE(queryThroughPooler(u"SELECT count(*) FROM pg_prepared_statements"_s), "0");
         applyOfferedFix();
         QCOMPARE(m_plan.connection().urlOptions, u"prepareThreshold=0"_s);
-        QVERIFY_OK(createMissingDatabases(input()));
-        QVERIFY_OK(createMissingTables(input(), kScripts));
+        QVERIFY_OK(createMissingDatabases(probeInput()));
+        QVERIFY_OK(createMissingTables(probeInput(), kTableScriptsByPath));
         VERIFY_SETTINGS(Passed, u"a test write succeeded"_s);
     }
 

@@ -26,30 +26,31 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-/// The sample cluster, each node a host behind its own ssh server, deployed by das-setup.
+/// Deploys the sample cluster with das-setup. Each node has its own SSH server on this computer.
 class TestDeployment : public QObject {
     Q_OBJECT
 
     test::NetworkSandbox m_network;
     test::SshCluster m_cluster;
     test::MariaDbServer m_mysql;
-    QTemporaryDir m_temporary;
+    QTemporaryDir m_temporaryFolder;
 
-    test::CliRun run(const QStringList &more = {}, const QString &command = u"deploy"_s) const
+    test::CliRun runCommand(const QStringList &extraArguments = {},
+                            const QString &command = u"deploy"_s) const
     {
-        const auto restore =
-            qScopeGuard([before = qgetenv("TMPDIR")] { qputenv("TMPDIR", before); });
-        qputenv("TMPDIR", m_temporary.path().toUtf8());
+        const auto restoreTmpdir = qScopeGuard(
+            [previousTmpdir = qgetenv("TMPDIR")] { qputenv("TMPDIR", previousTmpdir); });
+        qputenv("TMPDIR", m_temporaryFolder.path().toUtf8());
         return test::runCliCommand(QStringList{command, m_cluster.path(u"cluster.dasplan"_s),
                                                u"--settings"_s, m_cluster.path(u"settings.yml"_s)} +
-                                   more);
+                                   extraArguments);
     }
 
-    /// Neither in what is said, nor in files that were left.
-    void verifyNothingIsLeft(const test::CliRun &run) const
+    /// Verifies that the output of `run` contains no password, and that no temporary file remains.
+    void verifyNoPasswordOrFileRemains(const test::CliRun &run) const
     {
         QVERIFY2(!(run.out + run.err).contains("-Passw0rd"), run.err.constData());
-        QCOMPARE(QDir(m_temporary.path()).entryList(QDir::AllEntries | QDir::NoDotAndDotDot),
+        QCOMPARE(QDir(m_temporaryFolder.path()).entryList(QDir::AllEntries | QDir::NoDotAndDotDot),
                  QStringList());
     }
 
@@ -69,8 +70,10 @@ private slots:
         QVERIFY(test::makePackZip(m_cluster.path(m_cluster.plan.source), {u"--scripts"_s}));
         QVERIFY2(m_mysql.start(), m_mysql.output().constData());
         m_mysql.configurePlan(m_cluster.plan, u"das"_s);
-        m_cluster.plan.connection().host = u"database"_s; // of all nodes
-        // Only one has its home, and the last one lacks the folder above it too.
+        // All nodes reach the database server under this host name.
+        m_cluster.plan.connection().host = u"database"_s;
+        // Only receiver2 has its installation folder already. The last node also lacks the parent
+        // folder.
         for (const NodePlan &node : std::as_const(m_cluster.plan.nodes))
             QVERIFY(node.id == u"receiver2"_s || QDir(node.home).removeRecursively());
         m_cluster.plan.nodes.last().home = m_cluster.path(u"homes/new/dashboard"_s);
@@ -84,32 +87,33 @@ private slots:
 
     void unreachable_host_leaves_every_host_unchanged()
     {
-        const auto down = std::next(m_cluster.servers.begin());
-        m_cluster.servers.erase(down);
+        const auto unreachableServer = std::next(m_cluster.servers.begin());
+        m_cluster.servers.erase(unreachableServer);
         m_cluster.servers.emplace(std::next(m_cluster.servers.begin()));
-        const test::CliRun refused = run();
-        QCOMPARE(refused.exitCode, int(ExitIssuesFound));
-        QVERIFY2(refused.out.contains("failed      receiver2  "), refused.out.constData());
-        QVERIFY2(refused.out.contains("refused"), refused.out.constData());
-        QVERIFY2(refused.out.contains("reached     receiver1"), refused.out.constData());
+        const test::CliRun refusedRun = runCommand();
+        QCOMPARE(refusedRun.exitCode, int(ExitIssuesFound));
+        QVERIFY2(refusedRun.out.contains("failed      receiver2  "), refusedRun.out.constData());
+        QVERIFY2(refusedRun.out.contains("refused"), refusedRun.out.constData());
+        QVERIFY2(refusedRun.out.contains("reached     receiver1"), refusedRun.out.constData());
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
         QCOMPARE(m_cluster.java.runningServerCount(), 0);
-        verifyNothingIsLeft(refused);
-        test::SshServer &again = *std::next(m_cluster.servers.begin());
-        QVERIFY2(again.start(m_cluster.path(u"key.pub"_s)), again.output().constData());
+        verifyNoPasswordOrFileRemains(refusedRun);
+        test::SshServer &restartedServer = *std::next(m_cluster.servers.begin());
+        QVERIFY2(restartedServer.start(m_cluster.path(u"key.pub"_s)),
+                 restartedServer.output().constData());
         m_cluster.writeAnsibleAndSshSettings();
     }
 
-    /// The server does not know the account yet.
+    /// The plan's database user does not exist yet, so the sign-in fails.
     void failed_database_creation_prevents_every_server_start()
     {
-        const test::CliRun refused = run();
-        QCOMPARE(refused.exitCode, int(ExitIssuesFound));
-        QVERIFY2(refused.out.contains("failed      receiver1  "), refused.out.constData());
-        QVERIFY2(refused.out.contains("Access denied for das"), refused.out.constData());
+        const test::CliRun refusedRun = runCommand();
+        QCOMPARE(refusedRun.exitCode, int(ExitIssuesFound));
+        QVERIFY2(refusedRun.out.contains("failed      receiver1  "), refusedRun.out.constData());
+        QVERIFY2(refusedRun.out.contains("Access denied for das"), refusedRun.out.constData());
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
         QCOMPARE(m_cluster.java.startedServerFolders(), QStringList());
-        verifyNothingIsLeft(refused);
+        verifyNoPasswordOrFileRemains(refusedRun);
         QVERIFY(m_mysql.execute({u"CREATE USER 'das'@'127.0.0.1' IDENTIFIED BY "
                                  "'mysql-{{ &<\"\\'\\\\ -Passw0rd'"_s,
                                  u"GRANT ALL PRIVILEGES ON *.* TO 'das'@'127.0.0.1'"_s}));
@@ -118,7 +122,7 @@ private slots:
     void killing_the_program_ends_the_run_and_removes_its_passwords()
     {
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-        environment.insert(u"TMPDIR"_s, m_temporary.path());
+        environment.insert(u"TMPDIR"_s, m_temporaryFolder.path());
         QProcess program;
         program.setProcessEnvironment(environment);
         program.setProcessChannelMode(QProcess::MergedChannels);
@@ -128,11 +132,12 @@ private slots:
         QByteArray out;
         while (!out.contains("configured") && program.waitForReadyRead(60'000))
             out += program.readAll();
-        const QDir left(m_temporary.path()); // The run's folder holds the passwords.
-        QVERIFY2(!left.isEmpty(), out.constData());
+        // The temporary folder of the deployment contains the passwords.
+        const QDir temporaryFolder(m_temporaryFolder.path());
+        QVERIFY2(!temporaryFolder.isEmpty(), out.constData());
         program.kill();
         QVERIFY(program.waitForFinished());
-        QTRY_VERIFY_WITH_TIMEOUT(left.isEmpty(), 120'000);
+        QTRY_VERIFY_WITH_TIMEOUT(temporaryFolder.isEmpty(), 120'000);
         QCOMPARE(m_cluster.java.runningServerCount(), 0);
     }
 
@@ -164,12 +169,13 @@ private slots:
     {
         const QString home = m_cluster.plan.node(u"receiver2"_s)->home;
         m_cluster.java.setFault(u"alone"_s, home);
-        for (int i = 0; i < 2; ++i) { // the second run finds it running
-            const test::CliRun alone = run();
-            QCOMPARE(alone.exitCode, int(ExitIssuesFound));
-            QVERIFY2(
-                alone.out.contains("failed      receiver2  It runs, but is not in one cluster"),
-                alone.out.constData());
+        // The second deployment finds the server already running.
+        for (int i = 0; i < 2; ++i) {
+            const test::CliRun splitClusterRun = runCommand();
+            QCOMPARE(splitClusterRun.exitCode, int(ExitIssuesFound));
+            QVERIFY2(splitClusterRun.out.contains(
+                         "failed      receiver2  It runs, but is not in one cluster"),
+                     splitClusterRun.out.constData());
             QCOMPARE(m_cluster.java.runningServerCount(), 2);
         }
         m_cluster.java.setFault(u"alone"_s, {});
@@ -181,61 +187,64 @@ private slots:
     {
         const NodePlan &analyzer = *m_cluster.plan.node(u"analyzer1"_s);
         m_cluster.java.setFault(u"port-taken"_s, analyzer.home);
-        const test::CliRun failed = run();
-        QCOMPARE(failed.exitCode, int(ExitIssuesFound));
-        QVERIFY2(failed.out.contains("joined      receiver2  started in 1 s"),
-                 failed.out.constData());
-        QVERIFY2(failed.out.contains("failed      analyzer1  A port"), failed.out.constData());
-        QVERIFY2(failed.out.contains("configured  dashboard"), failed.out.constData());
+        const test::CliRun failedRun = runCommand();
+        QCOMPARE(failedRun.exitCode, int(ExitIssuesFound));
+        QVERIFY2(failedRun.out.contains("joined      receiver2  started in 1 s"),
+                 failedRun.out.constData());
+        QVERIFY2(failedRun.out.contains("failed      analyzer1  A port"),
+                 failedRun.out.constData());
+        QVERIFY2(failedRun.out.contains("configured  dashboard"), failedRun.out.constData());
         QCOMPARE(m_cluster.java.runningServerCount(), 2);
-        verifyNothingIsLeft(failed);
+        verifyNoPasswordOrFileRemains(failedRun);
         m_cluster.java.setFault(u"port-taken"_s, {});
     }
 
     void next_run_resumes_after_the_failure()
     {
-        const test::CliRun done = run();
-        QVERIFY2(done.exitCode == ExitDone, (done.out + done.err).constData());
-        QCOMPARE(done.out.count("joined  "), m_cluster.plan.nodes.size());
+        const test::CliRun deployRun = runCommand();
+        QVERIFY2(deployRun.exitCode == ExitDone, (deployRun.out + deployRun.err).constData());
+        QCOMPARE(deployRun.out.count("joined  "), m_cluster.plan.nodes.size());
         QCOMPARE(m_cluster.java.runningServerCount(), m_cluster.plan.nodes.size());
-        const NodePlan &first = m_cluster.plan.nodes.first();
+        const NodePlan &firstNode = m_cluster.plan.nodes.first();
         const auto changes = computeChanges(*profileById(m_cluster.plan.product), m_cluster.plan,
-                                            first, secretsFromEnvironment(), *samplePack());
+                                            firstNode, secretsFromEnvironment(), *samplePack());
         QVERIFY_OK(changes);
         for (const FileChange &file : changes->files)
-            QCOMPARE(readFile(first.home + u'/' + file.path).value(), file.after);
-        const QString made =
+            QCOMPARE(readFile(firstNode.home + u'/' + file.path).value(), file.after);
+        const QString tableCountQuery =
             u"SELECT COUNT(*) FROM information_schema.TABLES WHERE TABLE_NAME = "_s;
-        QCOMPARE(m_mysql.rows(made + u"'REG_PATH'"_s).value(0).value(0).toInt(),
-                 m_cluster.plan.nodes.size() + 2); // users and registry
-        QCOMPARE(m_mysql.rows(made + u"'METRIC_GAUGE'"_s).value(0).value(0).toInt(), 1);
-        // Those that failed were started twice.
+        QCOMPARE(m_mysql.rows(tableCountQuery + u"'REG_PATH'"_s).value(0).value(0).toInt(),
+                 // Each local registry has this table, and so do the user and registry databases.
+                 m_cluster.plan.nodes.size() + 2);
+        QCOMPARE(m_mysql.rows(tableCountQuery + u"'METRIC_GAUGE'"_s).value(0).value(0).toInt(), 1);
+        // The two nodes that failed in earlier tests were started twice.
         QCOMPARE(m_cluster.java.startedServerFolders().size(), m_cluster.plan.nodes.size() + 2);
         QCOMPARE(m_cluster.java.startedServerFolders().last(),
                  m_cluster.plan.node(u"dashboard"_s)->home);
-        verifyNothingIsLeft(done);
+        verifyNoPasswordOrFileRemains(deployRun);
     }
 
     void undo_restores_every_byte()
     {
-        const test::CliRun unasked = run({}, u"undo"_s);
-        QCOMPARE(unasked.exitCode, int(ExitUsage));
+        const test::CliRun unconfirmedRun = runCommand({}, u"undo"_s);
+        QCOMPARE(unconfirmedRun.exitCode, int(ExitUsage));
         QCOMPARE(m_cluster.java.runningServerCount(), m_cluster.plan.nodes.size());
-        const test::CliRun back = run({u"--yes"_s}, u"undo"_s);
-        QVERIFY2(back.exitCode == ExitDone, (back.out + back.err).constData());
-        QCOMPARE(back.out.count("restored  "), m_cluster.plan.nodes.size());
-        // What is not of the pack is not ours to delete.
+        const test::CliRun undoRun = runCommand({u"--yes"_s}, u"undo"_s);
+        QVERIFY2(undoRun.exitCode == ExitDone, (undoRun.out + undoRun.err).constData());
+        QCOMPARE(undoRun.out.count("restored  "), m_cluster.plan.nodes.size());
+        // Undo renames an installation folder instead of deleting it, because it contains files,
+        // such as logs, that do not come from the product pack.
         const QFileInfo home(m_cluster.plan.node(u"dashboard"_s)->home);
         QVERIFY(!home.exists());
-        const QStringList kept = home.dir().entryList({home.fileName() + u".*"_s});
-        QCOMPARE(kept.size(), 1);
-        QVERIFY2(back.out.contains("restored    dashboard  its folder is now " +
-                                   home.dir().filePath(kept.first()).toUtf8()),
-                 back.out.constData());
-        QVERIFY(home.dir().exists(kept.first() + u"/repository/logs/wso2carbon.log"_s));
+        const QStringList renamedFolders = home.dir().entryList({home.fileName() + u".*"_s});
+        QCOMPARE(renamedFolders.size(), 1);
+        QVERIFY2(undoRun.out.contains("restored    dashboard  its folder is now " +
+                                      home.dir().filePath(renamedFolders.first()).toUtf8()),
+                 undoRun.out.constData());
+        QVERIFY(home.dir().exists(renamedFolders.first() + u"/repository/logs/wso2carbon.log"_s));
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
         QCOMPARE(m_cluster.java.runningServerCount(), 0);
-        verifyNothingIsLeft(back);
+        verifyNoPasswordOrFileRemains(undoRun);
     }
 };
 

@@ -17,9 +17,9 @@ using test::BundleScriptFixture;
 namespace {
 
 constexpr quint16 kThriftPort = 7611;
-constexpr int kWaitLimit = 120'000;
+constexpr int kTimeoutMs = 120'000;
 
-QByteArray outputOf(const QString &command)
+QByteArray shellOutputOf(const QString &command)
 {
     QProcess shell;
     shell.start(u"sh"_s, {u"-c"_s, u"PATH=$PATH:/usr/sbin; "_s + command});
@@ -35,19 +35,19 @@ class TestEventPorts : public QObject {
     Q_OBJECT
 
     test::NetworkSandbox m_network;
-    std::unique_ptr<BundleScriptFixture> m;
+    std::unique_ptr<BundleScriptFixture> m_fixture;
     std::unique_ptr<QTcpServer> m_receiver;
     QProcess m_script;
 
-    void log(const QByteArray &line) const
+    void appendToServerLog(const QByteArray &line) const
     {
-        QFile file(m->home + u"/repository/logs/wso2carbon.log"_s);
+        QFile file(m_fixture->home + u"/repository/logs/wso2carbon.log"_s);
         QVERIFY(file.open(QIODevice::Append) && file.write(line + '\n') > 0);
     }
 
     qsizetype startCount() const
     {
-        return readFile(m->home + u"/repository/logs/wso2carbon.log"_s)
+        return readFile(m_fixture->home + u"/repository/logs/wso2carbon.log"_s)
             .value_or(QByteArray())
             .count("WSO2 Carbon started");
     }
@@ -59,54 +59,60 @@ class TestEventPorts : public QObject {
         return client.waitForConnected();
     }
 
-    static QByteArray rules()
+    static QByteArray firewallRules()
     {
         QFETCH_GLOBAL(const QString, firewall);
-        return outputOf(firewall == "nft"_L1 ? u"nft list ruleset | grep -A 9 das_setup"_s
-                                             : u"iptables -S | grep das_setup"_s);
+        return shellOutputOf(firewall == "nft"_L1 ? u"nft list ruleset | grep -A 9 das_setup"_s
+                                                  : u"iptables -S | grep das_setup"_s);
     }
 
-    /// Starts a command of node.sh. All firewall programs but the one under test fail.
-    void begin(const QString &command, const QStringList &options = {})
+    /// Starts a command of node.sh. Every firewall program except the one under test is made to
+    /// fail.
+    void startNodeCommand(const QString &command, const QStringList &options = {})
     {
         QFETCH_GLOBAL(const QString, firewall);
         BundleScriptFixture::createFile(
-            m->folder.filePath(firewall == "nft"_L1 ? u"bin/iptables"_s : u"bin/nft"_s),
+            m_fixture->folder.filePath(firewall == "nft"_L1 ? u"bin/iptables"_s : u"bin/nft"_s),
             "#!/bin/sh\nexit 1\n", 0755);
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-        environment.insert(u"PATH"_s, m->folder.filePath(u"bin:"_s) + environment.value(u"PATH"_s));
+        environment.insert(u"PATH"_s,
+                           m_fixture->folder.filePath(u"bin:"_s) + environment.value(u"PATH"_s));
         m_script.setProcessEnvironment(environment);
         m_script.setProcessChannelMode(QProcess::MergedChannels);
-        m_script.start(u"sh"_s, m->arguments(command, options));
+        m_script.start(u"sh"_s, m_fixture->arguments(command, options));
     }
 
     /// Begins a restart, and returns when the server has started but stores no events yet.
     void beginRestart(const QStringList &options = {})
     {
-        begin(u"restart"_s, options + QStringList{u"--close-event-ports"_s});
-        QTRY_COMPARE_WITH_TIMEOUT(startCount(), 1, kWaitLimit);
+        startNodeCommand(u"restart"_s, options + QStringList{u"--close-event-ports"_s});
+        QTRY_COMPARE_WITH_TIMEOUT(startCount(), 1, kTimeoutMs);
         QVERIFY(!isPortOpen());
     }
 
-    void deployEventStore() const
+    void logEventStoreDeployment() const
     {
-        log("Deploying analytics event store: ORDERS.xml");
-        log("Deployed successfully analytics event store: ORDERS.xml");
+        appendToServerLog("Deploying analytics event store: ORDERS.xml");
+        appendToServerLog("Deployed successfully analytics event store: ORDERS.xml");
     }
 
-    void verifyEnd(int exitCode, const QByteArray &message = {})
+    void verifyExitWithOpenPorts(int exitCode, const QByteArray &message = {})
     {
-        QVERIFY(m_script.state() == QProcess::NotRunning || m_script.waitForFinished(kWaitLimit));
+        QVERIFY(m_script.state() == QProcess::NotRunning || m_script.waitForFinished(kTimeoutMs));
         const QByteArray output = m_script.readAll();
         QVERIFY2(m_script.exitCode() == exitCode && output.contains(message), output.constData());
-        QCOMPARE(rules(), QByteArray());
+        QCOMPARE(firewallRules(), QByteArray());
         QVERIFY(isPortOpen());
     }
 
-    /// Returns the ID of the detached job, which is also that of its process group.
-    pid_t jobProcess() const
+    /// Returns the process ID of node.sh's background job, which is also the ID of its process
+    /// group.
+    pid_t jobProcessId() const
     {
-        return readFile(m->home + u"/das-setup-backup/job/process"_s).value().trimmed().toInt();
+        return readFile(m_fixture->home + u"/das-setup-backup/job/process"_s)
+            .value()
+            .trimmed()
+            .toInt();
     }
 
 private slots:
@@ -127,14 +133,14 @@ private slots:
 
     void init()
     {
-        m = std::make_unique<BundleScriptFixture>(QDir::tempPath(), 1);
-        m->node.roles = Role::Receiver;
-        m->regenerateBundle();
-        m->addServerLauncher();
-        BundleScriptFixture::createFile(m->home + u"/repository/logs/wso2carbon.log"_s, {});
+        m_fixture = std::make_unique<BundleScriptFixture>(QDir::tempPath(), 1);
+        m_fixture->node.roles = Role::Receiver;
+        m_fixture->regenerateBundle();
+        m_fixture->addServerLauncher();
+        BundleScriptFixture::createFile(m_fixture->home + u"/repository/logs/wso2carbon.log"_s, {});
         BundleScriptFixture::createFile(
-            m->home + u"/repository/deployment/server/eventsink/ORDERS.xml"_s, {});
-        m->chownInstallationFolder(1);
+            m_fixture->home + u"/repository/deployment/server/eventsink/ORDERS.xml"_s, {});
+        m_fixture->chownInstallationFolder(1);
         m_receiver.reset();
         m_receiver = std::make_unique<QTcpServer>();
         QVERIFY(m_receiver->listen(QHostAddress::AnyIPv4, kThriftPort));
@@ -143,8 +149,8 @@ private slots:
     void ports_open_when_the_receiver_stores_events()
     {
         beginRestart();
-        deployEventStore();
-        verifyEnd(0);
+        logEventStoreDeployment();
+        verifyExitWithOpenPorts(0);
     }
 
     void ports_open_after_a_lost_connection()
@@ -153,76 +159,80 @@ private slots:
         m_script.kill();
         QVERIFY(m_script.waitForFinished());
         QVERIFY(!isPortOpen());
-        deployEventStore();
-        QTRY_COMPARE_WITH_TIMEOUT(rules(), QByteArray(), kWaitLimit);
+        logEventStoreDeployment();
+        QTRY_COMPARE_WITH_TIMEOUT(firewallRules(), QByteArray(), kTimeoutMs);
     }
 
     void ports_open_after_a_failed_start()
     {
-        BundleScriptFixture::createFile(m->home + u"/bin/wso2server.sh"_s, "exit 1\n");
-        begin(u"restart"_s, {u"--close-event-ports"_s});
-        verifyEnd(3);
+        BundleScriptFixture::createFile(m_fixture->home + u"/bin/wso2server.sh"_s, "exit 1\n");
+        startNodeCommand(u"restart"_s, {u"--close-event-ports"_s});
+        verifyExitWithOpenPorts(3);
     }
 
     void restart_fails_until_the_start_delay_is_over()
     {
         BundleScriptFixture::createFile(
-            m->home + u"/repository/conf/data-bridge/data-bridge-config.xml"_s,
+            m_fixture->home + u"/repository/conf/data-bridge/data-bridge-config.xml"_s,
             "<config name=\"waitingTimeInMilliSeconds\">60000</config>\n");
-        const QString launcher = m->home + u"/bin/wso2server.sh"_s;
+        const QString launcher = m_fixture->home + u"/bin/wso2server.sh"_s;
         BundleScriptFixture::createFile(
             launcher, "echo 'Thrift port : 7611' >>repository/logs/wso2carbon.log\n" +
                           readFile(launcher).value());
-        QVERIFY(QFile::remove(m->home + u"/repository/deployment/server/eventsink/ORDERS.xml"_s));
-        begin(u"restart"_s, {u"--close-event-ports"_s, u"--timeout"_s, u"5"_s});
-        verifyEnd(3, "does not show that it stores events");
-        log("Starting WSO2 Carbon...\nThrift port : 7611\nWSO2 Carbon started in 1 sec\n"
+        QVERIFY(QFile::remove(m_fixture->home +
+                              u"/repository/deployment/server/eventsink/ORDERS.xml"_s));
+        startNodeCommand(u"restart"_s, {u"--close-event-ports"_s, u"--timeout"_s, u"5"_s});
+        verifyExitWithOpenPorts(3, "does not show that it stores events");
+        appendToServerLog(
+            "Starting WSO2 Carbon...\nThrift port : 7611\nWSO2 Carbon started in 1 sec\n"
             "Thrift receiver started on 0.0.0.0:7611");
-        begin(u"start"_s);
-        verifyEnd(0);
+        startNodeCommand(u"start"_s);
+        verifyExitWithOpenPorts(0);
     }
 
     void guard_removes_the_rule_of_a_killed_job()
     {
         beginRestart();
-        // A child of the job runs the steps, and is the parent of the guard.
-        outputOf(
+        // A child process of the job runs the restart. That child also starts the guard process,
+        // which removes the firewall rule.
+        shellOutputOf(
             uR"(kill -9 $(grep -l -s -x 'PPid:.%1' /proc/[0-9]*/status | cut -d / -f 3))"_s.arg(
-                jobProcess()));
-        QTRY_COMPARE_WITH_TIMEOUT(rules(), QByteArray(), kWaitLimit);
-        verifyEnd(3);
+                jobProcessId()));
+        QTRY_COMPARE_WITH_TIMEOUT(firewallRules(), QByteArray(), kTimeoutMs);
+        verifyExitWithOpenPorts(3);
     }
 
     void rule_expires_if_its_guard_is_killed_too_and_the_next_restart_removes_it()
     {
-        QByteArray script = readFile(m->script()).value();
-        BundleScriptFixture::createFile(m->script(),
+        QByteArray script = readFile(m_fixture->script()).value();
+        BundleScriptFixture::createFile(m_fixture->script(),
                                         script.replace("rule_seconds=60", "rule_seconds=20"));
         beginRestart();
-        QVERIFY(jobProcess() > 1 && ::kill(-jobProcess(), SIGKILL) == 0);
-        QVERIFY(m_script.waitForFinished(kWaitLimit));
-        QTRY_VERIFY_WITH_TIMEOUT(isPortOpen(), kWaitLimit);
-        QVERIFY(QFile::remove(m->home + u"/repository/deployment/server/eventsink/ORDERS.xml"_s));
-        begin(u"restart"_s, {u"--close-event-ports"_s});
-        verifyEnd(0);
+        QVERIFY(jobProcessId() > 1 && ::kill(-jobProcessId(), SIGKILL) == 0);
+        QVERIFY(m_script.waitForFinished(kTimeoutMs));
+        QTRY_VERIFY_WITH_TIMEOUT(isPortOpen(), kTimeoutMs);
+        QVERIFY(QFile::remove(m_fixture->home +
+                              u"/repository/deployment/server/eventsink/ORDERS.xml"_s));
+        startNodeCommand(u"restart"_s, {u"--close-event-ports"_s});
+        verifyExitWithOpenPorts(0);
     }
 
     void standby_holds_its_clients_until_it_is_active()
     {
-        log("Became CEP HA Passive Member");
-        begin(u"standby"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(rules().toLower().contains("drop"), kWaitLimit);
-        log("Became CEP HA Active Member");
-        verifyEnd(0);
+        appendToServerLog("Became CEP HA Passive Member");
+        startNodeCommand(u"standby"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(firewallRules().toLower().contains("drop"), kTimeoutMs);
+        appendToServerLog("Became CEP HA Active Member");
+        verifyExitWithOpenPorts(0);
     }
 
     void restart_is_refused_if_no_firewall_works()
     {
         for (const QString &program : {u"bin/nft"_s, u"bin/iptables"_s})
-            BundleScriptFixture::createFile(m->folder.filePath(program), "#!/bin/sh\nexit 1\n",
-                                            0755);
-        begin(u"restart"_s, {u"--close-event-ports"_s});
-        verifyEnd(2);
+            BundleScriptFixture::createFile(m_fixture->folder.filePath(program),
+                                            "#!/bin/sh\nexit 1\n", 0755);
+        startNodeCommand(u"restart"_s, {u"--close-event-ports"_s});
+        verifyExitWithOpenPorts(2);
         QCOMPARE(startCount(), 0);
     }
 };

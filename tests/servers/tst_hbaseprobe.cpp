@@ -18,15 +18,16 @@ using test::FaultServer;
 
 namespace {
 
-/// "znodes:passed names:failed ...": the checks that did not just pass.
-QString troubleIn(const QList<ProbeReport> &reports)
+/// Returns the checks that did not pass, with their statuses, such as "names:failed
+/// master:skipped".
+QString checksNotPassedIn(const QList<ProbeReport> &reports)
 {
-    QStringList found;
+    QStringList checks;
     for (const ProbeReport &report : reports) {
         if (report.status != ProbeStatus::Passed)
-            found.append(report.check + u':' + probeStatusName(report.status));
+            checks.append(report.check + u':' + probeStatusName(report.status));
     }
-    return found.join(u' ');
+    return checks.join(u' ');
 }
 
 } // namespace
@@ -42,26 +43,30 @@ private slots:
         QVERIFY2(m_zooKeeper.start({1, m_zooKeeperPort, {}, 0}), m_zooKeeper.output().constData());
     }
 
-    /// A healthy HBase: a master, one that waits, and two region servers.
+    /// Writes the znodes of a healthy HBase: an active master, a standby master and two region
+    /// servers.
     void init()
     {
-        QVERIFY(write(u"/hbase/master"_s, test::masterZnodeData("hbase-master", m_master.port())));
-        QVERIFY(write(u"/hbase/backup-masters/hbase-spare,16000,1450000000000"_s, "PBUF"));
-        QVERIFY(write(regionServer(m_firstServer.port()), test::regionServerZnodeData("1.2.6")));
-        QVERIFY(write(regionServer(m_secondServer.port()), test::regionServerZnodeData("1.1.2")));
-        QVERIFY(write(u"/hbase/meta-region-server"_s,
-                      test::masterZnodeData("hbase-slave", m_secondServer.port())));
+        QVERIFY(writeTestZnode(u"/hbase/master"_s,
+                               test::masterZnodeData("hbase-master", m_master.port())));
+        QVERIFY(writeTestZnode(u"/hbase/backup-masters/hbase-spare,16000,1450000000000"_s, "PBUF"));
+        QVERIFY(writeTestZnode(regionServerZnodePath(m_firstRegionServer.port()),
+                               test::regionServerZnodeData("1.2.6")));
+        QVERIFY(writeTestZnode(regionServerZnodePath(m_secondRegionServer.port()),
+                               test::regionServerZnodeData("1.1.2")));
+        QVERIFY(writeTestZnode(u"/hbase/meta-region-server"_s,
+                               test::masterZnodeData("hbase-slave", m_secondRegionServer.port())));
     }
     void cleanup() { test::removeZnode(m_zooKeeperPort, u"/hbase"_s); }
 
     void healthy_hbase_passes()
     {
-        const QList<ProbeReport> reports = test::runProbeTask(task());
-        QVERIFY2(troubleIn(reports).isEmpty(), qPrintable(test::textOf(reports)));
+        const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
+        QVERIFY2(checksNotPassedIn(reports).isEmpty(), qPrintable(test::textOf(reports)));
         const ProbeReport master = test::reportOf(reports, u"master"_s);
-        QCOMPARE(master.facts.value(u"activeMaster"_s), planned(m_master.port()));
+        QCOMPARE(master.facts.value(u"activeMaster"_s), masterAddress(m_master.port()));
         QCOMPARE(master.facts.value(u"waitingMasters"_s), u"hbase-spare:16000"_s);
-        QCOMPARE(master.target, planned(m_master.port()));
+        QCOMPARE(master.target, masterAddress(m_master.port()));
         QCOMPARE(test::reportOf(reports, u"region-servers"_s).facts.value(u"regionServers"_s), 2);
         QCOMPARE(test::reportOf(reports, u"version"_s).facts.value(u"version"_s), u"1.1.2"_s);
     }
@@ -69,19 +74,20 @@ private slots:
     void one_responding_quorum_member_is_enough()
     {
         const QList<ProbeReport> reports =
-            test::runProbeTask(task({u"127.0.0.2"_s, u"127.0.0.3"_s, u"127.0.0.1"_s}));
-        QVERIFY2(troubleIn(reports).isEmpty(), qPrintable(test::textOf(reports)));
+            test::runProbeTask(hbaseTask({u"127.0.0.2"_s, u"127.0.0.3"_s, u"127.0.0.1"_s}));
+        QVERIFY2(checksNotPassedIn(reports).isEmpty(), qPrintable(test::textOf(reports)));
     }
 
     void missing_hbase_is_distinguished_from_another_parent_znode()
     {
         cleanup();
-        QList<ProbeReport> reports = test::runProbeTask(task());
-        QCOMPARE(troubleIn(reports), u"znodes:failed version:skipped names:skipped master:skipped "
-                                     "region-servers:skipped"_s);
+        QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
+        QCOMPARE(checksNotPassedIn(reports),
+                 u"znodes:failed version:skipped names:skipped master:skipped "
+                 "region-servers:skipped"_s);
         QVERIFY(reports.first().summary.contains(u"/hbase is missing in ZooKeeper"_s));
-        QVERIFY(write(u"/hbase-unsecure/master"_s, "PBUF"));
-        reports = test::runProbeTask(task());
+        QVERIFY(writeTestZnode(u"/hbase-unsecure/master"_s, "PBUF"));
+        reports = test::runProbeTask(hbaseTask());
         test::removeZnode(m_zooKeeperPort, u"/hbase-unsecure"_s);
         QVERIFY2(reports.first().summary.contains(
                      u"HBase uses /hbase-unsecure in ZooKeeper, but DAS expects /hbase"_s),
@@ -101,10 +107,11 @@ private slots:
         const QString path = u"/hbase/meta-region-server"_s;
         QVERIFY(test::removeZnode(m_zooKeeperPort, path));
         if (!isGone)
-            QVERIFY(write(path, test::masterZnodeData("hbase-slave", m_secondServer.port(),
-                                                      test::kServerStartTimeMs - 1)));
-        const QList<ProbeReport> reports = test::runProbeTask(task());
-        QCOMPARE(troubleIn(reports), u"region-servers:failed"_s);
+            QVERIFY(writeTestZnode(path,
+                                   test::masterZnodeData("hbase-slave", m_secondRegionServer.port(),
+                                                         test::kServerStartTimeMs - 1)));
+        const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
+        QCOMPARE(checksNotPassedIn(reports), u"region-servers:failed"_s);
         const ProbeReport report = test::reportOf(reports, u"region-servers"_s);
         QVERIFY2(report.summary.contains(u"its catalog is not available"_s),
                  qPrintable(report.summary));
@@ -132,15 +139,18 @@ private slots:
         QFETCH(const QByteArray, answer);
         QFETCH(const QString, words);
         const FaultServer server(fault, answer);
-        QVERIFY(write(u"/hbase/master"_s, test::masterZnodeData("hbase-master", server.port())));
-        QList<ProbeReport> reports = test::runProbeTask(task(), 2s);
-        QCOMPARE(troubleIn(reports), u"master:failed"_s);
+        QVERIFY(writeTestZnode(u"/hbase/master"_s,
+                               test::masterZnodeData("hbase-master", server.port())));
+        QList<ProbeReport> reports = test::runProbeTask(hbaseTask(), 2s);
+        QCOMPARE(checksNotPassedIn(reports), u"master:failed"_s);
         QVERIFY2(test::reportOf(reports, u"master"_s).summary.contains(words),
                  qPrintable(test::textOf(reports)));
-        QVERIFY(write(u"/hbase/master"_s, test::masterZnodeData("hbase-master", m_master.port())));
-        QVERIFY(write(regionServer(server.port()), test::regionServerZnodeData("1.1.2")));
-        reports = test::runProbeTask(task(), 2s);
-        QCOMPARE(troubleIn(reports), u"region-servers:failed"_s);
+        QVERIFY(writeTestZnode(u"/hbase/master"_s,
+                               test::masterZnodeData("hbase-master", m_master.port())));
+        QVERIFY(writeTestZnode(regionServerZnodePath(server.port()),
+                               test::regionServerZnodeData("1.1.2")));
+        reports = test::runProbeTask(hbaseTask(), 2s);
+        QCOMPARE(checksNotPassedIn(reports), u"region-servers:failed"_s);
         QVERIFY2(test::reportOf(reports, u"region-servers"_s).summary.contains(words),
                  qPrintable(test::textOf(reports)));
     }
@@ -148,36 +158,36 @@ private slots:
     void no_active_master_is_the_only_failure()
     {
         QVERIFY(test::removeZnode(m_zooKeeperPort, u"/hbase/master"_s));
-        const QList<ProbeReport> reports = test::runProbeTask(task());
-        QCOMPARE(troubleIn(reports), u"master:failed"_s);
+        const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
+        QCOMPARE(checksNotPassedIn(reports), u"master:failed"_s);
         QVERIFY(test::reportOf(reports, u"master"_s).summary.contains(u"no active master"_s));
     }
 
     void refusing_master_is_the_only_failure()
     {
-        QVERIFY(
-            write(u"/hbase/master"_s, test::masterZnodeData("hbase-master", test::findFreePort())));
-        const QList<ProbeReport> reports = test::runProbeTask(task());
-        QCOMPARE(troubleIn(reports), u"master:failed"_s);
+        QVERIFY(writeTestZnode(u"/hbase/master"_s,
+                               test::masterZnodeData("hbase-master", test::findFreePort())));
+        const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
+        QCOMPARE(checksNotPassedIn(reports), u"master:failed"_s);
         QVERIFY(test::reportOf(reports, u"master"_s).summary.contains(u"refuses"_s));
     }
 
     void master_other_than_the_planned_one_gives_a_hint()
     {
-        QVERIFY(
-            write(u"/hbase/master"_s, test::masterZnodeData("hbase-master", m_firstServer.port())));
-        const QList<ProbeReport> reports = test::runProbeTask(task());
-        QCOMPARE(troubleIn(reports), QString());
+        QVERIFY(writeTestZnode(u"/hbase/master"_s,
+                               test::masterZnodeData("hbase-master", m_firstRegionServer.port())));
+        const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
+        QCOMPARE(checksNotPassedIn(reports), QString());
         QVERIFY(test::reportOf(reports, u"master"_s)
-                    .hint.contains(u"The plan has "_s + planned(m_master.port())));
+                    .hint.contains(u"The plan has "_s + masterAddress(m_master.port())));
     }
 
     void refusing_region_server_is_the_only_failure()
     {
         const int port = test::findFreePort();
-        QVERIFY(write(regionServer(port), test::regionServerZnodeData("1.1.2")));
-        const QList<ProbeReport> reports = test::runProbeTask(task());
-        QCOMPARE(troubleIn(reports), u"region-servers:failed"_s);
+        QVERIFY(writeTestZnode(regionServerZnodePath(port), test::regionServerZnodeData("1.1.2")));
+        const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
+        QCOMPARE(checksNotPassedIn(reports), u"region-servers:failed"_s);
         QVERIFY(test::reportOf(reports, u"region-servers"_s)
                     .summary.contains(u"hbase-slave:%1 refuses"_s.arg(port)));
     }
@@ -185,26 +195,28 @@ private slots:
     void no_region_server_is_the_only_failure()
     {
         QVERIFY(test::removeZnode(m_zooKeeperPort, u"/hbase/rs"_s));
-        const QList<ProbeReport> reports = test::runProbeTask(task());
-        QCOMPARE(troubleIn(reports), u"version:skipped region-servers:failed"_s);
+        const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
+        QCOMPARE(checksNotPassedIn(reports), u"version:skipped region-servers:failed"_s);
         QVERIFY(test::reportOf(reports, u"region-servers"_s).hint.contains(u"safe mode"_s));
     }
 
     void unresolvable_name_is_the_only_failure()
     {
-        QVERIFY(write(u"/hbase/rs/hbase-new.invalid,16020,1450000000000"_s,
-                      test::regionServerZnodeData("1.1.2")));
-        const QList<ProbeReport> reports = test::runProbeTask(task());
-        QCOMPARE(troubleIn(reports), u"names:failed master:skipped region-servers:skipped"_s);
+        QVERIFY(writeTestZnode(u"/hbase/rs/hbase-new.invalid,16020,1450000000000"_s,
+                               test::regionServerZnodeData("1.1.2")));
+        const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
+        QCOMPARE(checksNotPassedIn(reports),
+                 u"names:failed master:skipped region-servers:skipped"_s);
         QVERIFY(test::reportOf(reports, u"names"_s).summary.endsWith(u"hbase-new.invalid"_s));
     }
 
     void name_resolving_to_another_address_is_a_warning()
     {
-        QVERIFY(write(u"/hbase/rs/localhost,%1,1450000000000"_s.arg(m_firstServer.port()),
-                      test::regionServerZnodeData("1.1.2")));
-        const QList<ProbeReport> reports =
-            test::runProbeTask(task({u"127.0.0.1"_s}, {{u"localhost"_s, u"127.0.0.77"_s}}), 5s);
+        QVERIFY(writeTestZnode(
+            u"/hbase/rs/localhost,%1,1450000000000"_s.arg(m_firstRegionServer.port()),
+            test::regionServerZnodeData("1.1.2")));
+        const QList<ProbeReport> reports = test::runProbeTask(
+            hbaseTask({u"127.0.0.1"_s}, {{u"localhost"_s, u"127.0.0.77"_s}}), 5s);
         QVERIFY2(test::reportOf(reports, u"names"_s).summary.contains(u"127.0.0.77 in the plan"_s),
                  qPrintable(test::textOf(reports)));
         QCOMPARE(test::reportOf(reports, u"names"_s).status, ProbeStatus::Warned);
@@ -222,25 +234,27 @@ private slots:
     void old_versions_are_reported()
     {
         QFETCH(const QByteArray, version);
-        for (const int port : {m_firstServer.port(), m_secondServer.port()})
-            QVERIFY(write(regionServer(port), test::regionServerZnodeData(version)));
-        QTEST(troubleIn(test::runProbeTask(task())), "expected");
+        for (const int port : {m_firstRegionServer.port(), m_secondRegionServer.port()})
+            QVERIFY(
+                writeTestZnode(regionServerZnodePath(port), test::regionServerZnodeData(version)));
+        QTEST(checksNotPassedIn(test::runProbeTask(hbaseTask())), "expected");
     }
 
     void znodes_from_before_protobuf_are_too_old()
     {
-        QVERIFY(write(u"/hbase/master"_s,
-                      test::znodeData(QByteArray("\0\0", 2) + "hbase-master,60000,1450000000")));
-        const QList<ProbeReport> reports = test::runProbeTask(task());
-        QVERIFY(troubleIn(reports).startsWith(u"znodes:failed version:skipped"_s));
+        QVERIFY(writeTestZnode(
+            u"/hbase/master"_s,
+            test::znodeData(QByteArray("\0\0", 2) + "hbase-master,60000,1450000000")));
+        const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
+        QVERIFY(checksNotPassedIn(reports).startsWith(u"znodes:failed version:skipped"_s));
         QVERIFY(reports.first().summary.contains(u"older than 0.96"_s));
     }
 
     void corrupt_master_znode_is_reported()
     {
-        QVERIFY(write(u"/hbase/master"_s, QByteArray(500'000, '\xfe')));
-        const QList<ProbeReport> reports = test::runProbeTask(task());
-        QVERIFY(troubleIn(reports).startsWith(u"znodes:failed version:skipped"_s));
+        QVERIFY(writeTestZnode(u"/hbase/master"_s, QByteArray(500'000, '\xfe')));
+        const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
+        QVERIFY(checksNotPassedIn(reports).startsWith(u"znodes:failed version:skipped"_s));
         QVERIFY(reports.first().summary.contains(u"/hbase/master"_s));
     }
 
@@ -253,11 +267,12 @@ private slots:
         QFETCH(const Fault, fault);
         QFETCH(const QString, words);
         const FaultServer server(fault);
-        QElapsedTimer clock;
-        clock.start();
-        const QList<ProbeReport> reports = test::runProbeTask(taskAt(server.port()), 600ms);
-        QCOMPARE_LT(clock.elapsed(), 600 + 1000);
-        QVERIFY(troubleIn(reports).startsWith(u"znodes:skipped version:skipped"_s));
+        QElapsedTimer timer;
+        timer.start();
+        const QList<ProbeReport> reports =
+            test::runProbeTask(hbaseTaskForPort(server.port()), 600ms);
+        QCOMPARE_LT(timer.elapsed(), 600 + 1000);
+        QVERIFY(checksNotPassedIn(reports).startsWith(u"znodes:skipped version:skipped"_s));
         QVERIFY2(reports.first().summary.contains(words), qPrintable(test::textOf(reports)));
     }
 
@@ -265,13 +280,13 @@ private slots:
     {
         const FaultServer server(Fault::Silent);
         ProbeRunner runner;
-        QFuture<ProbeReport> future = runner.start(taskAt(server.port()), 60s);
+        QFuture<ProbeReport> future = runner.start(hbaseTaskForPort(server.port()), 60s);
         QTRY_COMPARE(server.acceptedConnectionCount(), 1);
-        QElapsedTimer clock;
-        clock.start();
+        QElapsedTimer timer;
+        timer.start();
         future.cancel();
         future.waitForFinished();
-        QCOMPARE_LT(clock.elapsed(), 2000);
+        QCOMPARE_LT(timer.elapsed(), 2000);
     }
 
     void plan_without_hbase_creates_no_tasks()
@@ -283,23 +298,23 @@ private slots:
     }
 
 private:
-    bool write(const QString &path, const QByteArray &data) const
+    bool writeTestZnode(const QString &path, const QByteArray &data) const
     {
         return test::writeZnode(m_zooKeeperPort, path, data);
     }
-    static QString regionServer(int port)
+    static QString regionServerZnodePath(int port)
     {
         return u"/hbase/rs/hbase-slave,%1,1450000000000"_s.arg(port);
     }
-    static QString planned(int port) { return u"hbase-master:%1"_s.arg(port); }
+    static QString masterAddress(int port) { return u"hbase-master:%1"_s.arg(port); }
 
-    ProbeTask task(const QStringList &quorum = {u"127.0.0.1"_s},
-                   const QList<HostEntry> &hosts = {}) const
+    ProbeTask hbaseTask(const QStringList &quorum = {u"127.0.0.1"_s},
+                        const QList<HostEntry> &hosts = {}) const
     {
-        return taskAt(m_zooKeeperPort, quorum, hosts);
+        return hbaseTaskForPort(m_zooKeeperPort, quorum, hosts);
     }
-    ProbeTask taskAt(int port, const QStringList &quorum = {u"127.0.0.1"_s},
-                     const QList<HostEntry> &hosts = {}) const
+    ProbeTask hbaseTaskForPort(int port, const QStringList &quorum = {u"127.0.0.1"_s},
+                               const QList<HostEntry> &hosts = {}) const
     {
         ProbeInput input;
         input.plan.hosts = hosts;
@@ -309,15 +324,15 @@ private:
         store.kind = EventStoreKind::HBase;
         store.zookeeperQuorum = quorum;
         store.zookeeperPort = port;
-        store.hbaseMaster = planned(m_master.port());
+        store.hbaseMaster = masterAddress(m_master.port());
         return probeTasks(input, {u"hbase"_s}).last();
     }
 
     int m_zooKeeperPort = 0;
     test::ZooKeeperServer m_zooKeeper;
     FaultServer m_master{Fault::None, test::hbaseRpcResponse()};
-    FaultServer m_firstServer{Fault::None, test::hbaseRpcResponse()};
-    FaultServer m_secondServer{Fault::None, test::hbaseRpcResponse()};
+    FaultServer m_firstRegionServer{Fault::None, test::hbaseRpcResponse()};
+    FaultServer m_secondRegionServer{Fault::None, test::hbaseRpcResponse()};
 };
 
 } // namespace das

@@ -20,7 +20,7 @@ using State = test::FakeNameNode::ServerMode;
 
 namespace {
 
-QList<ProbeTask> tasksFor(const QString &hdfs, bool hasFileSystem = true)
+QList<ProbeTask> hdfsTasksFor(const QString &hdfs, bool hasFileSystem = true)
 {
     ProductProfile profile;
     profile.traits.hasAnalyticsFileSystem = hasFileSystem;
@@ -31,13 +31,13 @@ QList<ProbeTask> tasksFor(const QString &hdfs, bool hasFileSystem = true)
     return probeTasks(input, {u"hdfs"_s});
 }
 
-ProbeTask taskFor(int port)
+ProbeTask hdfsTaskForPort(int port)
 {
-    return tasksFor(u"hdfs://127.0.0.1:%1"_s.arg(port)).first();
+    return hdfsTasksFor(u"hdfs://127.0.0.1:%1"_s.arg(port)).first();
 }
 
-/// What the client that Debian has says of a NameNode.
-QString clientSays(int port, const QStringList &arguments)
+/// Runs Debian's hdfs client against the NameNode on `port`, and returns the client's output.
+QString runHdfsClient(int port, const QStringList &arguments)
 {
     qputenv("HADOOP_NAMENODE", "127.0.0.1:" + QByteArray::number(port));
     qputenv("HADOOP_USER_NAME", "das-tester");
@@ -65,8 +65,8 @@ private slots:
         QFETCH(const QStringList, arguments);
         QFETCH(const QString, expected);
         const FakeNameNode server({});
-        const QString said = clientSays(server.port(), arguments);
-        QVERIFY2(said.endsWith(expected), qPrintable(said));
+        const QString output = runHdfsClient(server.port(), arguments);
+        QVERIFY2(output.endsWith(expected), qPrintable(output));
         QCOMPARE(server.user(), "das-tester");
     }
 
@@ -82,17 +82,18 @@ private slots:
         DAS_NEEDS_PROGRAM("hdfs");
         QFETCH(const State, state);
         const FakeNameNode server({.state = state});
-        QCOMPARE(clientSays(server.port(), {u"df"_s}), QString());
+        QCOMPARE(runHdfsClient(server.port(), {u"df"_s}), QString());
     }
 
     void active_namenode_passes()
     {
         const FakeNameNode server({});
-        const QList<ProbeReport> reports = test::runProbeTask(taskFor(server.port()));
+        const QList<ProbeReport> reports = test::runProbeTask(hdfsTaskForPort(server.port()));
         QCOMPARE(reports.size(), 6);
         for (const ProbeReport &report : reports.first(5))
             QVERIFY2(report.status == ProbeStatus::Passed, qPrintable(test::textOf(reports)));
-        QCOMPARE(reports.last().status, ProbeStatus::Skipped); // there are no web pages
+        // The DataNode check is skipped, because the fake NameNode has no web interface.
+        QCOMPARE(reports.last().status, ProbeStatus::Skipped);
         QCOMPARE(reports.first().where, u"eventStore/hdfs"_s);
         QCOMPARE(reports.first().facts.value(u"version"_s), u"2.7.1"_s);
         QCOMPARE(test::reportOf(reports, u"state"_s).facts.value(u"state"_s), u"active"_s);
@@ -103,7 +104,7 @@ private slots:
                               {u"remaining"_s, 700},
                               {u"replication"_s, 3},
                               {u"blockSize"_s, 134'217'728}}));
-        // The test changes nothing, and asks for nothing else.
+        // The connection test makes only these calls, and none of them changes anything.
         QCOMPARE(server.calls(),
                  (QList<QByteArray>{"getFsStats", "versionRequest", "getServiceStatus",
                                     "setSafeMode", "getServerDefaults", "getFileInfo"}));
@@ -155,39 +156,39 @@ private slots:
         QFETCH(const QString, check);
         QFETCH(const QString, words);
         const FakeNameNode server(setup);
-        const QList<ProbeReport> reports = test::runProbeTask(taskFor(server.port()), 1s);
+        const QList<ProbeReport> reports = test::runProbeTask(hdfsTaskForPort(server.port()), 1s);
         QCOMPARE(reports.size(), 6);
-        bool isBefore = true;
+        bool isBeforeAffectedCheck = true;
         for (const ProbeReport &report : reports) {
             if (report.check == check) {
-                isBefore = false;
+                isBeforeAffectedCheck = false;
                 QTEST(report.status, "status");
                 QVERIFY2(report.summary.contains(words), qPrintable(report.summary));
                 QCOMPARE(report.hint.isEmpty(), report.status == ProbeStatus::Passed);
                 continue;
             }
             QVERIFY2(report.status == ProbeStatus::Passed ||
-                         ((!isBefore || report.check == "data-nodes"_L1) &&
+                         ((!isBeforeAffectedCheck || report.check == "data-nodes"_L1) &&
                           report.status == ProbeStatus::Skipped),
                      qPrintable(test::textOf(reports)));
         }
-        QVERIFY(!isBefore);
+        QVERIFY(!isBeforeAffectedCheck);
     }
 
     void live_data_nodes_are_parsed_from_the_web_response()
     {
-        const QByteArray page = "HTTP/1.1 200 OK\r\n\r\n{\"beans\": [{\"LiveNodes\": "
-                                "\"{\\\"dn1\\\": {\\\"xferaddr\\\": "
-                                "\\\"192.0.2.7:50010\\\"}, \\\"dn2\\\": {}}\"}]}";
-        QCOMPARE(parseLiveDataNodes(page), QStringList{u"192.0.2.7:50010"_s});
-        for (qsizetype size = 0; size < page.size() - 2; ++size)
-            QCOMPARE(parseLiveDataNodes(page.first(size)), QStringList());
+        const QByteArray httpResponse = "HTTP/1.1 200 OK\r\n\r\n{\"beans\": [{\"LiveNodes\": "
+                                        "\"{\\\"dn1\\\": {\\\"xferaddr\\\": "
+                                        "\\\"192.0.2.7:50010\\\"}, \\\"dn2\\\": {}}\"}]}";
+        QCOMPARE(parseLiveDataNodes(httpResponse), QStringList{u"192.0.2.7:50010"_s});
+        for (qsizetype size = 0; size < httpResponse.size() - 2; ++size)
+            QCOMPARE(parseLiveDataNodes(httpResponse.first(size)), QStringList());
     }
 
     void name_without_a_port_hints_at_an_ha_nameservice()
     {
         const QList<ProbeReport> reports =
-            test::runProbeTask(tasksFor(u"hdfs://mycluster.invalid"_s).first(), 3s);
+            test::runProbeTask(hdfsTasksFor(u"hdfs://mycluster.invalid"_s).first(), 3s);
         QVERIFY2(reports.first().hint.contains(u"HA nameservice"_s),
                  qPrintable(test::textOf(reports)));
     }
@@ -201,10 +202,11 @@ private slots:
         QFETCH(const Fault, fault);
         QFETCH(const QString, words);
         const test::FaultServer server(fault);
-        QElapsedTimer clock;
-        clock.start();
-        const QList<ProbeReport> reports = test::runProbeTask(taskFor(server.port()), 600ms);
-        QCOMPARE_LT(clock.elapsed(), 600 + 1000);
+        QElapsedTimer timer;
+        timer.start();
+        const QList<ProbeReport> reports =
+            test::runProbeTask(hdfsTaskForPort(server.port()), 600ms);
+        QCOMPARE_LT(timer.elapsed(), 600 + 1000);
         QCOMPARE(reports.size(), 6);
         QCOMPARE(reports.first().status, ProbeStatus::Failed);
         QVERIFY2(reports.first().summary.contains(words), qPrintable(test::textOf(reports)));
@@ -217,13 +219,13 @@ private slots:
     {
         const test::FaultServer server(Fault::Silent);
         ProbeRunner runner;
-        QFuture<ProbeReport> future = runner.start(taskFor(server.port()), 60s);
+        QFuture<ProbeReport> future = runner.start(hdfsTaskForPort(server.port()), 60s);
         QTRY_COMPARE(server.acceptedConnectionCount(), 1);
-        QElapsedTimer clock;
-        clock.start();
+        QElapsedTimer timer;
+        timer.start();
         future.cancel();
         future.waitForFinished();
-        QCOMPARE_LT(clock.elapsed(), 2000);
+        QCOMPARE_LT(timer.elapsed(), 2000);
     }
 
     void targets_follow_the_plan_data()
@@ -241,7 +243,7 @@ private slots:
     {
         QFETCH(const QString, hdfs);
         QFETCH(const bool, hasFileSystem);
-        const QList<ProbeTask> tasks = tasksFor(hdfs, hasFileSystem);
+        const QList<ProbeTask> tasks = hdfsTasksFor(hdfs, hasFileSystem);
         QTEST(tasks.isEmpty() ? QString() : tasks.first().target, "target");
     }
 };

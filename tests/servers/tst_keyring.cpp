@@ -14,44 +14,49 @@ namespace das {
 namespace {
 
 constexpr const char *kPassword = "p\xc3\xa4ss <&\"'> \\ word-5e1f";
-const QString kAccount = u"mysql://das@127.0.0.1:3306"_s;
+const QString kEntryKey = u"mysql://das@127.0.0.1:3306"_s;
 
-/// Asks and waits for the answer.
-template <typename Ask>
-KeyringReply answerTo(const Ask &ask)
+/// Calls `sendRequest` with a reply callback, and waits for the keyring's reply. A second reply to
+/// the same request is reported as a denial.
+template <typename Request>
+KeyringReply waitForReply(const Request &sendRequest)
 {
-    std::optional<KeyringReply> answer;
-    int count = 0;
-    ask([&](const KeyringReply &said) {
-        answer = said;
-        ++count;
+    std::optional<KeyringReply> reply;
+    int replyCount = 0;
+    sendRequest([&](const KeyringReply &receivedReply) {
+        reply = receivedReply;
+        ++replyCount;
     });
-    if (!QTest::qWaitFor([&] { return answer.has_value(); }, 20000))
+    if (!QTest::qWaitFor([&] { return reply.has_value(); }, 20000))
         qFatal("the ring did not answer in time");
     QTest::qWait(50);
-    return count == 1 ? *answer : KeyringReply{KeyringReply::Denied, u"answered again"_s};
+    return replyCount == 1 ? *reply : KeyringReply{KeyringReply::Denied, u"answered again"_s};
 }
 
-KeyringReply read(Keyring &ring, const QString &key)
+KeyringReply readPassword(Keyring &keyring, const QString &key)
 {
-    return answerTo([&](const Keyring::ReplyCallback &done) { ring.read(key, done); });
+    return waitForReply([&](const Keyring::ReplyCallback &onReply) { keyring.read(key, onReply); });
 }
 
-KeyringReply::Kind write(Keyring &ring, const QString &key, const QString &password)
+KeyringReply::Kind writePassword(Keyring &keyring, const QString &key, const QString &password)
 {
-    return answerTo([&](const Keyring::ReplyCallback &done) { ring.write(key, password, done); })
+    return waitForReply([&](const Keyring::ReplyCallback &onReply) {
+               keyring.write(key, password, onReply);
+           })
         .kind;
 }
 
-KeyringReply::Kind remove(Keyring &ring, const QString &key)
+KeyringReply::Kind removePassword(Keyring &keyring, const QString &key)
 {
-    return answerTo([&](const Keyring::ReplyCallback &done) { ring.remove(key, done); }).kind;
+    return waitForReply(
+               [&](const Keyring::ReplyCallback &onReply) { keyring.remove(key, onReply); })
+        .kind;
 }
 
 } // namespace
 
-/// The desktop's ring on a bus of the test's own. The libraries remember the bus of a process, so
-/// one session goes through all that can be the matter with a ring, in the order of the slots.
+/// Tests DesktopKeyring on a private D-Bus session. The libraries cache the bus of a process, so
+/// all tests share one session and must run in the order of their declaration.
 class TestKeyring : public QObject {
     Q_OBJECT
 
@@ -81,104 +86,108 @@ void TestKeyring::initTestCase()
 
 void TestKeyring::missing_session_bus_reports_no_keyring()
 {
-    DesktopKeyring ring(10s);
-    QCOMPARE(read(ring, kAccount).kind, KeyringReply::NoKeyring);
-    QCOMPARE(write(ring, kAccount, u"x"_s), KeyringReply::NoKeyring);
-    QCOMPARE(remove(ring, kAccount), KeyringReply::NoKeyring);
+    DesktopKeyring keyring(10s);
+    QCOMPARE(readPassword(keyring, kEntryKey).kind, KeyringReply::NoKeyring);
+    QCOMPARE(writePassword(keyring, kEntryKey, u"x"_s), KeyringReply::NoKeyring);
+    QCOMPARE(removePassword(keyring, kEntryKey), KeyringReply::NoKeyring);
 }
 
 void TestKeyring::bus_without_a_keyring_service_reports_no_keyring()
 {
     qputenv("DBUS_SESSION_BUS_ADDRESS", m_session.address().toUtf8());
-    DesktopKeyring ring(10s);
-    QElapsedTimer clock;
-    clock.start();
-    QCOMPARE(read(ring, kAccount).kind, KeyringReply::NoKeyring);
-    QCOMPARE(write(ring, kAccount, QString::fromUtf8(kPassword)), KeyringReply::NoKeyring);
-    QCOMPARE(remove(ring, kAccount), KeyringReply::NoKeyring);
-    QVERIFY(clock.elapsed() < 9000);
+    DesktopKeyring keyring(10s);
+    QElapsedTimer timer;
+    timer.start();
+    QCOMPARE(readPassword(keyring, kEntryKey).kind, KeyringReply::NoKeyring);
+    QCOMPARE(writePassword(keyring, kEntryKey, QString::fromUtf8(kPassword)),
+             KeyringReply::NoKeyring);
+    QCOMPARE(removePassword(keyring, kEntryKey), KeyringReply::NoKeyring);
+    QVERIFY(timer.elapsed() < 9000);
 }
 
-/// QtKeychain then turns to KWallet, which has a fallback: the slot above and cleanupTestCase() in
-/// a process that cannot load the library.
+/// Without libsecret, QtKeychain uses KWallet, which has a plain-text fallback. This test runs the
+/// previous test and cleanupTestCase() in a process that cannot load libsecret.
 void TestKeyring::without_libsecret_nothing_is_written_in_plain_text()
 {
-    const QTemporaryDir libraries;
-    QFile broken(libraries.filePath(u"libsecret-1.so.0"_s));
-    QVERIFY(broken.open(QIODevice::WriteOnly));
-    broken.close();
+    const QTemporaryDir libraryFolder;
+    QFile brokenLibrary(libraryFolder.filePath(u"libsecret-1.so.0"_s));
+    QVERIFY(brokenLibrary.open(QIODevice::WriteOnly));
+    brokenLibrary.close();
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    environment.insert(u"LD_LIBRARY_PATH"_s, libraries.path());
-    QProcess without;
-    without.setProcessEnvironment(environment);
-    without.start(QCoreApplication::applicationFilePath(),
-                  {u"bus_without_a_keyring_service_reports_no_keyring"_s});
-    QVERIFY(without.waitForFinished());
-    QVERIFY2(without.exitCode() == 0, without.readAllStandardOutput().constData());
+    environment.insert(u"LD_LIBRARY_PATH"_s, libraryFolder.path());
+    QProcess processWithoutLibsecret;
+    processWithoutLibsecret.setProcessEnvironment(environment);
+    processWithoutLibsecret.start(QCoreApplication::applicationFilePath(),
+                                  {u"bus_without_a_keyring_service_reports_no_keyring"_s});
+    QVERIFY(processWithoutLibsecret.waitForFinished());
+    QVERIFY2(processWithoutLibsecret.exitCode() == 0,
+             processWithoutLibsecret.readAllStandardOutput().constData());
 }
 
 void TestKeyring::silent_keyring_times_out()
 {
-    const test::SilentKeyring silent(m_session.address());
-    QVERIFY(silent.isRegistered());
-    DesktopKeyring ring(500ms);
-    QElapsedTimer clock;
-    clock.start();
-    QCOMPARE(read(ring, kAccount).kind, KeyringReply::NoKeyring);
-    QCOMPARE(write(ring, kAccount, QString::fromUtf8(kPassword)), KeyringReply::NoKeyring);
-    QVERIFY(clock.elapsed() >= 900);
-    QVERIFY(clock.elapsed() < 10000);
-    QVERIFY(silent.callCount() > 0);
+    const test::SilentKeyring silentKeyring(m_session.address());
+    QVERIFY(silentKeyring.isRegistered());
+    DesktopKeyring keyring(500ms);
+    QElapsedTimer timer;
+    timer.start();
+    QCOMPARE(readPassword(keyring, kEntryKey).kind, KeyringReply::NoKeyring);
+    QCOMPARE(writePassword(keyring, kEntryKey, QString::fromUtf8(kPassword)),
+             KeyringReply::NoKeyring);
+    QVERIFY(timer.elapsed() >= 900);
+    QVERIFY(timer.elapsed() < 10000);
+    QVERIFY(silentKeyring.callCount() > 0);
 }
 
 void TestKeyring::password_is_stored_read_and_deleted()
 {
     QVERIFY(m_session.startKeyring());
-    DesktopKeyring ring(10s);
-    QCOMPARE(read(ring, kAccount).kind, KeyringReply::Absent);
+    DesktopKeyring keyring(10s);
+    QCOMPARE(readPassword(keyring, kEntryKey).kind, KeyringReply::Absent);
     const QString password = QString::fromUtf8(kPassword);
-    QCOMPARE(write(ring, kAccount, password), KeyringReply::Done);
-    QCOMPARE(read(ring, kAccount).password, password);
-    for (const QString &other :
+    QCOMPARE(writePassword(keyring, kEntryKey, password), KeyringReply::Done);
+    QCOMPARE(readPassword(keyring, kEntryKey).password, password);
+    for (const QString &otherKey :
          {u"mysql://das@127.0.0.1:3307"_s, u"mysql://da@127.0.0.1:3306"_s, u"mysql://das"_s})
-        QCOMPARE(read(ring, other).kind, KeyringReply::Absent);
-    QCOMPARE(write(ring, kAccount, u"another"_s), KeyringReply::Done);
-    QCOMPARE(read(ring, kAccount).password, u"another"_s);
-    QCOMPARE(remove(ring, kAccount), KeyringReply::Done);
-    QCOMPARE(read(ring, kAccount).kind, KeyringReply::Absent);
-    QCOMPARE(remove(ring, kAccount), KeyringReply::Done);
+        QCOMPARE(readPassword(keyring, otherKey).kind, KeyringReply::Absent);
+    QCOMPARE(writePassword(keyring, kEntryKey, u"another"_s), KeyringReply::Done);
+    QCOMPARE(readPassword(keyring, kEntryKey).password, u"another"_s);
+    QCOMPARE(removePassword(keyring, kEntryKey), KeyringReply::Done);
+    QCOMPARE(readPassword(keyring, kEntryKey).kind, KeyringReply::Absent);
+    QCOMPARE(removePassword(keyring, kEntryKey), KeyringReply::Done);
 }
 
 void TestKeyring::locked_keyring_refuses_reads_and_writes()
 {
     {
-        DesktopKeyring ring(10s);
-        QCOMPARE(write(ring, kAccount, QString::fromUtf8(kPassword)), KeyringReply::Done);
+        DesktopKeyring keyring(10s);
+        QCOMPARE(writePassword(keyring, kEntryKey, QString::fromUtf8(kPassword)),
+                 KeyringReply::Done);
     }
     m_session.stopKeyring();
     QVERIFY(m_session.startKeyring(false));
-    DesktopKeyring ring(10s);
-    QElapsedTimer clock;
-    clock.start();
-    const KeyringReply answer = read(ring, kAccount);
-    QVERIFY(answer.kind != KeyringReply::Done);
-    QCOMPARE(answer.password, QString());
-    QVERIFY(write(ring, kAccount, u"x"_s) != KeyringReply::Done);
-    QVERIFY(clock.elapsed() < 20000);
+    DesktopKeyring keyring(10s);
+    QElapsedTimer timer;
+    timer.start();
+    const KeyringReply reply = readPassword(keyring, kEntryKey);
+    QVERIFY(reply.kind != KeyringReply::Done);
+    QCOMPARE(reply.password, QString());
+    QVERIFY(writePassword(keyring, kEntryKey, u"x"_s) != KeyringReply::Done);
+    QVERIFY(timer.elapsed() < 20000);
 }
 
 void TestKeyring::no_reply_arrives_after_the_keyring_object_is_destroyed()
 {
-    bool isAnswered = false;
+    bool hasReply = false;
     {
-        DesktopKeyring ring(100ms);
-        ring.read(kAccount, [&](const KeyringReply &) { isAnswered = true; });
+        DesktopKeyring keyring(100ms);
+        keyring.read(kEntryKey, [&](const KeyringReply &) { hasReply = true; });
     }
     QTest::qWait(500);
-    QVERIFY(!isAnswered);
+    QVERIFY(!hasReply);
 }
 
-/// Neither QtKeychain's fallback nor anything else wrote it down.
+/// Verifies that no file contains the password, such as one from QtKeychain's plain-text fallback.
 void TestKeyring::cleanupTestCase()
 {
     QCOMPARE(test::filesContaining(QByteArray("word-5e1f"), m_session.path(u"."_s)), QStringList());

@@ -13,7 +13,7 @@ namespace das {
 
 namespace {
 
-struct Run {
+struct ProcessResult {
     int exitCode = -1;
     QByteArray out;
     QByteArray err;
@@ -21,8 +21,8 @@ struct Run {
 
 } // namespace
 
-/// `das-setup` beside a real keyring, as the programs of a desktop are.
-class TestRingPasswords : public QObject {
+/// Tests how `das-setup` reads passwords from a real keyring in a private D-Bus session.
+class TestKeyringPasswords : public QObject {
     Q_OBJECT
 
 private slots:
@@ -37,96 +37,98 @@ private slots:
     void cleanupTestCase();
 
 private:
-    Run diff(const QProcessEnvironment &environment, const QString &plan = u"sample.dasplan"_s);
-    void keep(const QString &key, const QString &password);
+    ProcessResult runDiff(const QProcessEnvironment &environment,
+                          const QString &plan = u"sample.dasplan"_s);
+    void storePassword(const QString &key, const QString &password);
 
     test::KeyringSession m_session;
 };
 
-constexpr const char *kIsNeeded =
+constexpr const char *kMissingPasswordMessage =
     "mysql.password is missing. Enter it when prompted, or use --secrets FILE";
 
-void TestRingPasswords::initTestCase()
+void TestKeyringPasswords::initTestCase()
 {
     DAS_NEEDS_PROGRAM("dbus-daemon");
     DAS_NEEDS_PROGRAM("gnome-keyring-daemon");
     QVERIFY(m_session.start());
     m_session.applyToCurrentProcess();
-    QProcess sample;
-    sample.start(QStringLiteral(DAS_SETUP_PROGRAM),
-                 {u"sample"_s, u"--out"_s, m_session.path(u"cluster"_s)});
-    QVERIFY(sample.waitForFinished() && sample.exitCode() == 0);
+    QProcess sampleProcess;
+    sampleProcess.start(QStringLiteral(DAS_SETUP_PROGRAM),
+                        {u"sample"_s, u"--out"_s, m_session.path(u"cluster"_s)});
+    QVERIFY(sampleProcess.waitForFinished() && sampleProcess.exitCode() == 0);
 }
 
-Run TestRingPasswords::diff(const QProcessEnvironment &environment, const QString &plan)
+ProcessResult TestKeyringPasswords::runDiff(const QProcessEnvironment &environment,
+                                            const QString &plan)
 {
     QProcess process;
     process.setProcessEnvironment(environment);
     process.setStandardInputFile(QProcess::nullDevice());
     process.start(QStringLiteral(DAS_SETUP_PROGRAM),
                   {u"diff"_s, m_session.path(u"cluster/"_s) + plan});
-    // The stub of a ring lives in this event loop.
+    // Wait with a running event loop, because SilentKeyring handles its D-Bus calls in that loop.
     if (!QTest::qWaitFor([&] { return process.state() == QProcess::NotRunning; }, 60000))
         return {};
     return {process.exitCode(), process.readAllStandardOutput(), process.readAllStandardError()};
 }
 
-void TestRingPasswords::keep(const QString &key, const QString &password)
+void TestKeyringPasswords::storePassword(const QString &key, const QString &password)
 {
-    DesktopKeyring ring(10s);
-    std::optional<KeyringReply> answer;
-    ring.write(key, password, [&](const KeyringReply &said) { answer = said; });
-    QVERIFY(QTest::qWaitFor([&] { return answer.has_value(); }, 15000));
-    QCOMPARE(answer->kind, KeyringReply::Done);
+    DesktopKeyring keyring(10s);
+    std::optional<KeyringReply> reply;
+    keyring.write(key, password, [&](const KeyringReply &receivedReply) { reply = receivedReply; });
+    QVERIFY(QTest::qWaitFor([&] { return reply.has_value(); }, 15000));
+    QCOMPARE(reply->kind, KeyringReply::Done);
 }
 
-void TestRingPasswords::passwords_are_read_from_the_keyring()
+void TestKeyringPasswords::passwords_are_read_from_the_keyring()
 {
     QVERIFY(m_session.startKeyring());
-    keep(u"mysql://root@192.0.2.53:3306"_s, u"of the ring ${"_s);
-    keep(u"svn das http://svn.example.com/svn/das300rc_repo"_s, u"of the ring"_s);
-    // Which of the passwords it was shows in what this one is refused for.
-    const Run run = diff(m_session.environment());
+    storePassword(u"mysql://root@192.0.2.53:3306"_s, u"of the ring ${"_s);
+    storePassword(u"svn das http://svn.example.com/svn/das300rc_repo"_s, u"of the ring"_s);
+    // The error about "${" shows that the program used the password from the keyring.
+    const ProcessResult run = runDiff(m_session.environment());
     QVERIFY2(run.err.contains("mysql.password contains ${"), run.err.constData());
-    keep(u"mysql://root@192.0.2.53:3306"_s, u"of the ring"_s);
-    const Run good = diff(m_session.environment());
-    QCOMPARE(good.exitCode, 1);
-    QVERIFY(good.out.contains("+++ b/"));
-    QVERIFY(!(good.out + good.err).contains("of the ring"));
+    storePassword(u"mysql://root@192.0.2.53:3306"_s, u"of the ring"_s);
+    const ProcessResult validPasswordRun = runDiff(m_session.environment());
+    QCOMPARE(validPasswordRun.exitCode, 1);
+    QVERIFY(validPasswordRun.out.contains("+++ b/"));
+    QVERIFY(!(validPasswordRun.out + validPasswordRun.err).contains("of the ring"));
 }
 
-void TestRingPasswords::password_of_another_server_is_not_used()
+void TestKeyringPasswords::password_of_another_server_is_not_used()
 {
     QFile plan(m_session.path(u"cluster/sample.dasplan"_s));
     QVERIFY(plan.open(QIODevice::ReadOnly));
-    QFile other(m_session.path(u"cluster/other.dasplan"_s));
-    QVERIFY(other.open(QIODevice::WriteOnly));
-    other.write(plan.readAll().replace("\"192.0.2.53\"", "\"192.0.2.54\""));
-    other.close();
-    const Run run = diff(m_session.environment(), u"other.dasplan"_s);
+    QFile otherPlanFile(m_session.path(u"cluster/other.dasplan"_s));
+    QVERIFY(otherPlanFile.open(QIODevice::WriteOnly));
+    otherPlanFile.write(plan.readAll().replace("\"192.0.2.53\"", "\"192.0.2.54\""));
+    otherPlanFile.close();
+    const ProcessResult run = runDiff(m_session.environment(), u"other.dasplan"_s);
     QCOMPARE(run.exitCode, 2);
-    QVERIFY2(run.err.contains(kIsNeeded), run.err.constData());
+    QVERIFY2(run.err.contains(kMissingPasswordMessage), run.err.constData());
 }
 
-void TestRingPasswords::environment_takes_precedence_over_the_keyring()
+void TestKeyringPasswords::environment_takes_precedence_over_the_keyring()
 {
     QProcessEnvironment environment = m_session.environment();
     environment.insert(u"DAS_SETUP_MYSQL_PASSWORD"_s, u"of the environment ${"_s);
-    const Run run = diff(environment);
+    const ProcessResult run = runDiff(environment);
     QVERIFY2(run.err.contains("mysql.password contains ${"), run.err.constData());
 }
 
-void TestRingPasswords::password_is_reported_missing_if_the_keyring_is_locked()
+void TestKeyringPasswords::password_is_reported_missing_if_the_keyring_is_locked()
 {
     m_session.stopKeyring();
     QVERIFY(m_session.startKeyring(false));
-    const Run run = diff(m_session.environment());
+    const ProcessResult run = runDiff(m_session.environment());
     QCOMPARE(run.exitCode, 2);
-    QVERIFY2(run.err.startsWith(kIsNeeded), run.err.constData());
+    QVERIFY2(run.err.startsWith(kMissingPasswordMessage), run.err.constData());
     m_session.stopKeyring();
 }
 
-void TestRingPasswords::password_is_reported_missing_without_a_keyring_data()
+void TestKeyringPasswords::password_is_reported_missing_without_a_keyring_data()
 {
     QTest::addColumn<QString>("address");
     QTest::newRow("no bus") << QString();
@@ -135,38 +137,38 @@ void TestRingPasswords::password_is_reported_missing_without_a_keyring_data()
     QTest::newRow("a bus without a ring") << m_session.address();
 }
 
-void TestRingPasswords::password_is_reported_missing_without_a_keyring()
+void TestKeyringPasswords::password_is_reported_missing_without_a_keyring()
 {
     QFETCH(QString, address);
     QProcessEnvironment environment = m_session.environment();
     environment.insert(u"DBUS_SESSION_BUS_ADDRESS"_s, address);
-    QElapsedTimer clock;
-    clock.start();
-    const Run run = diff(environment);
+    QElapsedTimer timer;
+    timer.start();
+    const ProcessResult run = runDiff(environment);
     QCOMPARE(run.exitCode, 2);
-    QVERIFY2(run.err.startsWith(kIsNeeded), run.err.constData());
-    QVERIFY(clock.elapsed() < 4000);
+    QVERIFY2(run.err.startsWith(kMissingPasswordMessage), run.err.constData());
+    QVERIFY(timer.elapsed() < 4000);
 }
 
-void TestRingPasswords::silent_keyring_times_out()
+void TestKeyringPasswords::silent_keyring_times_out()
 {
-    const test::SilentKeyring silent(m_session.address());
-    QVERIFY(silent.isRegistered());
-    QElapsedTimer clock;
-    clock.start();
-    const Run run = diff(m_session.environment());
+    const test::SilentKeyring silentKeyring(m_session.address());
+    QVERIFY(silentKeyring.isRegistered());
+    QElapsedTimer timer;
+    timer.start();
+    const ProcessResult run = runDiff(m_session.environment());
     QCOMPARE(run.exitCode, 2);
-    QVERIFY2(run.err.startsWith(kIsNeeded), run.err.constData());
-    QVERIFY(clock.elapsed() < 30000);
-    QVERIFY(silent.callCount() > 0);
+    QVERIFY2(run.err.startsWith(kMissingPasswordMessage), run.err.constData());
+    QVERIFY(timer.elapsed() < 30000);
+    QVERIFY(silentKeyring.callCount() > 0);
 }
 
-void TestRingPasswords::cleanupTestCase()
+void TestKeyringPasswords::cleanupTestCase()
 {
     QCOMPARE(test::filesContaining("of the ring", m_session.path(u"."_s)), QStringList());
 }
 
 } // namespace das
 
-QTEST_GUILESS_MAIN(das::TestRingPasswords)
+QTEST_GUILESS_MAIN(das::TestKeyringPasswords)
 #include "tst_keyringpasswords.moc"

@@ -29,25 +29,26 @@ namespace {
 
 const QString kPassword = u"pa\"ss'w\\örd"_s;
 
-QString quoted(const QString &name)
+QString quoteSqlName(const QString &name)
 {
     return u'`' + QString(name).replace(u'`', u"``"_s) + u'`';
 }
 
-/// The statements that make an account with this password.
-QStringList account(const QString &user, const QString &grants = {}, const QString &demands = {})
+/// Returns the SQL statements that create the database user `user` with the password kPassword.
+QStringList createUserStatements(const QString &user, const QString &grants = {},
+                                 const QString &userOptions = {})
 {
     const QString name = u"'%1'@'127.0.0.1'"_s.arg(user);
     QStringList statements{
         u"DROP USER IF EXISTS "_s + name,
-        u"CREATE USER %1 IDENTIFIED BY 'pa\"ss\\'w\\\\örd' %2"_s.arg(name, demands)};
+        u"CREATE USER %1 IDENTIFIED BY 'pa\"ss\\'w\\\\örd' %2"_s.arg(name, userOptions)};
     if (!grants.isEmpty())
         statements.append(u"GRANT %1 TO %2"_s.arg(grants, name));
     return statements;
 }
 
-/// The checks that ended with `status`.
-QStringList checksThat(const QList<ProbeReport> &reports, ProbeStatus status)
+/// Returns the IDs of the checks that ended with `status`.
+QStringList checksWithStatus(const QList<ProbeReport> &reports, ProbeStatus status)
 {
     QStringList checks;
     for (const ProbeReport &report : reports) {
@@ -68,8 +69,8 @@ private slots:
         DAS_NEEDS_PROGRAM("mariadbd");
         DAS_NEEDS_PROGRAM("mariadb-install-db");
         DAS_NEEDS_PROGRAM("openssl");
-        QVERIFY2(start(m_server.tlsOptions()), m_server.output().constData());
-        QVERIFY(m_server.execute(account(u"das"_s, u"ALL PRIVILEGES ON *.*"_s)));
+        QVERIFY2(startServer(m_server.tlsOptions()), m_server.output().constData());
+        QVERIFY(m_server.execute(createUserStatements(u"das"_s, u"ALL PRIVILEGES ON *.*"_s)));
         m_isRunning = true;
     }
 
@@ -88,19 +89,19 @@ private slots:
     void missing_databases_are_created_once()
     {
         QVERIFY(dropDatabases());
-        const ProbeReport before = reportOf(probe(), u"databases"_s);
+        const ProbeReport before = reportOf(runProbe(), u"databases"_s);
         QCOMPARE(before.status, ProbeStatus::Warned);
         QVERIFY2(before.summary.startsWith(u"11 of 11 databases are missing: "_s),
                  qPrintable(before.summary));
         QVERIFY(m_server.execute({u"CREATE DATABASE regdb CHARACTER SET utf8"_s}));
 
-        const Result<QStringList> created = createMissingDatabases(input());
-        QVERIFY_OK(created);
-        QCOMPARE(created->size(), 10);
-        QVERIFY(!created->contains(u"regdb"_s));
-        const Result<QStringList> again = createMissingDatabases(input());
-        QVERIFY_OK(again);
-        QCOMPARE(*again, QStringList());
+        const Result<QStringList> createdDatabases = createMissingDatabases(probeInput());
+        QVERIFY_OK(createdDatabases);
+        QCOMPARE(createdDatabases->size(), 10);
+        QVERIFY(!createdDatabases->contains(u"regdb"_s));
+        const Result<QStringList> secondResult = createMissingDatabases(probeInput());
+        QVERIFY_OK(secondResult);
+        QCOMPARE(*secondResult, QStringList());
         QCOMPARE(characterSetOf(u"userdb"_s), u"utf8mb3"_s);
         QCOMPARE(characterSetOf(u"analytics_processed_data_store"_s), u"latin1"_s);
         QCOMPARE(characterSetOf(u"regdb"_s), u"utf8mb3"_s);
@@ -108,9 +109,9 @@ private slots:
 
     void healthy_server_passes()
     {
-        QVERIFY_OK(createMissingDatabases(input()));
-        const QList<ProbeReport> reports = probe();
-        QCOMPARE(checksThat(reports, ProbeStatus::Passed).join(u' '),
+        QVERIFY_OK(createMissingDatabases(probeInput()));
+        const QList<ProbeReport> reports = runProbe();
+        QCOMPARE(checksWithStatus(reports, ProbeStatus::Passed).join(u' '),
                  u"server tls sign-in databases rights encoding settings connections driver"_s);
         const ProbeReport server = reportOf(reports, u"server"_s);
         QCOMPARE(server.facts.value(u"product"_s).toString(), u"MariaDB"_s);
@@ -123,9 +124,9 @@ private slots:
     {
         QVERIFY(dropDatabases());
         const QList<QStringList> before = m_server.rows(u"SHOW DATABASES"_s);
-        probe();
+        runProbe();
         QCOMPARE(m_server.rows(u"SHOW DATABASES"_s), before);
-        QVERIFY_OK(createMissingDatabases(input()));
+        QVERIFY_OK(createMissingDatabases(probeInput()));
     }
 
     void each_problem_affects_only_its_own_check_data()
@@ -140,13 +141,14 @@ private slots:
         QTest::newRow("nobody of that name") << QStringList() << u"nobody"_s << failed
                                              << u"sign-in"_s << u"wrong user or password"_s;
         QTest::newRow("a user without rights")
-            << account(u"bare"_s) << u"bare"_s << failed << u"databases"_s
+            << createUserStatements(u"bare"_s) << u"bare"_s << failed << u"databases"_s
             << u"missing, or not visible to bare@127.0.0.1"_s;
         QTest::newRow("a user that only reads")
-            << account(u"reader"_s, u"SELECT ON *.*"_s) << u"reader"_s << failed << u"rights"_s
+            << createUserStatements(u"reader"_s, u"SELECT ON *.*"_s) << u"reader"_s << failed
+            << u"rights"_s
             << u"needs the privileges INSERT, UPDATE, DELETE, CREATE, ALTER, INDEX, DROP, REFERENCES on"_s;
         QTest::newRow("a user of one database less")
-            << account(u"most"_s, u"ALL PRIVILEGES ON `das%`.*"_s) +
+            << createUserStatements(u"most"_s, u"ALL PRIVILEGES ON `das%`.*"_s) +
                    QStringList{u"GRANT ALL ON userdb.* TO most@127.0.0.1"_s,
                                u"GRANT ALL ON metrics.* TO most@127.0.0.1"_s,
                                u"GRANT SELECT ON regdb.* TO most@127.0.0.1"_s,
@@ -154,16 +156,16 @@ private slots:
                                "most@127.0.0.1"_s}
             << u"most"_s << failed << u"rights"_s << u"on regdb"_s;
         QTest::newRow("a user who needs TLS")
-            << account(u"safe"_s, u"ALL PRIVILEGES ON *.*"_s, u"REQUIRE SSL"_s) << u"safe"_s
-            << failed << u"sign-in"_s << u"only over an encrypted connection"_s;
+            << createUserStatements(u"safe"_s, u"ALL PRIVILEGES ON *.*"_s, u"REQUIRE SSL"_s)
+            << u"safe"_s << failed << u"sign-in"_s << u"only over an encrypted connection"_s;
         QTest::newRow("an account that is locked")
-            << account(u"locked"_s, {}, u"ACCOUNT LOCK"_s) << u"locked"_s << failed << u"sign-in"_s
-            << u"The user locked is locked"_s;
+            << createUserStatements(u"locked"_s, {}, u"ACCOUNT LOCK"_s) << u"locked"_s << failed
+            << u"sign-in"_s << u"The user locked is locked"_s;
         QTest::newRow("a password that has expired")
-            << account(u"old"_s, {}, u"PASSWORD EXPIRE"_s) << u"old"_s << failed << u"sign-in"_s
-            << u"has expired"_s;
+            << createUserStatements(u"old"_s, {}, u"PASSWORD EXPIRE"_s) << u"old"_s << failed
+            << u"sign-in"_s << u"has expired"_s;
         QTest::newRow("a server that is read-only")
-            << account(
+            << createUserStatements(
                    u"plain"_s,
                    u"SELECT, INSERT, UPDATE, DELETE, CREATE, ALTER, INDEX, DROP, REFERENCES ON *.*"_s) +
                    QStringList{u"SET GLOBAL read_only = ON"_s}
@@ -172,7 +174,8 @@ private slots:
             << QStringList{u"SET GLOBAL max_connections = 151"_s} << u"das"_s << warned
             << u"connections"_s << u"up to 1,750 connections; the server allows 151"_s;
         QTest::newRow("an account with few connections")
-            << account(u"few"_s, u"ALL PRIVILEGES ON *.*"_s, u"WITH MAX_USER_CONNECTIONS 7"_s)
+            << createUserStatements(u"few"_s, u"ALL PRIVILEGES ON *.*"_s,
+                                    u"WITH MAX_USER_CONNECTIONS 7"_s)
             << u"few"_s << warned << u"connections"_s << u"few@127.0.0.1 is limited to 7"_s;
         QTest::newRow("zero dates refused")
             << QStringList{u"SET GLOBAL sql_mode = 'STRICT_TRANS_TABLES,NO_ZERO_DATE'"_s}
@@ -190,11 +193,11 @@ private slots:
         QVERIFY(m_server.execute(breakIt));
         QFETCH(const QString, user);
         m_plan.connection().user = user;
-        const QList<ProbeReport> reports = probe();
+        const QList<ProbeReport> reports = runProbe();
         const QString text = test::textOf(reports);
-        QVERIFY2(checksThat(reports, status) == QStringList{check}, qPrintable(text));
+        QVERIFY2(checksWithStatus(reports, status) == QStringList{check}, qPrintable(text));
         QVERIFY2(status == ProbeStatus::Failed ||
-                     checksThat(reports, ProbeStatus::Failed).isEmpty(),
+                     checksWithStatus(reports, ProbeStatus::Failed).isEmpty(),
                  qPrintable(text));
         const ProbeReport report = reportOf(reports, check);
         QVERIFY2(report.summary.contains(words), qPrintable(text));
@@ -207,9 +210,10 @@ private slots:
         QTest::addColumn<QString>("password");
         QTest::addColumn<QString>("words");
         QTest::addColumn<QString>("options");
-        const QString plain = u"useSSL=false"_s;
-        QTest::newRow("wrong") << u"hunter2 is not it"_s << u"wrong user or password"_s << plain;
-        QTest::newRow("none") << QString() << u"needs a password"_s << plain;
+        const QString unencryptedOptions = u"useSSL=false"_s;
+        QTest::newRow("wrong") << u"hunter2 is not it"_s << u"wrong user or password"_s
+                               << unencryptedOptions;
+        QTest::newRow("none") << QString() << u"needs a password"_s << unencryptedOptions;
         QTest::newRow("wrong, encrypted")
             << u"hunter2 is not it"_s << u"wrong user or password"_s << QString();
     }
@@ -220,12 +224,12 @@ private slots:
         QFETCH(const QString, options);
         m_password = password;
         m_plan.connection().urlOptions = options;
-        const QList<ProbeReport> reports = probe();
+        const QList<ProbeReport> reports = runProbe();
         QCOMPARE(reportOf(reports, u"tls"_s).status, ProbeStatus::Passed);
-        const ProbeReport signIn = reportOf(reports, u"sign-in"_s);
-        QCOMPARE(checksThat(reports, ProbeStatus::Failed), QStringList{u"sign-in"_s});
-        QCOMPARE(signIn.facts.value(u"errorCode"_s).toInt(), 1045);
-        QVERIFY2(signIn.summary.contains(words), qPrintable(signIn.summary));
+        const ProbeReport signInReport = reportOf(reports, u"sign-in"_s);
+        QCOMPARE(checksWithStatus(reports, ProbeStatus::Failed), QStringList{u"sign-in"_s});
+        QCOMPARE(signInReport.facts.value(u"errorCode"_s).toInt(), 1045);
+        QVERIFY2(signInReport.summary.contains(words), qPrintable(signInReport.summary));
         QVERIFY(password.isEmpty() || !test::textOf(reports).contains(password));
     }
 
@@ -242,7 +246,7 @@ private slots:
         m_plan = samplePlan(Pattern::FullyDistributed, product);
         m_server.configurePlan(m_plan, u"das"_s);
         QVERIFY(m_server.execute({u"ALTER DATABASE regdb CHARACTER SET utf8mb4"_s}));
-        const ProbeReport report = reportOf(probe(), u"encoding"_s);
+        const ProbeReport report = reportOf(runProbe(), u"encoding"_s);
         QVERIFY(m_server.execute({u"ALTER DATABASE regdb CHARACTER SET latin1"_s}));
         QTEST(report.status, "status");
         QCOMPARE(report.facts.value(u"databases"_s)[u"regdb"_s][u"characterSet"_s].toString(),
@@ -253,10 +257,10 @@ private slots:
     {
         QVERIFY(m_server.execute({u"SET GLOBAL innodb_default_row_format = COMPACT"_s,
                                   u"ALTER DATABASE regdb CHARACTER SET utf8mb4"_s}));
-        const QList<ProbeReport> reports = probe();
+        const QList<ProbeReport> reports = runProbe();
         QVERIFY(m_server.execute({u"SET GLOBAL innodb_default_row_format = DYNAMIC"_s,
                                   u"ALTER DATABASE regdb CHARACTER SET latin1"_s}));
-        QCOMPARE(checksThat(reports, ProbeStatus::Failed), QStringList{u"encoding"_s});
+        QCOMPARE(checksWithStatus(reports, ProbeStatus::Failed), QStringList{u"encoding"_s});
         QVERIFY(reportOf(reports, u"encoding"_s).summary.contains(u"regdb is utf8mb4"_s));
         QVERIFY(reportOf(reports, u"encoding"_s)
                     .hint.contains(u"ALTER DATABASE `regdb` CHARACTER SET latin1"_s));
@@ -269,11 +273,12 @@ private slots:
         const QStringList databases{m_plan.nodes.first().database, u"userdb"_s, u"regdb"_s};
         for (const QString &name : databases)
             QVERIFY(m_server.execute(
-                {u"CREATE TABLE %1.REG_PATH (id INT PRIMARY KEY)"_s.arg(quoted(name)),
-                 u"CREATE TABLE %1.UM_USER (id INT PRIMARY KEY)"_s.arg(quoted(name))}));
-        const ProbeReport report = reportOf(probe(), u"settings"_s);
+                {u"CREATE TABLE %1.REG_PATH (id INT PRIMARY KEY)"_s.arg(quoteSqlName(name)),
+                 u"CREATE TABLE %1.UM_USER (id INT PRIMARY KEY)"_s.arg(quoteSqlName(name))}));
+        const ProbeReport report = reportOf(runProbe(), u"settings"_s);
         for (const QString &name : databases)
-            QVERIFY(m_server.execute({u"DROP TABLE %1.REG_PATH, %1.UM_USER"_s.arg(quoted(name))}));
+            QVERIFY(m_server.execute(
+                {u"DROP TABLE %1.REG_PATH, %1.UM_USER"_s.arg(quoteSqlName(name))}));
         QCOMPARE(report.status, ProbeStatus::Passed);
         QCOMPARE(report.facts.value(u"tables"_s)[u"userdb"_s].toString(), u"there"_s);
         QCOMPARE(report.facts.value(u"tables"_s)[u"metrics"_s].toString(),
@@ -297,8 +302,9 @@ private slots:
         QFETCH(const QString, options);
         QFETCH(bool, isUsed);
         m_plan.connection().urlOptions = options;
-        const QList<ProbeReport> reports = probe();
-        // MariaDB 10 says that it is 5.5.5, with which Connector/J 5.1 does not encrypt by itself.
+        const QList<ProbeReport> reports = runProbe();
+        // MariaDB 10 reports the version 5.5.5, for which Connector/J 5.1 does not encrypt by
+        // default.
         const QString version = reportOf(reports, u"server"_s).facts.value(u"version"_s).toString();
         if (options.isEmpty())
             isUsed = !version.startsWith("5.5.5-"_L1);
@@ -311,19 +317,18 @@ private slots:
 
     void names_with_special_characters_are_quoted()
     {
-        const QString odd = u"a`b'c\"d\\e ß%_;--"_s;
-        m_plan.nodes.first().database = odd;
-        const QString allowed = u"odd user's"_s;
-        QVERIFY(m_server.execute({u"DROP DATABASE IF EXISTS "_s + quoted(odd)}));
-        const Result<QStringList> created = createMissingDatabases(input());
-        QVERIFY_OK(created);
-        QCOMPARE(*created, QStringList{odd});
-        QVERIFY(m_server.rows(u"SHOW DATABASES"_s).contains(QStringList{odd}));
-        const QList<ProbeReport> reports = probe();
-        QVERIFY2(checksThat(reports, ProbeStatus::Failed).isEmpty(),
+        const QString specialName = u"a`b'c\"d\\e ß%_;--"_s;
+        m_plan.nodes.first().database = specialName;
+        QVERIFY(m_server.execute({u"DROP DATABASE IF EXISTS "_s + quoteSqlName(specialName)}));
+        const Result<QStringList> createdDatabases = createMissingDatabases(probeInput());
+        QVERIFY_OK(createdDatabases);
+        QCOMPARE(*createdDatabases, QStringList{specialName});
+        QVERIFY(m_server.rows(u"SHOW DATABASES"_s).contains(QStringList{specialName}));
+        const QList<ProbeReport> reports = runProbe();
+        QVERIFY2(checksWithStatus(reports, ProbeStatus::Failed).isEmpty(),
                  qPrintable(test::textOf(reports)));
         QCOMPARE(reportOf(reports, u"databases"_s).status, ProbeStatus::Passed);
-        QVERIFY(m_server.execute({u"DROP DATABASE "_s + quoted(odd)}));
+        QVERIFY(m_server.execute({u"DROP DATABASE "_s + quoteSqlName(specialName)}));
     }
 
     void refused_creation_reports_the_reason_data()
@@ -340,21 +345,21 @@ private slots:
         QFETCH(const QString, user);
         QFETCH(const QString, password);
         QFETCH(const QString, words);
-        QVERIFY(m_server.execute(account(u"reader"_s, u"SELECT ON *.*"_s)));
+        QVERIFY(m_server.execute(createUserStatements(u"reader"_s, u"SELECT ON *.*"_s)));
         m_plan.connection().user = user;
         m_plan.databases.users.name = u"userdb_new"_s;
         m_password = password;
-        QVERIFY_ERROR(createMissingDatabases(input()), words);
+        QVERIFY_ERROR(createMissingDatabases(probeInput()), words);
         QVERIFY(!m_server.rows(u"SHOW DATABASES"_s).contains(QStringList{u"userdb_new"_s}));
     }
 
     void error_lists_the_databases_created_before_it()
     {
-        QVERIFY(m_server.execute(account(u"some"_s, u"ALL PRIVILEGES ON `das%`.*"_s)));
+        QVERIFY(m_server.execute(createUserStatements(u"some"_s, u"ALL PRIVILEGES ON `das%`.*"_s)));
         m_plan.connection().user = u"some"_s;
         m_plan.nodes.first().database = u"das_first"_s;
         m_plan.databases.users.name = u"other"_s;
-        QVERIFY_ERROR(createMissingDatabases(input()), u"Created before that: das_first"_s);
+        QVERIFY_ERROR(createMissingDatabases(probeInput()), u"Created before that: das_first"_s);
         QVERIFY(m_server.execute({u"DROP DATABASE das_first"_s}));
     }
 
@@ -366,30 +371,30 @@ private slots:
         file.write(planToJson(m_plan));
         file.close();
         qputenv("DAS_SETUP_MYSQL_PASSWORD", kPassword.toUtf8());
-        const auto create = [&] {
+        const auto runCreateCommand = [&] {
             return test::runCliCommand({u"databases"_s, file.fileName(), u"--create"_s});
         };
-        const test::CliRun first = create();
-        QVERIFY2(first.exitCode == 0, first.err.constData());
-        QCOMPARE(first.out.count("created  "), 11);
-        QVERIFY(first.out.contains("created  userdb\n"));
-        const test::CliRun second = create();
-        QCOMPARE(second.exitCode, 0);
-        QCOMPARE(second.out.count("there    "), 11);
+        const test::CliRun firstRun = runCreateCommand();
+        QVERIFY2(firstRun.exitCode == 0, firstRun.err.constData());
+        QCOMPARE(firstRun.out.count("created  "), 11);
+        QVERIFY(firstRun.out.contains("created  userdb\n"));
+        const test::CliRun secondRun = runCreateCommand();
+        QCOMPARE(secondRun.exitCode, 0);
+        QCOMPARE(secondRun.out.count("exists   "), 11);
 
         const QStringList arguments{u"test"_s, file.fileName(), u"--only"_s, u"mysql"_s,
                                     u"--json"_s};
-        const test::CliRun healthy = test::runCliCommand(arguments);
-        QVERIFY2(healthy.exitCode == 0, healthy.out.constData());
-        const QJsonArray reports = QJsonDocument::fromJson(healthy.out).array();
+        const test::CliRun healthyRun = test::runCliCommand(arguments);
+        QVERIFY2(healthyRun.exitCode == 0, healthyRun.out.constData());
+        const QJsonArray reports = QJsonDocument::fromJson(healthyRun.out).array();
         QCOMPARE(reports.size(), 9);
         for (const QJsonValue &report : reports)
             QCOMPARE(report[u"status"_s].toString(), u"passed"_s);
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "wrong");
         QCOMPARE(test::runCliCommand(arguments).exitCode, 1);
-        const test::CliRun refused = create();
-        QCOMPARE(refused.exitCode, 3);
-        QVERIFY2(refused.err.contains("wrong user or password"), refused.err.constData());
+        const test::CliRun refusedRun = runCreateCommand();
+        QCOMPARE(refusedRun.exitCode, 3);
+        QVERIFY2(refusedRun.err.contains("wrong user or password"), refusedRun.err.constData());
         qunsetenv("DAS_SETUP_MYSQL_PASSWORD");
     }
 
@@ -411,63 +416,63 @@ private slots:
         QFETCH(const QString, words);
         const FaultServer server(fault, "\x40\0\0\0\x0a"_ba);
         m_plan.connection().port = server.port();
-        QElapsedTimer clock;
-        clock.start();
-        const QList<ProbeReport> reports = probe(500ms);
-        QCOMPARE_LT(clock.elapsed(), 500 + 1000);
+        QElapsedTimer timer;
+        timer.start();
+        const QList<ProbeReport> reports = runProbe(500ms);
+        QCOMPARE_LT(timer.elapsed(), 500 + 1000);
         const ProbeReport report = reportOf(reports, u"server"_s);
-        QCOMPARE(checksThat(reports, ProbeStatus::Failed), QStringList{u"server"_s});
+        QCOMPARE(checksWithStatus(reports, ProbeStatus::Failed), QStringList{u"server"_s});
         QVERIFY2(report.summary.contains(words), qPrintable(report.summary));
         QVERIFY(!report.hint.isEmpty());
-        QVERIFY_ERROR(createMissingDatabases(input(), 500ms), words);
+        QVERIFY_ERROR(createMissingDatabases(probeInput(), 500ms), words);
     }
 
     void missing_encryption_fails_when_it_is_required()
     {
         m_server.stop();
-        // MariaDB 11 makes a certificate of its own.
-        QVERIFY2(start({u"--skip-ssl"_s}), m_server.output().constData());
+        // Disable TLS explicitly, because MariaDB 11 generates its own certificate.
+        QVERIFY2(startServer({u"--skip-ssl"_s}), m_server.output().constData());
         m_plan.connection().urlOptions = u"useSSL=true&requireSSL=true"_s;
-        const QList<ProbeReport> reports = probe();
-        QCOMPARE(checksThat(reports, ProbeStatus::Failed), QStringList{u"tls"_s});
+        const QList<ProbeReport> reports = runProbe();
+        QCOMPARE(checksWithStatus(reports, ProbeStatus::Failed), QStringList{u"tls"_s});
         QCOMPARE(reportOf(reports, u"sign-in"_s).status, ProbeStatus::Skipped);
-        QVERIFY_ERROR(createMissingDatabases(input()), u"require encryption"_s);
+        QVERIFY_ERROR(createMissingDatabases(probeInput()), u"require encryption"_s);
         m_plan.connection().urlOptions = u"useSSL=true"_s;
-        QCOMPARE(reportOf(probe(), u"tls"_s).status, ProbeStatus::Warned);
+        QCOMPARE(reportOf(runProbe(), u"tls"_s).status, ProbeStatus::Warned);
         m_plan.connection().urlOptions.clear();
-        QCOMPARE(reportOf(probe(), u"tls"_s).status, ProbeStatus::Passed);
+        QCOMPARE(reportOf(runProbe(), u"tls"_s).status, ProbeStatus::Passed);
     }
 
     void names_differing_by_case_collide_on_a_case_insensitive_server()
     {
         m_server.stop();
-        QVERIFY2(start({u"--lower-case-table-names=1"_s}), m_server.output().constData());
+        QVERIFY2(startServer({u"--lower-case-table-names=1"_s}), m_server.output().constData());
         m_plan.databases.users.name = u"RegDB"_s;
-        const QList<ProbeReport> reports = probe();
-        QCOMPARE(checksThat(reports, ProbeStatus::Failed), QStringList{u"databases"_s});
+        const QList<ProbeReport> reports = runProbe();
+        QCOMPARE(checksWithStatus(reports, ProbeStatus::Failed), QStringList{u"databases"_s});
         QVERIFY(reportOf(reports, u"databases"_s)
                     .summary.contains(u"RegDB and regdb are the same database"_s));
     }
 
 private:
-    bool start(const QStringList &options)
+    bool startServer(const QStringList &options)
     {
         return m_server.start(options + QStringList{u"--max-connections=10000"_s,
                                                     u"--thread-handling=pool-of-threads"_s});
     }
-    ProbeInput input() const
+    ProbeInput probeInput() const
     {
         return {m_plan, profileById(m_plan.product), {{kDatabasePasswordName, m_password}}};
     }
-    QList<ProbeReport> probe(std::chrono::milliseconds budget = 10s) const
+    QList<ProbeReport> runProbe(std::chrono::milliseconds timeout = 10s) const
     {
-        return test::runProbeTask(databaseProbe().tasks(input()).first(), budget);
+        return test::runProbeTask(databaseProbe().tasks(probeInput()).first(), timeout);
     }
     bool dropDatabases()
     {
         QStringList statements;
         for (const PlannedDatabase &database : plannedDatabases(m_plan))
-            statements.append(u"DROP DATABASE IF EXISTS "_s + quoted(database.name));
+            statements.append(u"DROP DATABASE IF EXISTS "_s + quoteSqlName(database.name));
         return m_server.execute(statements);
     }
     QString characterSetOf(const QString &database)

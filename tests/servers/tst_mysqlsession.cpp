@@ -19,32 +19,33 @@ namespace {
 
 const QString kPassword = u"pass-in-the-clear"_s;
 
-QByteArray packet(char number, const QByteArray &body)
+QByteArray mysqlPacket(char sequenceNumber, const QByteArray &body)
 {
     const auto size = body.size();
-    return QByteArray(1, char(size)) + char(size >> 8) + char(size >> 16) + number + body;
+    return QByteArray(1, char(size)) + char(size >> 8) + char(size >> 16) + sequenceNumber + body;
 }
 
-QByteArray greeting(const QByteArray &plugin, bool offersTls = false)
+QByteArray greetingPacket(const QByteArray &plugin, bool offersTls = false)
 {
-    return packet(0, "\x0a" + "8.0.36"_ba + '\0' + "\x09\0\0\0"_ba + "abcdefgh" + '\0' +
-                         (offersTls ? "\xff\xff"_ba : "\xff\xf7"_ba) + "\x21\x02\0\xff\xc1\x15"_ba +
-                         QByteArray(10, '\0') + "ijklmnopqrst" + '\0' + plugin + '\0');
+    return mysqlPacket(0, "\x0a" + "8.0.36"_ba + '\0' + "\x09\0\0\0"_ba + "abcdefgh" + '\0' +
+                              (offersTls ? "\xff\xff"_ba : "\xff\xf7"_ba) +
+                              "\x21\x02\0\xff\xc1\x15"_ba + QByteArray(10, '\0') + "ijklmnopqrst" +
+                              '\0' + plugin + '\0');
 }
 
-QByteArray switchTo(const QByteArray &plugin)
+QByteArray authSwitchPacket(const QByteArray &plugin)
 {
-    return packet(2, "\xfe" + plugin + '\0' + "abcdefghijklmnopqrst" + '\0');
+    return mysqlPacket(2, "\xfe" + plugin + '\0' + "abcdefghijklmnopqrst" + '\0');
 }
 
-/// What a client that gave its password gets.
-QByteArray okPacket(char number)
+/// Returns the OK packet with which a MySQL server accepts a sign-in.
+QByteArray okPacket(char sequenceNumber)
 {
-    return packet(number, "\0\0\0\x02\0\0\0"_ba);
+    return mysqlPacket(sequenceNumber, "\0\0\0\x02\0\0\0"_ba);
 }
 
-/// Says a byte now and then.
-void drip(ScriptedServer &scriptedServer, QTcpSocket &socket)
+/// Sends one byte about every 50 ms until the client disconnects, to simulate a very slow server.
+void sendBytesSlowly(ScriptedServer &scriptedServer, QTcpSocket &socket)
 {
     while (!scriptedServer.isStopping() && socket.state() == QAbstractSocket::ConnectedState) {
         scriptedServer.send(socket, "\x01");
@@ -52,14 +53,14 @@ void drip(ScriptedServer &scriptedServer, QTcpSocket &socket)
     }
 }
 
-QList<ProbeReport> probe(int port, std::chrono::milliseconds budget = 3s)
+QList<ProbeReport> runProbe(int port, std::chrono::milliseconds timeout = 3s)
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
     plan.connection().host = u"127.0.0.1"_s;
     plan.connection().port = port;
     plan.connection().urlOptions = u"useSSL=true"_s;
     const ProbeInput input{plan, profileById(plan.product), {{kDatabasePasswordName, kPassword}}};
-    return test::runProbeTask(databaseProbe().tasks(input).first(), budget);
+    return test::runProbeTask(databaseProbe().tasks(input).first(), timeout);
 }
 
 } // namespace
@@ -83,27 +84,28 @@ private slots:
     {
         QFETCH(const QByteArray, body);
         QFETCH(const QString, words);
-        const ScriptedServer scriptedServer(
-            [&body](ScriptedServer &a, QTcpSocket &socket) { a.send(socket, packet(0, body)); });
-        const ProbeReport report = test::reportOf(probe(scriptedServer.port()), u"server"_s);
+        const ScriptedServer scriptedServer([&body](ScriptedServer &server, QTcpSocket &socket) {
+            server.send(socket, mysqlPacket(0, body));
+        });
+        const ProbeReport report = test::reportOf(runProbe(scriptedServer.port()), u"server"_s);
         QCOMPARE(report.status, ProbeStatus::Failed);
         QVERIFY2(report.summary.contains(words), qPrintable(report.summary));
     }
 
     void stall_after_the_greeting_times_out()
     {
-        const ScriptedServer scriptedServer([](ScriptedServer &a, QTcpSocket &socket) {
-            a.send(socket, greeting("mysql_native_password"));
-            if (a.receive(socket)) {
-                a.send(socket, "\xff\xff\0\x02"_ba);
-                drip(a, socket);
+        const ScriptedServer scriptedServer([](ScriptedServer &server, QTcpSocket &socket) {
+            server.send(socket, greetingPacket("mysql_native_password"));
+            if (server.receive(socket)) {
+                server.send(socket, "\xff\xff\0\x02"_ba);
+                sendBytesSlowly(server, socket);
             }
         });
-        QElapsedTimer clock;
-        clock.start();
+        QElapsedTimer timer;
+        timer.start();
         const ProbeReport report =
-            test::reportOf(probe(scriptedServer.port(), 500ms), u"sign-in"_s);
-        QCOMPARE_LT(clock.elapsed(), 500 + 500);
+            test::reportOf(runProbe(scriptedServer.port(), 500ms), u"sign-in"_s);
+        QCOMPARE_LT(timer.elapsed(), 500 + 500);
         QCOMPARE(report.status, ProbeStatus::Failed);
         QVERIFY2(report.summary.contains(u"is too slow: not finished within 0.5 s"_s),
                  qPrintable(report.summary));
@@ -111,12 +113,12 @@ private slots:
 
     void aborted_tls_handshake_fails_the_encryption_check()
     {
-        const ScriptedServer scriptedServer([](ScriptedServer &a, QTcpSocket &socket) {
-            a.send(socket, greeting("mysql_native_password", true));
-            if (a.receive(socket))
-                a.send(socket, "\x15\x03\x01\0\x02\x02\x28"_ba); // TLS: handshake failure
+        const ScriptedServer scriptedServer([](ScriptedServer &server, QTcpSocket &socket) {
+            server.send(socket, greetingPacket("mysql_native_password", true));
+            if (server.receive(socket))
+                server.send(socket, "\x15\x03\x01\0\x02\x02\x28"_ba); // TLS: handshake failure
         });
-        const QList<ProbeReport> reports = probe(scriptedServer.port());
+        const QList<ProbeReport> reports = runProbe(scriptedServer.port());
         const ProbeReport report = test::reportOf(reports, u"tls"_s);
         QCOMPARE(report.status, ProbeStatus::Failed);
         QVERIFY2(report.summary.contains(u"Cannot establish an encrypted connection"_s),
@@ -127,11 +129,12 @@ private slots:
     void session_is_not_downgraded_after_encryption_was_offered()
     {
         bool offersTls = true;
-        ScriptedServer scriptedServer([&offersTls](ScriptedServer &a, QTcpSocket &socket) {
-            a.send(socket, greeting("mysql_native_password", std::exchange(offersTls, false)));
-            a.receive(socket);
+        ScriptedServer scriptedServer([&offersTls](ScriptedServer &server, QTcpSocket &socket) {
+            server.send(socket,
+                        greetingPacket("mysql_native_password", std::exchange(offersTls, false)));
+            server.receive(socket);
         });
-        const QList<ProbeReport> reports = probe(scriptedServer.port());
+        const QList<ProbeReport> reports = runProbe(scriptedServer.port());
         QVERIFY2(std::ranges::count(reports, ProbeStatus::Failed, &ProbeReport::status) == 1,
                  qPrintable(test::textOf(reports)));
         QCOMPARE(scriptedServer.receivedBytes(), QByteArray());
@@ -139,17 +142,17 @@ private slots:
 
     void stalled_tls_handshake_times_out()
     {
-        const ScriptedServer scriptedServer([](ScriptedServer &a, QTcpSocket &socket) {
-            a.send(socket, greeting("mysql_native_password", true));
-            if (a.receive(socket)) {
-                a.send(socket, "\x16\x03\x03\x40\0"_ba);
-                drip(a, socket);
+        const ScriptedServer scriptedServer([](ScriptedServer &server, QTcpSocket &socket) {
+            server.send(socket, greetingPacket("mysql_native_password", true));
+            if (server.receive(socket)) {
+                server.send(socket, "\x16\x03\x03\x40\0"_ba);
+                sendBytesSlowly(server, socket);
             }
         });
-        QElapsedTimer clock;
-        clock.start();
-        const QList<ProbeReport> reports = probe(scriptedServer.port(), 500ms);
-        QCOMPARE_LT(clock.elapsed(), 500 + 500);
+        QElapsedTimer timer;
+        timer.start();
+        const QList<ProbeReport> reports = runProbe(scriptedServer.port(), 500ms);
+        QCOMPARE_LT(timer.elapsed(), 500 + 500);
         QCOMPARE(test::reportOf(reports, u"tls"_s).status, ProbeStatus::Skipped);
         const ProbeReport report = test::reportOf(reports, u"sign-in"_s);
         QCOMPARE(report.status, ProbeStatus::Failed);
@@ -159,17 +162,17 @@ private slots:
 
     void cancel_ends_a_session_immediately()
     {
-        const ScriptedServer scriptedServer([](ScriptedServer &a, QTcpSocket &socket) {
-            a.send(socket, greeting("mysql_native_password"));
-            drip(a, socket);
+        const ScriptedServer scriptedServer([](ScriptedServer &server, QTcpSocket &socket) {
+            server.send(socket, greetingPacket("mysql_native_password"));
+            sendBytesSlowly(server, socket);
         });
-        QElapsedTimer clock;
-        clock.start();
+        QElapsedTimer timer;
+        timer.start();
         const ProbeRun run(
-            {}, 60s, [](const ProbeReport &) {}, [&clock] { return clock.elapsed() > 200; });
+            {}, 60s, [](const ProbeReport &) {}, [&timer] { return timer.elapsed() > 200; });
         MySqlSession session(run);
         QVERIFY(!session.open({u"127.0.0.1"_s, scriptedServer.port(), u"das"_s, kPassword}));
-        QCOMPARE_LT(clock.elapsed(), 200 + 500);
+        QCOMPARE_LT(timer.elapsed(), 200 + 500);
     }
 
     void password_is_never_sent_in_clear_text_data()
@@ -182,14 +185,14 @@ private slots:
     void password_is_never_sent_in_clear_text()
     {
         QFETCH(const QByteArray, plugin);
-        ScriptedServer scriptedServer([&plugin](ScriptedServer &a, QTcpSocket &socket) {
-            a.send(socket, greeting("mysql_native_password"));
-            if (a.receive(socket)) {
-                a.send(socket, switchTo(plugin));
-                a.receive(socket);
+        ScriptedServer scriptedServer([&plugin](ScriptedServer &server, QTcpSocket &socket) {
+            server.send(socket, greetingPacket("mysql_native_password"));
+            if (server.receive(socket)) {
+                server.send(socket, authSwitchPacket(plugin));
+                server.receive(socket);
             }
         });
-        const QList<ProbeReport> reports = probe(scriptedServer.port());
+        const QList<ProbeReport> reports = runProbe(scriptedServer.port());
         const ProbeReport report = test::reportOf(reports, u"sign-in"_s);
         QVERIFY2(report.summary.contains(u"is not secure"_s), qPrintable(report.summary));
         const QByteArray receivedBytes = scriptedServer.receivedBytes();
@@ -200,20 +203,20 @@ private slots:
     void caching_sha2_requests_the_public_key()
     {
         constexpr char kFullSignIn = 4;
-        constexpr char kAsksForKey = 2;
-        ScriptedServer scriptedServer([](ScriptedServer &a, QTcpSocket &socket) {
-            a.send(socket, greeting("caching_sha2_password"));
-            if (a.receive(socket)) {
-                a.send(socket, packet(2, QByteArray("\x01") + kFullSignIn));
-                a.receive(socket);
+        constexpr char kPublicKeyRequest = 2;
+        ScriptedServer scriptedServer([](ScriptedServer &server, QTcpSocket &socket) {
+            server.send(socket, greetingPacket("caching_sha2_password"));
+            if (server.receive(socket)) {
+                server.send(socket, mysqlPacket(2, QByteArray("\x01") + kFullSignIn));
+                server.receive(socket);
             }
         });
-        const QList<ProbeReport> reports = probe(scriptedServer.port());
+        const QList<ProbeReport> reports = runProbe(scriptedServer.port());
         QCOMPARE(test::reportOf(reports, u"sign-in"_s).status, ProbeStatus::Failed);
         QCOMPARE(test::reportOf(reports, u"server"_s).facts.value(u"authPlugin"_s).toString(),
                  u"caching_sha2_password"_s);
         const QByteArray receivedBytes = scriptedServer.receivedBytes();
-        QVERIFY2(receivedBytes.endsWith(packet(3, QByteArray(1, kAsksForKey))),
+        QVERIFY2(receivedBytes.endsWith(mysqlPacket(3, QByteArray(1, kPublicKeyRequest))),
                  receivedBytes.toHex().constData());
         QVERIFY(!receivedBytes.contains(kPassword.toUtf8()));
     }
@@ -221,11 +224,11 @@ private slots:
     void caching_sha2_signs_in_from_the_cache()
     {
         constexpr char kFastSignIn = 3;
-        const ScriptedServer scriptedServer([](ScriptedServer &a, QTcpSocket &socket) {
-            a.send(socket, greeting("caching_sha2_password"));
-            if (a.receive(socket)) {
-                a.send(socket, packet(2, QByteArray("\x01") + kFastSignIn) + okPacket(3));
-                a.receive(socket);
+        const ScriptedServer scriptedServer([](ScriptedServer &server, QTcpSocket &socket) {
+            server.send(socket, greetingPacket("caching_sha2_password"));
+            if (server.receive(socket)) {
+                server.send(socket, mysqlPacket(2, QByteArray("\x01") + kFastSignIn) + okPacket(3));
+                server.receive(socket);
             }
         });
         const ProbeRun run({}, 3s, [](const ProbeReport &) {});
@@ -236,13 +239,13 @@ private slots:
 
     void local_file_is_never_sent_to_the_server()
     {
-        ScriptedServer scriptedServer([](ScriptedServer &a, QTcpSocket &socket) {
-            a.send(socket, greeting("mysql_native_password"));
-            if (a.receive(socket)) {
-                a.send(socket, okPacket(2));
-                a.receive(socket);
-                a.send(socket, packet(1, "\xfb/etc/passwd"));
-                a.receive(socket);
+        ScriptedServer scriptedServer([](ScriptedServer &server, QTcpSocket &socket) {
+            server.send(socket, greetingPacket("mysql_native_password"));
+            if (server.receive(socket)) {
+                server.send(socket, okPacket(2));
+                server.receive(socket);
+                server.send(socket, mysqlPacket(1, "\xfb/etc/passwd"));
+                server.receive(socket);
             }
         });
         const ProbeRun run({}, 3s, [](const ProbeReport &) {});
@@ -256,20 +259,21 @@ private slots:
 
     void endless_response_is_cut_off()
     {
-        ScriptedServer scriptedServer([](ScriptedServer &a, QTcpSocket &socket) {
-            a.send(socket, greeting("mysql_native_password"));
-            if (!a.receive(socket))
+        ScriptedServer scriptedServer([](ScriptedServer &server, QTcpSocket &socket) {
+            server.send(socket, greetingPacket("mysql_native_password"));
+            if (!server.receive(socket))
                 return;
-            a.send(socket, okPacket(2));
-            a.receive(socket);
-            a.send(socket, packet(1, "\x01") +
-                               packet(2, "\x03"
-                                         "def\0\0\0\x01"
-                                         "a\0\x0c\x21\0\xff\0\0\0\xfd\0\0\0\0\0"_ba) +
-                               packet(3, "\xfe\0\0\x02\0"_ba));
+            server.send(socket, okPacket(2));
+            server.receive(socket);
+            server.send(socket, mysqlPacket(1, "\x01") +
+                                    mysqlPacket(2, "\x03"
+                                                   "def\0\0\0\x01"
+                                                   "a\0\x0c\x21\0\xff\0\0\0\xfd\0\0\0\0\0"_ba) +
+                                    mysqlPacket(3, "\xfe\0\0\x02\0"_ba));
             const QByteArray cell(60'000, 'x');
-            for (char number = 4; socket.state() == QAbstractSocket::ConnectedState; ++number) {
-                a.send(socket, packet(number, "\xfc\x60\xea" + cell));
+            for (char sequenceNumber = 4; socket.state() == QAbstractSocket::ConnectedState;
+                 ++sequenceNumber) {
+                server.send(socket, mysqlPacket(sequenceNumber, "\xfc\x60\xea" + cell));
                 socket.waitForReadyRead(0);
             }
         });

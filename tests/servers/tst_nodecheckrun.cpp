@@ -17,8 +17,8 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-/// What das-setup learns from a node before anything is written there: the host's key, and whether
-/// the node is ready, as node.sh sees it. The node is this machine.
+/// Tests `das-setup deploy --check`, which verifies the host key and lets node.sh check whether the
+/// node is ready, without changing it. The node runs on this computer.
 class TestNodeCheckRun : public QObject {
     Q_OBJECT
 
@@ -26,15 +26,15 @@ class TestNodeCheckRun : public QObject {
     test::SshCluster m_cluster;
     QTcpServer m_database;
 
-    test::CliRun look(const QStringList &more = {}) const
+    test::CliRun runNodeCheck(const QStringList &extraArguments = {}) const
     {
         return test::runCliCommand(QStringList{u"deploy"_s, m_cluster.path(u"cluster.dasplan"_s),
                                                u"--check"_s, u"--settings"_s,
                                                m_cluster.path(u"settings.yml"_s)} +
-                                   more);
+                                   extraArguments);
     }
 
-    /// An SSH that asks before it trusts a host, as it comes.
+    /// Writes settings with SSH's default behaviour, which asks before it trusts a new host key.
     void writeSettings() const
     {
         m_cluster.createFile(u"ssh_config"_s,
@@ -74,43 +74,46 @@ private slots:
 
     void new_host_key_is_shown_and_trusted_only_on_request()
     {
-        const test::CliRun unasked = look();
-        QVERIFY2(unasked.exitCode == ExitIssuesFound, unasked.err.constData());
-        QVERIFY2(unasked.err.contains("new key     10.0.0.1  SHA256:"), unasked.err.constData());
+        const test::CliRun untrustedKeyRun = runNodeCheck();
+        QVERIFY2(untrustedKeyRun.exitCode == ExitIssuesFound, untrustedKeyRun.err.constData());
+        QVERIFY2(untrustedKeyRun.err.contains("new key     10.0.0.1  SHA256:"),
+                 untrustedKeyRun.err.constData());
         QVERIFY(!QFile::exists(m_cluster.path(u"known"_s)));
-        const test::CliRun trusted = look({u"--new-keys"_s});
-        QVERIFY2(trusted.out.contains("receiver1"), trusted.err.constData());
+        const test::CliRun trustedKeyRun = runNodeCheck({u"--new-keys"_s});
+        QVERIFY2(trustedKeyRun.out.contains("receiver1"), trustedKeyRun.err.constData());
         QVERIFY(readFile(m_cluster.path(u"known"_s))->startsWith("[127.0.0.1]:"));
-        QVERIFY(!look().err.contains("new key"));
+        QVERIFY(!runNodeCheck().err.contains("new key"));
     }
 
     void node_reports_its_missing_requirements()
     {
-        const test::CliRun lacking = look();
-        QCOMPARE(lacking.exitCode, int(ExitIssuesFound));
+        const test::CliRun missingDatabaseRun = runNodeCheck();
+        QCOMPARE(missingDatabaseRun.exitCode, int(ExitIssuesFound));
         const QByteArray port = QByteArray::number(m_cluster.plan.connection().port);
-        QVERIFY2(lacking.out.contains("failed      receiver1  127.0.0.1:" + port +
-                                      " refuses connections (MySQL)"),
-                 (lacking.out + lacking.err).constData());
+        QVERIFY2(missingDatabaseRun.out.contains("failed      receiver1  127.0.0.1:" + port +
+                                                 " refuses connections (MySQL)"),
+                 (missingDatabaseRun.out + missingDatabaseRun.err).constData());
         QVERIFY(m_database.listen(QHostAddress::LocalHost, quint16(port.toInt())));
-        const test::CliRun ready = look();
-        QVERIFY2(ready.exitCode == ExitDone, (ready.out + ready.err).constData());
-        QVERIFY2(ready.out.contains("Java 1.8."), ready.out.constData());
+        const test::CliRun readyRun = runNodeCheck();
+        QVERIFY2(readyRun.exitCode == ExitDone, (readyRun.out + readyRun.err).constData());
+        QVERIFY2(readyRun.out.contains("Java 1.8."), readyRun.out.constData());
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
     }
 
     void changed_key_is_never_trusted()
     {
-        test::SshServer &other = *m_cluster.servers.emplace(m_cluster.servers.begin());
-        QVERIFY2(other.start(m_cluster.path(u"key.pub"_s)), other.output().constData());
-        QByteArray known = readFile(m_cluster.path(u"known"_s)).value();
-        known.replace(0, known.indexOf(' '), "[127.0.0.1]:" + QByteArray::number(other.port()));
-        m_cluster.createFile(u"known"_s, known);
+        test::SshServer &serverWithNewKey = *m_cluster.servers.emplace(m_cluster.servers.begin());
+        QVERIFY2(serverWithNewKey.start(m_cluster.path(u"key.pub"_s)),
+                 serverWithNewKey.output().constData());
+        QByteArray knownHosts = readFile(m_cluster.path(u"known"_s)).value();
+        knownHosts.replace(0, knownHosts.indexOf(' '),
+                           "[127.0.0.1]:" + QByteArray::number(serverWithNewKey.port()));
+        m_cluster.createFile(u"known"_s, knownHosts);
         writeSettings();
-        const test::CliRun refused = look({u"--new-keys"_s});
-        QCOMPARE(refused.exitCode, int(ExitIssuesFound));
-        QVERIFY2(refused.out.contains("The host key has changed"), refused.out.constData());
-        QCOMPARE(readFile(m_cluster.path(u"known"_s)).value(), known);
+        const test::CliRun refusedRun = runNodeCheck({u"--new-keys"_s});
+        QCOMPARE(refusedRun.exitCode, int(ExitIssuesFound));
+        QVERIFY2(refusedRun.out.contains("The host key has changed"), refusedRun.out.constData());
+        QCOMPARE(readFile(m_cluster.path(u"known"_s)).value(), knownHosts);
     }
 };
 

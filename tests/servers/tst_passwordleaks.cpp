@@ -29,15 +29,16 @@ using enum test::PasswordSource;
 
 namespace {
 
-QString sqlText(QString text)
+QString toSqlString(QString text)
 {
     return u'\'' + text.replace(u'\\', u"\\\\"_s).replace(u'\'', u"\\'"_s) + u'\'';
 }
 
 } // namespace
 
-/// Plants passwords, lets every verb work and fail with them, and searches all that was printed,
-/// written and handed to other programs. Slots go on where the one before has ended.
+/// Runs every command with known passwords, both successfully and with errors. Searches for the
+/// passwords in the output, in the written files and in the calls of other programs. Each test
+/// continues with the files that the previous test left.
 class TestPasswordLeaks : public QObject {
     Q_OBJECT
 
@@ -58,21 +59,21 @@ private slots:
     void refused_passwords_are_not_leaked();
     void broken_input_files_do_not_leak_their_passwords();
     void every_verb_was_tested_for_leaks();
-    void cleanup() { m_scene.verifyNoFileLeaks(); }
+    void cleanup() { m_leakChecker.verifyNoFileLeaks(); }
 
 private:
-    QString path(const QString &name) const { return m_scene.path(name); }
-    void keepInRing(const QString &key, const QString &password);
+    QString path(const QString &name) const { return m_leakChecker.path(name); }
+    void storeInKeyring(const QString &key, const QString &password);
     TracedRun run(const QStringList &arguments, test::PasswordSource source = None,
-                  const test::TestPasswords &planted = PasswordLeakChecker::kOldPasswords,
-                  const QString &inject = {})
+                  const test::TestPasswords &passwords = PasswordLeakChecker::kOldPasswords,
+                  const QString &faultInjectionSpec = {})
     {
-        return m_scene.run(arguments, source, planted, inject);
+        return m_leakChecker.run(arguments, source, passwords, faultInjectionSpec);
     }
-    QString plan() const { return test::samplePlanPath(path(u"cluster"_s)); }
-    QString servers() const { return path(u"servers.dasplan"_s); }
+    QString planFile() const { return test::samplePlanPath(path(u"cluster"_s)); }
+    QString realServersPlanFile() const { return path(u"servers.dasplan"_s); }
 
-    PasswordLeakChecker m_scene{QStringLiteral(DAS_SETUP_PROGRAM)};
+    PasswordLeakChecker m_leakChecker{QStringLiteral(DAS_SETUP_PROGRAM)};
     test::MariaDbServer m_mariaDb;
     std::optional<test::SvnServers> m_svn;
     ClusterPlan m_plan;
@@ -86,78 +87,79 @@ void TestPasswordLeaks::initTestCase()
     DAS_NEEDS_PROGRAM("apache2");
     DAS_NEEDS_PROGRAM("dbus-daemon");
     DAS_NEEDS_PROGRAM("gnome-keyring-daemon");
-    QVERIFY(m_scene.session().start() && m_scene.session().startKeyring());
-    m_scene.session().applyToCurrentProcess();
+    QVERIFY(m_leakChecker.session().start() && m_leakChecker.session().startKeyring());
+    m_leakChecker.session().applyToCurrentProcess();
     QVERIFY2(m_mariaDb.start(), m_mariaDb.output().constData());
     QVERIFY(m_mariaDb.execute({u"CREATE USER das@'127.0.0.1' IDENTIFIED BY "_s +
-                                   sqlText(PasswordLeakChecker::kOldPasswords.mysqlPassword()),
+                                   toSqlString(PasswordLeakChecker::kOldPasswords.mysqlPassword()),
                                u"GRANT ALL PRIVILEGES ON *.* TO das@'127.0.0.1'"_s}));
     m_svn.emplace(PasswordLeakChecker::kOldPasswords.svnPassword());
     QVERIFY2(m_svn->start(), m_svn->output().constData());
     run({u"sample"_s, u"--out"_s, path(u"sample"_s)});
     m_plan = test::samplePlanWithHomes(path(u"cluster"_s));
     m_plan.source = path(u"sample/"_s) + QDir(path(u"sample"_s)).entryList({u"*.zip"_s}).value(0);
-    QVERIFY_OK(writeFile(plan(), planToJson(m_plan), kPublicFileMode));
-    keepInRing(u"mysql://root@192.0.2.53:3306"_s,
-               PasswordLeakChecker::kOldPasswords.mysqlPassword());
-    keepInRing(u"svn das http://svn.example.com/svn/das300rc_repo"_s,
-               PasswordLeakChecker::kOldPasswords.svnPassword());
+    QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
+    storeInKeyring(u"mysql://root@192.0.2.53:3306"_s,
+                   PasswordLeakChecker::kOldPasswords.mysqlPassword());
+    storeInKeyring(u"svn das http://svn.example.com/svn/das300rc_repo"_s,
+                   PasswordLeakChecker::kOldPasswords.svnPassword());
 
-    ClusterPlan reached = m_plan;
-    m_mariaDb.configurePlan(reached, u"das"_s);
-    reached.deploymentSync.url = m_svn->svnUrl(u"repo/das"_s);
-    reached.deploymentSync.user = u"writer"_s;
-    QVERIFY_OK(writeFile(servers(), planToJson(reached), kPublicFileMode));
+    ClusterPlan realServersPlan = m_plan;
+    m_mariaDb.configurePlan(realServersPlan, u"das"_s);
+    realServersPlan.deploymentSync.url = m_svn->svnUrl(u"repo/das"_s);
+    realServersPlan.deploymentSync.user = u"writer"_s;
+    QVERIFY_OK(writeFile(realServersPlanFile(), planToJson(realServersPlan), kPublicFileMode));
 }
 
-void TestPasswordLeaks::keepInRing(const QString &key, const QString &password)
+void TestPasswordLeaks::storeInKeyring(const QString &key, const QString &password)
 {
-    DesktopKeyring ring(10s);
-    std::optional<KeyringReply> answer;
-    ring.write(key, password, [&](const KeyringReply &said) { answer = said; });
-    QVERIFY(QTest::qWaitFor([&] { return answer.has_value(); }, 15000));
-    QCOMPARE(answer->kind, KeyringReply::Done);
+    DesktopKeyring keyring(10s);
+    std::optional<KeyringReply> reply;
+    keyring.write(key, password, [&](const KeyringReply &receivedReply) { reply = receivedReply; });
+    QVERIFY(QTest::qWaitFor([&] { return reply.has_value(); }, 15000));
+    QCOMPARE(reply->kind, KeyringReply::Done);
 }
 
 void TestPasswordLeaks::verbs_without_passwords_leak_nothing()
 {
     QCOMPARE(run({u"products"_s, u"--check"_s}).exitCode, 0);
     QCOMPARE(run({u"explain"_s}).exitCode, 0);
-    QCOMPARE(run({u"check"_s, plan()}).exitCode, 0);
-    QCOMPARE(run({u"diagram"_s, plan(), u"--out"_s, path(u"cluster.svg"_s)}).exitCode, 0);
-    QCOMPARE(run({u"report"_s, plan(), u"--out"_s, path(u"cluster.html"_s)}).exitCode, 0);
-    QCOMPARE(run({u"ansible"_s, plan(), u"--out"_s, path(u"rollout"_s)}).exitCode, 0);
-    QCOMPARE(run({u"status"_s, plan()}).exitCode, 1); // No node is running.
+    QCOMPARE(run({u"check"_s, planFile()}).exitCode, 0);
+    QCOMPARE(run({u"diagram"_s, planFile(), u"--out"_s, path(u"cluster.svg"_s)}).exitCode, 0);
+    QCOMPARE(run({u"report"_s, planFile(), u"--out"_s, path(u"cluster.html"_s)}).exitCode, 0);
+    QCOMPARE(run({u"ansible"_s, planFile(), u"--out"_s, path(u"rollout"_s)}).exitCode, 0);
+    QCOMPARE(run({u"status"_s, planFile()}).exitCode, 1); // No node is running.
 }
 
 void TestPasswordLeaks::deploy_leaks_no_password()
 {
     // These stand-ins for Ansible and ssh reach no host.
-    const QString programs = m_scene.inputPath(u"programs"_s);
-    QVERIFY(QDir().mkpath(programs));
-    for (const QString &program : {programs + u"/ansible-playbook"_s, programs + u"/ssh"_s}) {
+    const QString programsFolder = m_leakChecker.inputPath(u"programs"_s);
+    QVERIFY(QDir().mkpath(programsFolder));
+    for (const QString &program :
+         {programsFolder + u"/ansible-playbook"_s, programsFolder + u"/ssh"_s}) {
         QVERIFY_OK(writeFile(program, "#!/bin/sh\nexit 255\n", kPublicFileMode));
         QVERIFY(QFile::setPermissions(program, QFile::ReadOwner | QFile::ExeOwner));
     }
-    const TracedRun refused = run({u"deploy"_s, plan()}, File);
-    QVERIFY2(refused.exitCode == 1 || refused.exitCode == 3, refused.err.constData());
+    const TracedRun refusedRun = run({u"deploy"_s, planFile()}, File);
+    QVERIFY2(refusedRun.exitCode == 1 || refusedRun.exitCode == 3, refusedRun.err.constData());
 }
 
 void TestPasswordLeaks::probe_leaks_no_password()
 {
-    const QStringList good{u"test"_s, servers(), u"--only"_s, u"mysql,svn"_s};
-    const TracedRun passed = run(good, File);
-    QVERIFY2(passed.out.contains("passed"), passed.err.constData());
-    run(good + QStringList{u"--json"_s}, Environment);
-    const TracedRun wrong = run(good, File, PasswordLeakChecker::kNewPasswords);
-    QCOMPARE(wrong.exitCode, 1);
-    QVERIFY2(wrong.out.contains("failed"), wrong.out.constData());
-    // Nobody listens there.
-    ClusterPlan unreachable = m_plan;
-    unreachable.connection().host = u"127.0.0.1"_s;
-    unreachable.connection().port = 1;
-    unreachable.deploymentSync.url = u"svn://127.0.0.1:1/repo"_s;
-    QVERIFY_OK(writeFile(path(u"nobody.dasplan"_s), planToJson(unreachable), kPublicFileMode));
+    const QStringList testArguments{u"test"_s, realServersPlanFile(), u"--only"_s, u"mysql,svn"_s};
+    const TracedRun passedRun = run(testArguments, File);
+    QVERIFY2(passedRun.out.contains("passed"), passedRun.err.constData());
+    run(testArguments + QStringList{u"--json"_s}, Environment);
+    const TracedRun wrongPasswordRun = run(testArguments, File, PasswordLeakChecker::kNewPasswords);
+    QCOMPARE(wrongPasswordRun.exitCode, 1);
+    QVERIFY2(wrongPasswordRun.out.contains("failed"), wrongPasswordRun.out.constData());
+    // No server listens on port 1, so all connections fail.
+    ClusterPlan unreachablePlan = m_plan;
+    unreachablePlan.connection().host = u"127.0.0.1"_s;
+    unreachablePlan.connection().port = 1;
+    unreachablePlan.deploymentSync.url = u"svn://127.0.0.1:1/repo"_s;
+    QVERIFY_OK(writeFile(path(u"nobody.dasplan"_s), planToJson(unreachablePlan), kPublicFileMode));
     QCOMPARE(run({u"test"_s, path(u"nobody.dasplan"_s), u"--only"_s, u"mysql,svn"_s}, Environment)
                  .exitCode,
              1);
@@ -165,10 +167,10 @@ void TestPasswordLeaks::probe_leaks_no_password()
 
 void TestPasswordLeaks::databases_verb_leaks_no_password()
 {
-    QCOMPARE(run({u"databases"_s, servers()}).exitCode, 0);
-    const TracedRun created = run({u"databases"_s, servers(), u"--create"_s}, File);
-    QVERIFY2(created.exitCode == 0, created.err.constData());
-    QCOMPARE(run({u"databases"_s, servers(), u"--create"_s}, Environment,
+    QCOMPARE(run({u"databases"_s, realServersPlanFile()}).exitCode, 0);
+    const TracedRun createRun = run({u"databases"_s, realServersPlanFile(), u"--create"_s}, File);
+    QVERIFY2(createRun.exitCode == 0, createRun.err.constData());
+    QCOMPARE(run({u"databases"_s, realServersPlanFile(), u"--create"_s}, Environment,
                  PasswordLeakChecker::kNewPasswords)
                  .exitCode,
              3);
@@ -186,15 +188,18 @@ void TestPasswordLeaks::diff_bundle_and_apply_leak_no_password_data()
 void TestPasswordLeaks::diff_bundle_and_apply_leak_no_password()
 {
     QFETCH(int, source);
-    const auto from = test::PasswordSource(source);
-    QCOMPARE(run({u"diff"_s, plan()}, from).exitCode, 1);
-    QCOMPARE(run({u"diff"_s, plan(), u"--json"_s}, from).exitCode, 1);
-    QCOMPARE(run({u"bundle"_s, plan(), u"--out"_s, path(u"bundles"_s)}, from).exitCode, 0);
-    QCOMPARE(run({u"bundle"_s, plan(), u"--out"_s, path(u"full"_s), u"--full"_s}, from).exitCode,
-             0);
-    const TracedRun applied = run({u"apply"_s, plan()}, from);
-    QVERIFY2(applied.exitCode == 0, applied.err.constData());
-    QCOMPARE(run({u"diff"_s, plan(), u"--sides"_s}, from).exitCode, 0);
+    const auto passwordSource = test::PasswordSource(source);
+    QCOMPARE(run({u"diff"_s, planFile()}, passwordSource).exitCode, 1);
+    QCOMPARE(run({u"diff"_s, planFile(), u"--json"_s}, passwordSource).exitCode, 1);
+    QCOMPARE(
+        run({u"bundle"_s, planFile(), u"--out"_s, path(u"bundles"_s)}, passwordSource).exitCode, 0);
+    QCOMPARE(
+        run({u"bundle"_s, planFile(), u"--out"_s, path(u"full"_s), u"--full"_s}, passwordSource)
+            .exitCode,
+        0);
+    const TracedRun applyRun = run({u"apply"_s, planFile()}, passwordSource);
+    QVERIFY2(applyRun.exitCode == 0, applyRun.err.constData());
+    QCOMPARE(run({u"diff"_s, planFile(), u"--sides"_s}, passwordSource).exitCode, 0);
     QCOMPARE(run({u"restore"_s, m_plan.nodes.first().home, u"--list"_s}).exitCode, 0);
     QStringList homes;
     for (const NodePlan &node : m_plan.nodes)
@@ -204,20 +209,20 @@ void TestPasswordLeaks::diff_bundle_and_apply_leak_no_password()
 
 void TestPasswordLeaks::password_change_and_restore_leak_no_password()
 {
-    QCOMPARE(run({u"apply"_s, plan()}, File, PasswordLeakChecker::kOldPasswords).exitCode, 0);
-    QCOMPARE(run({u"diff"_s, plan()}, File, PasswordLeakChecker::kNewPasswords).exitCode, 1);
-    QCOMPARE(run({u"apply"_s, plan()}, Environment, PasswordLeakChecker::kNewPasswords).exitCode,
-             0);
-    // Somebody edits a line beside the password.
-    const QString home = m_plan.nodes.first().home;
-    const QString edited = home + u"/repository/conf/datasources/master-datasources.xml"_s;
-    const QByteArray bytes = *readFile(edited);
-    QVERIFY_OK(writeFile(edited, QByteArray(bytes).replace("<password>", "<!-- --><password>x"),
-                         kPrivateFileMode));
+    QCOMPARE(run({u"apply"_s, planFile()}, File, PasswordLeakChecker::kOldPasswords).exitCode, 0);
+    QCOMPARE(run({u"diff"_s, planFile()}, File, PasswordLeakChecker::kNewPasswords).exitCode, 1);
     QCOMPARE(
-        run({u"diff"_s, plan(), u"--sides"_s}, File, PasswordLeakChecker::kNewPasswords).exitCode,
-        1);
-    QCOMPARE(run({u"diff"_s, plan()}, File, PasswordLeakChecker::kNewPasswords).exitCode, 1);
+        run({u"apply"_s, planFile()}, Environment, PasswordLeakChecker::kNewPasswords).exitCode, 0);
+    // Simulate a manual edit on the line that contains the password.
+    const QString home = m_plan.nodes.first().home;
+    const QString editedFile = home + u"/repository/conf/datasources/master-datasources.xml"_s;
+    const QByteArray bytes = *readFile(editedFile);
+    QVERIFY_OK(writeFile(editedFile, QByteArray(bytes).replace("<password>", "<!-- --><password>x"),
+                         kPrivateFileMode));
+    QCOMPARE(run({u"diff"_s, planFile(), u"--sides"_s}, File, PasswordLeakChecker::kNewPasswords)
+                 .exitCode,
+             1);
+    QCOMPARE(run({u"diff"_s, planFile()}, File, PasswordLeakChecker::kNewPasswords).exitCode, 1);
     QCOMPARE(run({u"undo"_s, home}).exitCode, 1);
     QCOMPARE(run({u"restore"_s, home, u"--force"_s}).exitCode, 0);
 }
@@ -247,25 +252,25 @@ void TestPasswordLeaks::importing_snapshots_leaks_no_password()
         QVERIFY(shell.waitForFinished(120'000));
         QVERIFY2(shell.exitCode() == 0, shell.readAllStandardError().constData());
     }
-    const QString found = path(u"afar.dasplan"_s);
-    QCOMPARE(run(QStringList{u"import"_s, u"--out"_s, found} + snapshots).exitCode, 0);
-    run({u"diff"_s, found}, File, PasswordLeakChecker::kNewPasswords);
+    const QString importedPlanFile = path(u"afar.dasplan"_s);
+    QCOMPARE(run(QStringList{u"import"_s, u"--out"_s, importedPlanFile} + snapshots).exitCode, 0);
+    run({u"diff"_s, importedPlanFile}, File, PasswordLeakChecker::kNewPasswords);
 }
 
 void TestPasswordLeaks::failed_write_leaks_no_password()
 {
     QVERIFY_OK(writeFile(path(u"inTheWay"_s), "x", kPublicFileMode));
-    QCOMPARE(run({u"bundle"_s, plan(), u"--out"_s, path(u"inTheWay/x"_s)}, File).exitCode, 3);
-    QCOMPARE(run({u"apply"_s, plan()}, File, PasswordLeakChecker::kNewPasswords,
+    QCOMPARE(run({u"bundle"_s, planFile(), u"--out"_s, path(u"inTheWay/x"_s)}, File).exitCode, 3);
+    QCOMPARE(run({u"apply"_s, planFile()}, File, PasswordLeakChecker::kNewPasswords,
                  u"rename:error=EIO:when=4"_s)
                  .exitCode,
              3);
-#if !DAS_HAS_SANITIZER // which writes by itself, and ends the program where it cannot
-    QCOMPARE(run({u"apply"_s, plan()}, File, PasswordLeakChecker::kOldPasswords,
+#if !DAS_HAS_SANITIZER // A sanitizer makes its own write() calls, and aborts if one fails.
+    QCOMPARE(run({u"apply"_s, planFile()}, File, PasswordLeakChecker::kOldPasswords,
                  u"write:error=ENOSPC:when=9..12"_s)
                  .exitCode,
              3);
-    QCOMPARE(run({u"bundle"_s, plan(), u"--out"_s, path(u"disk"_s)}, File,
+    QCOMPARE(run({u"bundle"_s, planFile(), u"--out"_s, path(u"disk"_s)}, File,
                  PasswordLeakChecker::kOldPasswords, u"write:error=ENOSPC:when=2..5"_s)
                  .exitCode,
              3);
@@ -286,8 +291,8 @@ void TestPasswordLeaks::kill_during_a_write_leaks_no_password()
 {
     QFETCH(QString, signal);
     QFETCH(int, when);
-    const QString inject = u"rename:signal=%1:when=%2"_s.arg(signal).arg(when);
-    run({u"apply"_s, plan()}, File, PasswordLeakChecker::kOldPasswords, inject);
+    const QString faultInjectionSpec = u"rename:signal=%1:when=%2"_s.arg(signal).arg(when);
+    run({u"apply"_s, planFile()}, File, PasswordLeakChecker::kOldPasswords, faultInjectionSpec);
     cleanup();
     QStringList homes;
     for (const NodePlan &node : m_plan.nodes)
@@ -297,43 +302,46 @@ void TestPasswordLeaks::kill_during_a_write_leaks_no_password()
         QVERIFY(
             !QDirIterator(home, {u"*.das-setup-new"_s}, QDir::Files, QDirIterator::Subdirectories)
                  .hasNext());
-    run({u"bundle"_s, plan(), u"--out"_s, path(u"killed"_s)}, File,
-        PasswordLeakChecker::kNewPasswords, inject);
+    run({u"bundle"_s, planFile(), u"--out"_s, path(u"killed"_s)}, File,
+        PasswordLeakChecker::kNewPasswords, faultInjectionSpec);
 }
 
 void TestPasswordLeaks::refused_passwords_are_not_leaked()
 {
-    for (const QString &unfit : {u"${"_s, u"\u0001"_s}) {
-        const QString file = m_scene.inputPath(PasswordLeakChecker::kUnencodablePasswords.name);
+    for (const QString &forbiddenText : {u"${"_s, u"\u0001"_s}) {
+        const QString file =
+            m_leakChecker.inputPath(PasswordLeakChecker::kUnencodablePasswords.name);
         const QJsonObject secrets{
             {u"mysql.password"_s,
-             PasswordLeakChecker::kUnencodablePasswords.mysqlPassword() + unfit},
-            {u"svn.password"_s, PasswordLeakChecker::kUnencodablePasswords.svnPassword() + unfit}};
+             PasswordLeakChecker::kUnencodablePasswords.mysqlPassword() + forbiddenText},
+            {u"svn.password"_s,
+             PasswordLeakChecker::kUnencodablePasswords.svnPassword() + forbiddenText}};
         QVERIFY_OK(writeFile(file, QJsonDocument(secrets).toJson(), kPrivateFileMode));
+        QCOMPARE(run({u"apply"_s, planFile()}, File, PasswordLeakChecker::kUnencodablePasswords)
+                     .exitCode,
+                 3);
         QCOMPARE(
-            run({u"apply"_s, plan()}, File, PasswordLeakChecker::kUnencodablePasswords).exitCode,
-            3);
-        QCOMPARE(
-            run({u"diff"_s, plan()}, File, PasswordLeakChecker::kUnencodablePasswords).exitCode, 2);
-        QCOMPARE(run({u"bundle"_s, plan(), u"--out"_s, path(u"unfit"_s)}, File,
+            run({u"diff"_s, planFile()}, File, PasswordLeakChecker::kUnencodablePasswords).exitCode,
+            2);
+        QCOMPARE(run({u"bundle"_s, planFile(), u"--out"_s, path(u"unfit"_s)}, File,
                      PasswordLeakChecker::kUnencodablePasswords)
                      .exitCode,
                  2);
         QVERIFY(QFile::setPermissions(file, kPublicFileMode));
-        QCOMPARE(
-            run({u"apply"_s, plan()}, File, PasswordLeakChecker::kUnencodablePasswords).exitCode,
-            2);
+        QCOMPARE(run({u"apply"_s, planFile()}, File, PasswordLeakChecker::kUnencodablePasswords)
+                     .exitCode,
+                 2);
         QVERIFY_OK(writeFile(file, QJsonDocument(secrets).toJson().chopped(9), kPrivateFileMode));
-        QCOMPARE(
-            run({u"apply"_s, plan()}, File, PasswordLeakChecker::kUnencodablePasswords).exitCode,
-            2);
+        QCOMPARE(run({u"apply"_s, planFile()}, File, PasswordLeakChecker::kUnencodablePasswords)
+                     .exitCode,
+                 2);
     }
 }
 
-/// Homes, plans and logs that hold a password already, and are not as they should be.
+/// Tests malformed configuration files and plan files that already contain a password.
 void TestPasswordLeaks::broken_input_files_do_not_leak_their_passwords()
 {
-    const ClusterPlan broken = test::samplePlanWithHomes(m_scene.inputPath(u"broken"_s));
+    const ClusterPlan brokenPlan = test::samplePlanWithHomes(m_leakChecker.inputPath(u"broken"_s));
     const QByteArray secret = PasswordLeakChecker::kOldPasswords.mysqlPasswordMarker;
     const QStringList names{u"carbon.xml"_s, u"datasources/master-datasources.xml"_s,
                             u"datasources/metrics-datasources.xml"_s};
@@ -341,21 +349,21 @@ void TestPasswordLeaks::broken_input_files_do_not_leak_their_passwords()
                                    "<password>" + secret + "&" + secret + ";</password>",
                                    "<" + secret + " a=\"" + secret + "\" a='" + secret + "'>"}) {
         for (qsizetype i = 0; i < names.size(); ++i) {
-            const QString file = broken.nodes[i].home + u"/repository/conf/"_s + names[i];
+            const QString file = brokenPlan.nodes[i].home + u"/repository/conf/"_s + names[i];
             QByteArray bytes = *readFile(file);
             QVERIFY_OK(
                 writeFile(file, bytes.insert(bytes.lastIndexOf("</"), text), kPublicFileMode));
         }
-        const QString file = test::samplePlanPath(m_scene.inputPath(u"broken"_s));
+        const QString file = test::samplePlanPath(m_leakChecker.inputPath(u"broken"_s));
         run({u"diff"_s, file}, File);
         QCOMPARE(run({u"apply"_s, file}, File).exitCode, 3);
         QStringList homes;
-        for (const NodePlan &node : broken.nodes)
+        for (const NodePlan &node : brokenPlan.nodes)
             homes.append(node.home);
         run(QStringList{u"import"_s} + homes);
         run({u"check"_s, file});
     }
-    const QString plan = m_scene.inputPath(u"with-password.dasplan"_s);
+    const QString plan = m_leakChecker.inputPath(u"with-password.dasplan"_s);
     for (const QByteArray &text : {"\"password\": \"" + secret + "\",",
                                    "\"port\": \"" + secret + "\",", "\"port\": " + secret + ","}) {
         QByteArray json = planToJson(m_plan);
@@ -365,17 +373,19 @@ void TestPasswordLeaks::broken_input_files_do_not_leak_their_passwords()
     }
 }
 
-/// A verb that is not run above is a verb nobody has looked at.
+/// Fails if a command was added to das-setup without a test for password leaks in this file.
 void TestPasswordLeaks::every_verb_was_tested_for_leaks()
 {
     const QString help = QString::fromUtf8(run({u"--help"_s}).out)
                              .section(u"\nCommands:"_s, 1)
                              .section(u"\n\n"_s, 0, 0);
     QVERIFY(!help.isEmpty());
-    static const QRegularExpression verb(u"^  (\\S+)"_s, QRegularExpression::MultilineOption);
-    // The sandbox reads no password of the user. tst_sandbox covers those that it generates.
-    for (const QRegularExpressionMatch &match : verb.globalMatch(help))
-        QVERIFY2(m_scene.testedCommands().contains(match.captured(1)) ||
+    static const QRegularExpression commandPattern(u"^  (\\S+)"_s,
+                                                   QRegularExpression::MultilineOption);
+    // The sandbox command reads none of the user's passwords. tst_sandbox covers the passwords that
+    // it generates.
+    for (const QRegularExpressionMatch &match : commandPattern.globalMatch(help))
+        QVERIFY2(m_leakChecker.testedCommands().contains(match.captured(1)) ||
                      match.captured(1) == "sandbox"_L1,
                  qPrintable(match.captured(1)));
 }

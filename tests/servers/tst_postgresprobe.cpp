@@ -31,18 +31,19 @@ namespace {
 
 const QString kPassword = u"pa\"ss'w\\örd"_s;
 
-QString quoted(const QString &name)
+QString quoteSqlName(const QString &name)
 {
     return u'"' + QString(name).replace(u'"', u"\"\""_s) + u'"';
 }
 
-/// The statements that make an account with this password.
-QStringList account(const QString &name, const QString &rights = {})
+/// Returns the SQL statements that create the database user `name` with the password kPassword.
+QStringList createUserStatements(const QString &name, const QString &roleOptions = {})
 {
-    return {u"CREATE ROLE %1 LOGIN %2 PASSWORD 'pa\"ss''w\\örd'"_s.arg(quoted(name), rights)};
+    return {u"CREATE ROLE %1 LOGIN %2 PASSWORD 'pa\"ss''w\\örd'"_s.arg(quoteSqlName(name),
+                                                                       roleOptions)};
 }
 
-QStringList checksThat(const QList<ProbeReport> &reports, ProbeStatus status)
+QStringList checksWithStatus(const QList<ProbeReport> &reports, ProbeStatus status)
 {
     QStringList checks;
     for (const ProbeReport &report : reports) {
@@ -52,8 +53,9 @@ QStringList checksThat(const QList<ProbeReport> &reports, ProbeStatus status)
     return checks;
 }
 
-/// What a server says that asks nobody for a password: "come in", and "what do you want?"
-QByteArray openServer()
+/// Returns the messages AuthenticationOk and ReadyForQuery, which a PostgreSQL server sends if it
+/// requires no password.
+QByteArray passwordlessSignInReply()
 {
     return "R\0\0\0\x08\0\0\0\0Z\0\0\0\x05I"_ba;
 }
@@ -69,7 +71,7 @@ private slots:
         if (!test::PostgresProcess::isInstalled())
             DAS_SKIP_MISSING_DEPENDENCY("PostgreSQL is not installed");
         QVERIFY2(m_server.start({u"max_connections=2500"_s}), m_server.output().constData());
-        QVERIFY(!m_server.run(account(u"das"_s, u"CREATEDB"_s)).isEmpty());
+        QVERIFY(!m_server.run(createUserStatements(u"das"_s, u"CREATEDB"_s)).isEmpty());
     }
 
     void init()
@@ -81,20 +83,20 @@ private slots:
 
     void missing_databases_are_created_once()
     {
-        const QList<ProbeReport> before = probe();
-        QCOMPARE(reportOf(before, u"databases"_s).status, ProbeStatus::Warned);
-        QVERIFY2(reportOf(before, u"databases"_s)
+        const QList<ProbeReport> reportsBefore = runProbe();
+        QCOMPARE(reportOf(reportsBefore, u"databases"_s).status, ProbeStatus::Warned);
+        QVERIFY2(reportOf(reportsBefore, u"databases"_s)
                      .summary.startsWith(u"11 of 11 databases are missing: "_s),
-                 qPrintable(test::textOf(before)));
+                 qPrintable(test::textOf(reportsBefore)));
         QVERIFY(!m_server.run({u"CREATE DATABASE regdb OWNER das"_s}).isEmpty());
 
-        const Result<QStringList> created = createMissingDatabases(input());
+        const Result<QStringList> created = createMissingDatabases(probeInput());
         QVERIFY_OK(created);
         QCOMPARE(created->size(), 10);
         QVERIFY(!created->contains(u"regdb"_s));
-        const Result<QStringList> again = createMissingDatabases(input());
-        QVERIFY_OK(again);
-        QCOMPARE(*again, QStringList());
+        const Result<QStringList> secondResult = createMissingDatabases(probeInput());
+        QVERIFY_OK(secondResult);
+        QCOMPARE(*secondResult, QStringList());
         QVERIFY(
             m_server
                 .run(
@@ -104,9 +106,9 @@ private slots:
 
     void healthy_server_passes()
     {
-        QVERIFY_OK(createMissingDatabases(input()));
-        const QList<ProbeReport> reports = probe();
-        QVERIFY2(checksThat(reports, ProbeStatus::Passed).join(u' ') ==
+        QVERIFY_OK(createMissingDatabases(probeInput()));
+        const QList<ProbeReport> reports = runProbe();
+        QVERIFY2(checksWithStatus(reports, ProbeStatus::Passed).join(u' ') ==
                      u"server tls sign-in databases rights encoding settings connections driver"_s,
                  qPrintable(test::textOf(reports)));
         QVERIFY(reportOf(reports, u"tls"_s).facts[u"used"_s].toBool());
@@ -117,13 +119,13 @@ private slots:
 
     void tables_are_counted()
     {
-        QVERIFY_OK(createMissingDatabases(input()));
+        QVERIFY_OK(createMissingDatabases(probeInput()));
         QVERIFY(!m_server
                      .run({u"SET ROLE das"_s, u"CREATE TABLE reg_path (id int)"_s,
                            u"CREATE TABLE reg_log (id int)"_s},
                           u"regdb"_s)
                      .isEmpty());
-        const QList<ProbeReport> reports = probe();
+        const QList<ProbeReport> reports = runProbe();
         const QJsonValue counts = reportOf(reports, u"databases"_s).facts[u"tableCounts"_s];
         QCOMPARE(counts[u"regdb"_s].toInt(), 2);
         QCOMPARE(counts[u"userdb"_s].toInt(-1), 0);
@@ -135,16 +137,18 @@ private slots:
 
     void each_problem_affects_only_its_own_check_data()
     {
-        QTest::addColumn<QStringList>("breakIt"); // "DATABASE: STATEMENT", or a statement
+        // Each item is a SQL statement, with the prefix "DATABASE: " if it must run in that
+        // database.
+        QTest::addColumn<QStringList>("breakIt");
         QTest::addColumn<QString>("user");
         QTest::addColumn<ProbeStatus>("status");
         QTest::addColumn<QString>("check");
         QTest::addColumn<QString>("words");
         const auto failed = ProbeStatus::Failed;
         const auto warned = ProbeStatus::Warned;
-        const QStringList nothing;
+        const QStringList noStatements;
         QTest::newRow("nobody of that name")
-            << nothing << u"nobody"_s << failed << u"sign-in"_s << u"wrong user or password"_s;
+            << noStatements << u"nobody"_s << failed << u"sign-in"_s << u"wrong user or password"_s;
         QTest::newRow("a role that does not sign in")
             << QStringList{u"ALTER ROLE das NOLOGIN"_s} << u"das"_s << failed << u"sign-in"_s
             << u"cannot sign in"_s;
@@ -182,26 +186,26 @@ private slots:
     }
     void each_problem_affects_only_its_own_check()
     {
-        QVERIFY_OK(createMissingDatabases(input()));
+        QVERIFY_OK(createMissingDatabases(probeInput()));
         QFETCH(const QStringList, breakIt);
         QFETCH(const ProbeStatus, status);
         QFETCH(const QString, check);
         QFETCH(const QString, words);
         for (const QString &statement : breakIt) {
-            const bool isElsewhere = statement.contains(u": "_s);
+            const bool hasDatabasePrefix = statement.contains(u": "_s);
             QVERIFY(!m_server
-                         .run({isElsewhere ? statement.section(u": "_s, 1) : statement},
-                              isElsewhere ? statement.section(u": "_s, 0, 0) : u"postgres"_s)
+                         .run({hasDatabasePrefix ? statement.section(u": "_s, 1) : statement},
+                              hasDatabasePrefix ? statement.section(u": "_s, 0, 0) : u"postgres"_s)
                          .isEmpty());
         }
         QFETCH(const QString, user);
         m_plan.connection().user = user;
-        const QList<ProbeReport> reports = probe();
-        QVERIFY(repair());
+        const QList<ProbeReport> reports = runProbe();
+        QVERIFY(resetServer());
         const QString text = test::textOf(reports);
-        QVERIFY2(checksThat(reports, status) == QStringList{check}, qPrintable(text));
+        QVERIFY2(checksWithStatus(reports, status) == QStringList{check}, qPrintable(text));
         QVERIFY2(status == ProbeStatus::Failed ||
-                     checksThat(reports, ProbeStatus::Failed).isEmpty(),
+                     checksWithStatus(reports, ProbeStatus::Failed).isEmpty(),
                  qPrintable(text));
         QVERIFY2(reportOf(reports, check).summary.contains(words), qPrintable(text));
         QVERIFY2(!reportOf(reports, check).hint.isEmpty(), qPrintable(text));
@@ -220,12 +224,12 @@ private slots:
         QFETCH(const QString, password);
         QFETCH(const QString, words);
         m_secrets.insert(kDatabasePasswordName, password);
-        const QList<ProbeReport> reports = probe();
-        QCOMPARE(checksThat(reports, ProbeStatus::Failed), QStringList{u"sign-in"_s});
+        const QList<ProbeReport> reports = runProbe();
+        QCOMPARE(checksWithStatus(reports, ProbeStatus::Failed), QStringList{u"sign-in"_s});
         QVERIFY2(reportOf(reports, u"sign-in"_s).summary.contains(words),
                  qPrintable(test::textOf(reports)));
         QVERIFY(password.isEmpty() || !test::textOf(reports).contains(password));
-        QVERIFY_ERROR(createMissingDatabases(input()), words);
+        QVERIFY_ERROR(createMissingDatabases(probeInput()), words);
     }
 
     void driver_too_old_for_the_password_method_is_reported_data()
@@ -241,18 +245,18 @@ private slots:
     {
         QFETCH(const QString, jar);
         m_plan.connection().driverJar = jar;
-        QTEST(reportOf(probe(), u"driver"_s).status, "status");
+        QTEST(reportOf(runProbe(), u"driver"_s).status, "status");
     }
 
     void old_driver_passes_with_an_md5_password()
     {
         QVERIFY(!m_server
                      .run(QStringList{u"SET password_encryption = 'md5'"_s} +
-                          account(u"old"_s, u"CREATEDB"_s))
+                          createUserStatements(u"old"_s, u"CREATEDB"_s))
                      .isEmpty());
         m_plan.connection().user = u"old"_s;
         m_plan.connection().driverJar = u"postgresql-9.4.1212.jar"_s;
-        const QList<ProbeReport> reports = probe();
+        const QList<ProbeReport> reports = runProbe();
         QCOMPARE(reportOf(reports, u"sign-in"_s).status, ProbeStatus::Passed);
         QCOMPARE(reportOf(reports, u"driver"_s).status, ProbeStatus::Passed);
     }
@@ -263,24 +267,25 @@ private slots:
         const QString jar = u"/usr/share/java/postgresql.jar"_s;
         if (!QFile::exists(jar))
             DAS_SKIP_MISSING_DEPENDENCY("PostgreSQL JDBC is not installed");
-        QVERIFY_OK(createMissingDatabases(input()));
+        QVERIFY_OK(createMissingDatabases(probeInput()));
         m_plan.connection().driverJar = jar;
-        const QList<ProbeReport> reports = probe();
+        const QList<ProbeReport> reports = runProbe();
         const ProbeReport driver = reportOf(reports, u"driver"_s);
         QVERIFY2(driver.status == ProbeStatus::Passed, qPrintable(test::textOf(reports)));
         QCOMPARE(driver.facts[u"product"_s].toString(), u"PostgreSQL"_s);
         m_plan.connection().urlOptions = u"sslmode=disable"_s;
-        const QList<ProbeReport> open = probe();
-        QVERIFY2(checksThat(open, ProbeStatus::Passed).contains(u"driver"_s),
-                 qPrintable(test::textOf(open)));
+        const QList<ProbeReport> unencryptedReports = runProbe();
+        QVERIFY2(checksWithStatus(unencryptedReports, ProbeStatus::Passed).contains(u"driver"_s),
+                 qPrintable(test::textOf(unencryptedReports)));
 
         m_plan.connection().driverClass = u"org.postgresql.Nowhere"_s;
-        const QString wrong = reportOf(probe(), u"driver"_s).summary;
-        QVERIFY2(wrong.contains(u"org.postgresql.Nowhere"_s), qPrintable(wrong));
+        const QString wrongClassSummary = reportOf(runProbe(), u"driver"_s).summary;
+        QVERIFY2(wrongClassSummary.contains(u"org.postgresql.Nowhere"_s),
+                 qPrintable(wrongClassSummary));
     }
 
-    /// There is no client but the jar; this one speaks to PostgreSQL, in which Oracle's query
-    /// works.
+    /// DAS Setup tests Oracle only through the JDBC driver jar. This test uses PostgreSQL's driver
+    /// and server instead, with a table "dual" so that the test query for Oracle works.
     void oracle_is_tested_with_the_driver_jar_only()
     {
         DAS_NEEDS_PROGRAM("java");
@@ -291,22 +296,24 @@ private slots:
         DatabaseConnection &server = m_plan.connection();
         changeDatabaseType(server, *databaseTypeOfUrl(u"jdbc:oracle:"_s));
         server.port = m_server.port();
-        const QList<ProbeReport> without = probe();
-        QCOMPARE(reportOf(without, u"server"_s).status, ProbeStatus::Passed);
-        QCOMPARE(reportOf(without, u"driver"_s).status, ProbeStatus::Warned);
+        const QList<ProbeReport> reportsWithoutJar = runProbe();
+        QCOMPARE(reportOf(reportsWithoutJar, u"server"_s).status, ProbeStatus::Passed);
+        QCOMPARE(reportOf(reportsWithoutJar, u"driver"_s).status, ProbeStatus::Warned);
         server.url = u"jdbc:postgresql://127.0.0.1:%1/postgres"_s.arg(m_server.port());
         server.driverClass = u"org.postgresql.Driver"_s;
         server.driverJar = u"/usr/share/java/postgresql.jar"_s;
         m_plan.nodes.clear();
         m_plan.databases = {};
         m_plan.databases.users.user = u"das"_s;
-        const QList<ProbeReport> with = probe();
-        QVERIFY2(checksThat(with, ProbeStatus::Passed).size() == 2, qPrintable(test::textOf(with)));
+        const QList<ProbeReport> reportsWithJar = runProbe();
+        QVERIFY2(checksWithStatus(reportsWithJar, ProbeStatus::Passed).size() == 2,
+                 qPrintable(test::textOf(reportsWithJar)));
         m_secrets.insert(kDatabasePasswordName, u"wrong"_s);
-        const QList<ProbeReport> refused = probe();
-        QVERIFY2(reportOf(refused, u"driver"_s).summary.contains(u"cannot connect to das as das"_s),
-                 qPrintable(test::textOf(refused)));
-        QVERIFY(!test::textOf(refused).contains(u"wrong\""_s));
+        const QList<ProbeReport> wrongPasswordReports = runProbe();
+        QVERIFY2(reportOf(wrongPasswordReports, u"driver"_s)
+                     .summary.contains(u"cannot connect to das as das"_s),
+                 qPrintable(test::textOf(wrongPasswordReports)));
+        QVERIFY(!test::textOf(wrongPasswordReports).contains(u"wrong\""_s));
     }
 
     void server_too_old_for_the_product_is_reported_data()
@@ -324,63 +331,68 @@ private slots:
         QFETCH(const int, version);
         PostgresServer server;
         server.serverVersionNum = version;
-        const ProbeInput old{m_plan, profileById(product), m_secrets};
-        QTEST(checkServerSettings(old, server).status, "status");
+        const ProbeInput oldServerInput{m_plan, profileById(product), m_secrets};
+        QTEST(checkServerSettings(oldServerInput, server).status, "status");
     }
 
     void custom_schema_is_checked_for_existence()
     {
-        QVERIFY_OK(createMissingDatabases(input()));
+        QVERIFY_OK(createMissingDatabases(probeInput()));
         m_plan.databases.metrics.schema = u"numbers"_s;
-        const ProbeReport missing = reportOf(probe(), u"rights"_s);
+        const ProbeReport missingSchemaReport = reportOf(runProbe(), u"rights"_s);
         QVERIFY(
             !m_server.run({u"CREATE SCHEMA numbers AUTHORIZATION das"_s}, u"metrics"_s).isEmpty());
-        const ProbeReport there = reportOf(probe(), u"rights"_s);
+        const ProbeReport existingSchemaReport = reportOf(runProbe(), u"rights"_s);
         QVERIFY(!m_server.run({u"DROP SCHEMA numbers"_s}, u"metrics"_s).isEmpty());
-        QCOMPARE(missing.summary, u"metrics has no schema numbers for das"_s);
-        QVERIFY(missing.hint.endsWith(u"CREATE SCHEMA \"numbers\" AUTHORIZATION \"das\""_s));
-        QCOMPARE(there.status, ProbeStatus::Passed);
+        QCOMPARE(missingSchemaReport.summary, u"metrics has no schema numbers for das"_s);
+        QVERIFY(missingSchemaReport.hint.endsWith(
+            u"CREATE SCHEMA \"numbers\" AUTHORIZATION \"das\""_s));
+        QCOMPARE(existingSchemaReport.status, ProbeStatus::Passed);
     }
 
     void each_database_is_tested_with_its_own_user()
     {
-        QVERIFY_OK(createMissingDatabases(input()));
+        QVERIFY_OK(createMissingDatabases(probeInput()));
         m_plan.databases.registry.user = u"reg"_s;
         m_secrets.insert(u"databases.registry.password"_s, kPassword);
-        QVERIFY(!m_server.run(account(u"reg"_s)).isEmpty());
-        const QList<ProbeReport> closed = probe();
+        QVERIFY(!m_server.run(createUserStatements(u"reg"_s)).isEmpty());
+        const QList<ProbeReport> missingPrivilegeReports = runProbe();
         QVERIFY(!m_server
                      .run({u"ALTER DATABASE regdb OWNER TO reg"_s,
                            u"GRANT ALL ON SCHEMA public TO reg"_s})
                      .isEmpty());
         QVERIFY(!m_server.run({u"GRANT ALL ON SCHEMA public TO reg"_s}, u"regdb"_s).isEmpty());
-        const QList<ProbeReport> open = probe();
+        const QList<ProbeReport> unrestrictedReports = runProbe();
         m_secrets.insert(u"databases.registry.password"_s, u"wrong"_s);
-        const QList<ProbeReport> refused = probe();
+        const QList<ProbeReport> wrongPasswordReports = runProbe();
         QVERIFY(!m_server.run({u"REVOKE ALL ON SCHEMA public FROM reg"_s}, u"regdb"_s).isEmpty());
         QVERIFY(!m_server
                      .run({u"REVOKE ALL ON SCHEMA public FROM reg"_s,
                            u"ALTER DATABASE regdb OWNER TO das"_s, u"DROP ROLE reg"_s})
                      .isEmpty());
-        QVERIFY2(reportOf(closed, u"rights"_s).summary.contains(u"reg cannot create tables"_s),
-                 qPrintable(test::textOf(closed)));
-        QVERIFY2(checksThat(open, ProbeStatus::Failed).isEmpty(), qPrintable(test::textOf(open)));
-        QCOMPARE(checksThat(refused, ProbeStatus::Failed), QStringList{u"sign-in"_s});
-        QVERIFY(reportOf(refused, u"sign-in"_s).summary.contains(u"Access denied for reg"_s));
-        QCOMPARE(reportOf(refused, u"databases"_s).status, ProbeStatus::Passed);
+        QVERIFY2(reportOf(missingPrivilegeReports, u"rights"_s)
+                     .summary.contains(u"reg cannot create tables"_s),
+                 qPrintable(test::textOf(missingPrivilegeReports)));
+        QVERIFY2(checksWithStatus(unrestrictedReports, ProbeStatus::Failed).isEmpty(),
+                 qPrintable(test::textOf(unrestrictedReports)));
+        QCOMPARE(checksWithStatus(wrongPasswordReports, ProbeStatus::Failed),
+                 QStringList{u"sign-in"_s});
+        QVERIFY(reportOf(wrongPasswordReports, u"sign-in"_s)
+                    .summary.contains(u"Access denied for reg"_s));
+        QCOMPARE(reportOf(wrongPasswordReports, u"databases"_s).status, ProbeStatus::Passed);
     }
 
     void names_with_special_characters_are_quoted()
     {
-        const QString odd = u"a`b'c\"d\\e ß%_;--"_s;
-        m_plan.nodes.first().database = odd;
-        const Result<QStringList> created = createMissingDatabases(input());
+        const QString specialName = u"a`b'c\"d\\e ß%_;--"_s;
+        m_plan.nodes.first().database = specialName;
+        const Result<QStringList> created = createMissingDatabases(probeInput());
         QVERIFY_OK(created);
-        QVERIFY(created->contains(odd));
-        const QList<ProbeReport> reports = probe();
-        QVERIFY2(checksThat(reports, ProbeStatus::Failed).isEmpty(),
+        QVERIFY(created->contains(specialName));
+        const QList<ProbeReport> reports = runProbe();
+        QVERIFY2(checksWithStatus(reports, ProbeStatus::Failed).isEmpty(),
                  qPrintable(test::textOf(reports)));
-        QVERIFY(!m_server.run({u"DROP DATABASE "_s + quoted(odd)}).isEmpty());
+        QVERIFY(!m_server.run({u"DROP DATABASE "_s + quoteSqlName(specialName)}).isEmpty());
     }
 
     void command_line_creates_and_tests_the_databases()
@@ -395,11 +407,11 @@ private slots:
             test::runCliCommand({u"databases"_s, file.fileName(), u"--create"_s});
         QVERIFY2(created.exitCode == 0, created.err.constData());
         QVERIFY(created.out.contains("created  metrics\n"));
-        const test::CliRun healthy =
+        const test::CliRun healthyRun =
             test::runCliCommand({u"test"_s, file.fileName(), u"--only"_s, u"mysql"_s, u"--json"_s});
         qunsetenv("DAS_SETUP_MYSQL_PASSWORD");
-        QVERIFY2(healthy.exitCode == 0, healthy.out.constData());
-        QCOMPARE(QJsonDocument::fromJson(healthy.out).array().size(), 9);
+        QVERIFY2(healthyRun.exitCode == 0, healthyRun.out.constData());
+        QCOMPARE(QJsonDocument::fromJson(healthyRun.out).array().size(), 9);
     }
 
     void each_fault_is_reported_within_the_timeout_data()
@@ -422,8 +434,9 @@ private slots:
                                  << u"is not a PostgreSQL server"_s;
         QTest::newRow("clear text")
             << Fault::None << clearText << u"sign-in"_s << u"unencrypted. It was not sent"_s;
-        QTest::newRow("silent after the sign-in") << Fault::None << openServer() << u"sign-in"_s
-                                                  << u"did not finish the sign-in of das"_s;
+        QTest::newRow("silent after the sign-in")
+            << Fault::None << passwordlessSignInReply() << u"sign-in"_s
+            << u"did not finish the sign-in of das"_s;
     }
     void each_fault_is_reported_within_the_timeout()
     {
@@ -434,16 +447,16 @@ private slots:
         const FaultServer server(fault, bytes);
         m_plan.connection().port = server.port();
         m_plan.connection().urlOptions = u"sslmode=disable"_s;
-        QElapsedTimer clock;
-        clock.start();
-        const QList<ProbeReport> reports = probe(700ms);
-        QCOMPARE_LT(clock.elapsed(), 700 + 1000);
-        QVERIFY2(checksThat(reports, ProbeStatus::Failed) == QStringList{check},
+        QElapsedTimer timer;
+        timer.start();
+        const QList<ProbeReport> reports = runProbe(700ms);
+        QCOMPARE_LT(timer.elapsed(), 700 + 1000);
+        QVERIFY2(checksWithStatus(reports, ProbeStatus::Failed) == QStringList{check},
                  qPrintable(test::textOf(reports)));
         QVERIFY2(reportOf(reports, check).summary.contains(words),
                  qPrintable(test::textOf(reports)));
         QVERIFY(!reportOf(reports, check).hint.isEmpty());
-        QVERIFY_ERROR(createMissingDatabases(input(), 700ms), words);
+        QVERIFY_ERROR(createMissingDatabases(probeInput(), 700ms), words);
     }
 
     void server_that_downgrades_authentication_gets_no_password_data()
@@ -456,7 +469,7 @@ private slots:
         QTest::newRow("SCRAM, then clear text") << scram << clearText;
         QTest::newRow("SCRAM, then MD5") << scram << md5;
         QTest::newRow("MD5, then clear text") << md5 << clearText;
-        QTest::newRow("nothing, then clear text") << openServer() << clearText;
+        QTest::newRow("nothing, then clear text") << passwordlessSignInReply() << clearText;
         QTest::newRow("clear text in the middle of SCRAM") << scram << scram + clearText;
     }
     void server_that_downgrades_authentication_gets_no_password()
@@ -473,7 +486,7 @@ private slots:
         });
         m_plan.connection().port = scriptedServer.port();
         m_plan.connection().urlOptions = u"sslmode=disable"_s;
-        const QList<ProbeReport> reports = probe();
+        const QList<ProbeReport> reports = runProbe();
         QVERIFY2(reportOf(reports, u"sign-in"_s).summary.contains(u"It was not sent"_s),
                  qPrintable(test::textOf(reports)));
         const QByteArray receivedBytes = scriptedServer.receivedBytes();
@@ -483,21 +496,21 @@ private slots:
 
     void cancel_ends_a_hanging_session_immediately()
     {
-        const FaultServer server(Fault::None, openServer());
-        QElapsedTimer clock;
-        clock.start();
+        const FaultServer server(Fault::None, passwordlessSignInReply());
+        QElapsedTimer timer;
+        timer.start();
         const ProbeRun run(
-            {}, 60s, [](const ProbeReport &) {}, [&clock] { return clock.hasExpired(500); });
+            {}, 60s, [](const ProbeReport &) {}, [&timer] { return timer.hasExpired(500); });
         const SqlSession session{u"postgres"_s, u"das"_s, u"x"_s, {u"SELECT 1"_s}};
         const Result<SqlReply> reply = runSqlSessions(
             run, {u"QPSQL"_s, u"127.0.0.1"_s, server.port(), u"sslmode=disable"_s, {session}});
-        QCOMPARE_LT(clock.elapsed(), 1500);
+        QCOMPARE_LT(timer.elapsed(), 1500);
         QVERIFY_OK(reply);
         QVERIFY(reply->sessionResults.first().error.isEmpty() &&
                 reply->sessionResults.first().rowsPerStatement.isEmpty());
     }
 
-    /// No server of Microsoft's was at hand: only that one that fails ends in time.
+    /// No real SQL Server is available, so this only tests that a faulty server fails in time.
     void faulty_sql_server_fails_within_the_timeout_data()
     {
         QTest::addColumn<Fault>("fault");
@@ -513,11 +526,11 @@ private slots:
         const FaultServer server(fault);
         changeDatabaseType(m_plan.connection(), *databaseTypeOfUrl(u"jdbc:sqlserver:"_s));
         m_plan.connection().port = server.port();
-        QElapsedTimer clock;
-        clock.start();
-        const QList<ProbeReport> reports = probe(1s);
-        QCOMPARE_LT(clock.elapsed(), 2000);
-        QVERIFY2(checksThat(reports, ProbeStatus::Failed) == QStringList{check},
+        QElapsedTimer timer;
+        timer.start();
+        const QList<ProbeReport> reports = runProbe(1s);
+        QCOMPARE_LT(timer.elapsed(), 2000);
+        QVERIFY2(checksWithStatus(reports, ProbeStatus::Failed) == QStringList{check},
                  qPrintable(test::textOf(reports)));
     }
 
@@ -531,13 +544,13 @@ private slots:
     }
 
 private:
-    ProbeInput input() const { return {m_plan, profileById(m_plan.product), m_secrets}; }
-    QList<ProbeReport> probe(std::chrono::milliseconds budget = 20s) const
+    ProbeInput probeInput() const { return {m_plan, profileById(m_plan.product), m_secrets}; }
+    QList<ProbeReport> runProbe(std::chrono::milliseconds timeout = 20s) const
     {
-        return test::runProbeTask(databaseProbe().tasks(input()).first(), budget);
+        return test::runProbeTask(databaseProbe().tasks(probeInput()).first(), timeout);
     }
-    /// Undoes whatever a row of each_problem_affects_only_its_own_check() did.
-    bool repair()
+    /// Undoes the changes of any data row of each_problem_affects_only_its_own_check().
+    bool resetServer()
     {
         return !m_server
                     .run({u"ALTER ROLE das LOGIN CREATEDB CONNECTION LIMIT -1"_s,

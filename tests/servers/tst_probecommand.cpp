@@ -32,8 +32,8 @@ namespace {
 const QString kMySqlPassword = u"db-s3cret"_s;
 const QString kSvnPassword = u"svn-s3cret"_s;
 
-/// "probe/check" of each report with that status.
-QStringList checksThat(const QByteArray &json, const QString &status)
+/// Returns "PROBE/CHECK" for each report in the JSON output that has the status `status`.
+QStringList checksWithStatus(const QByteArray &json, const QString &status)
 {
     QStringList checks;
     for (const QJsonValue &report : QJsonDocument::fromJson(json).array()) {
@@ -45,7 +45,7 @@ QStringList checksThat(const QByteArray &json, const QString &status)
 
 } // namespace
 
-/// `das-setup test` against every server that a cluster needs.
+/// Runs `das-setup test` against a real or simulated server for every service that a cluster needs.
 class TestProbeCommand : public QObject {
     Q_OBJECT
 
@@ -106,24 +106,25 @@ private slots:
             node.port = 4000 + i;
             node.portOffset = 100 * i;
         }
-        QCOMPARE(databases({u"--create"_s}).exitCode, int(ExitDone));
+        QCOMPARE(runDatabasesCommand({u"--create"_s}).exitCode, int(ExitDone));
     }
 
     void running_servers_pass()
     {
-        const CliRun run = probe({u"--json"_s});
+        const CliRun run = runTestCommand({u"--json"_s});
         if (run.exitCode != ExitDone)
-            qWarning("%s", run.out.constData()); // says why
-        QCOMPARE(checksThat(run.out, u"failed"_s).join(u' '), QString());
+            qWarning("%s", run.out.constData()); // Shows the reason for the failure.
+        QCOMPARE(checksWithStatus(run.out, u"failed"_s).join(u' '), QString());
         QCOMPARE(run.exitCode, int(ExitDone));
         for (const QString &name :
              {u"databases/"_s, u"zookeeper/"_s, u"hbase/"_s, u"hdfs/"_s, u"svn/"_s, u"hosts/"_s})
-            QVERIFY2(!checksThat(run.out, u"passed"_s).filter(name).isEmpty(), qPrintable(name));
+            QVERIFY2(!checksWithStatus(run.out, u"passed"_s).filter(name).isEmpty(),
+                     qPrintable(name));
         QVERIFY(!run.out.contains("s3cret"));
-        const QJsonObject first = QJsonDocument::fromJson(run.out)[0].toObject();
+        const QJsonObject firstReport = QJsonDocument::fromJson(run.out)[0].toObject();
         for (const QString &key : {u"probe"_s, u"target"_s, u"status"_s, u"summary"_s, u"hint"_s,
                                    u"facts"_s, u"tookMs"_s})
-            QVERIFY2(first.contains(key), qPrintable(key));
+            QVERIFY2(firstReport.contains(key), qPrintable(key));
     }
 
     void each_broken_service_is_the_only_failure_data()
@@ -146,20 +147,21 @@ private slots:
     void each_broken_service_is_the_only_failure()
     {
         QFETCH(const QString, broken);
-        const test::FakeNameNode standby({.state = test::FakeNameNode::ServerMode::Standby});
+        const test::FakeNameNode standbyNameNode(
+            {.state = test::FakeNameNode::ServerMode::Standby});
         if (broken == u"mysql-port"_s)
             m_plan.connection().port = test::findFreePort();
         else if (broken == u"mysql-user"_s)
             m_plan.connection().user = u"nobody-here"_s;
         else if (broken == u"mysql-database"_s)
-            makeUserWithoutRights();
+            useUserWithoutCreatePrivilege();
         else if (broken == u"hbase-master"_s)
             QVERIFY(test::writeZnode(m_zooKeeperPort, u"/hbase/master"_s,
                                      test::masterZnodeData("hbase", test::findFreePort())));
         else if (broken == u"hdfs-port"_s)
             m_plan.eventStore.hdfs = u"hdfs://hbase:%1"_s.arg(test::findFreePort());
         else if (broken == u"hdfs-standby"_s)
-            m_plan.eventStore.hdfs = u"hdfs://hbase:%1"_s.arg(standby.port());
+            m_plan.eventStore.hdfs = u"hdfs://hbase:%1"_s.arg(standbyNameNode.port());
         else if (broken == u"svn-path"_s)
             m_plan.deploymentSync.url = m_svn->svnUrl(u"no-such-repository"_s);
         else if (broken == u"svn-user"_s)
@@ -174,17 +176,17 @@ private slots:
             m_plan.nodes[2].port = m_master.port();
         else
             QFAIL("nothing is broken");
-        const CliRun run = probe({u"--json"_s});
+        const CliRun run = runTestCommand({u"--json"_s});
         QCOMPARE(run.exitCode, int(ExitIssuesFound));
-        const QStringList failed = checksThat(run.out, u"failed"_s);
+        const QStringList failedChecks = checksWithStatus(run.out, u"failed"_s);
         QFETCH(const QString, failure);
-        if (failed != QStringList{failure})
-            qWarning("%s", run.out.constData()); // says why
-        QCOMPARE(failed.join(u' '), failure);
+        if (failedChecks != QStringList{failure})
+            qWarning("%s", run.out.constData()); // Shows the reason for the failure.
+        QCOMPARE(failedChecks.join(u' '), failure);
         QVERIFY(!run.out.contains("s3cret"));
     }
 
-    /// Nobody has to know its password for that.
+    /// The test provides no password for the Oracle server, because printing its script needs none.
     void create_skips_databases_that_need_an_administrator()
     {
         DatabaseConnection oracle;
@@ -195,10 +197,10 @@ private slots:
         m_plan.connections.append(oracle);
         m_plan.databases.metrics = {.connection = u"ora"_s, .name = u"das_metrics"_s};
         m_plan.databases.users.name = u"made_beside_oracle"_s;
-        const CliRun run = databases({u"--create"_s});
+        const CliRun run = runDatabasesCommand({u"--create"_s});
         QCOMPARE(run.exitCode, int(ExitDone));
         QVERIFY2(run.out.contains("created  made_beside_oracle\n"), run.out.constData());
-        QVERIFY(run.out.contains("there    regdb\n"));
+        QVERIFY(run.out.contains("exists   regdb\n"));
         QVERIFY(!run.out.contains("  das_metrics\n"));
         QVERIFY(run.out.contains("CREATE USER das_metrics "));
         QVERIFY2(run.err.contains("sqlplus system@//192.0.2.7:1521/ORCL @create-databases-ora"),
@@ -210,26 +212,26 @@ private slots:
         const Result<QString> pack = writeSamplePack(m_folder.path());
         QVERIFY_OK(pack);
         changeDatabaseType(m_plan.connection(), *databaseTypeOfUrl(u"jdbc:sqlserver:"_s));
-        const DatabasePreparation prepare =
+        const DatabasePreparation runPreparation =
             databasePreparationStep({m_plan, {}, *pack, profileById(m_plan.product)});
-        QVERIFY_ERROR(prepare([] { return false; }),
+        QVERIFY_ERROR(runPreparation([] { return false; }),
                       u"An administrator must create the databases of SQL Server"_s);
     }
 
     void only_option_selects_the_probes()
     {
-        const CliRun run = probe({u"--only"_s, u"hdfs,mysql"_s});
+        const CliRun run = runTestCommand({u"--only"_s, u"hdfs,mysql"_s});
         QCOMPARE(run.exitCode, int(ExitDone));
         QVERIFY2(run.out.contains("  databases  ") && run.out.contains("  hdfs  "),
                  run.out.constData());
         QVERIFY(!run.out.contains("  svn  "));
-        QCOMPARE(probe({u"--only"_s, u"oracle"_s}).exitCode, int(ExitUsage));
-        QCOMPARE(probe({u"--timeout"_s, u"soon"_s}).exitCode, int(ExitUsage));
+        QCOMPARE(runTestCommand({u"--only"_s, u"oracle"_s}).exitCode, int(ExitUsage));
+        QCOMPARE(runTestCommand({u"--timeout"_s, u"soon"_s}).exitCode, int(ExitUsage));
     }
 
     void passed_checks_share_one_line_and_the_run_ends_with_its_result()
     {
-        const CliRun run = probe({u"--only"_s, u"databases,svn"_s});
+        const CliRun run = runTestCommand({u"--only"_s, u"databases,svn"_s});
         QVERIFY2(run.out.count("passed  ") == 2, run.out.constData());
         QVERIFY2(run.err.startsWith("failed: 0, ") && run.err.contains("Next: das-setup diff "),
                  run.err.constData());
@@ -237,30 +239,31 @@ private slots:
 
     void timeout_option_limits_the_wait_for_a_silent_server()
     {
-        const test::FaultServer silent(test::Fault::Silent);
-        m_plan.connection().port = silent.port();
-        const CliRun run = probe({u"--only"_s, u"mysql"_s, u"--timeout"_s, u"0.5"_s});
+        const test::FaultServer silentServer(test::Fault::Silent);
+        m_plan.connection().port = silentServer.port();
+        const CliRun run = runTestCommand({u"--only"_s, u"mysql"_s, u"--timeout"_s, u"0.5"_s});
         QCOMPARE(run.exitCode, int(ExitIssuesFound));
         QVERIFY2(run.out.contains("does not respond within 0.5 s"), run.out.constData());
     }
 
 private:
-    CliRun probe(const QStringList &options)
+    CliRun runTestCommand(const QStringList &options)
     {
         const QString file = m_folder.filePath(u"cluster.dasplan"_s);
         if (!writeFile(file, planToJson(m_plan), kPublicFileMode))
             return {};
         return runCliCommand(QStringList{u"test"_s, file} + options);
     }
-    CliRun databases(const QStringList &options)
+    CliRun runDatabasesCommand(const QStringList &options)
     {
         const QString file = m_folder.filePath(u"cluster.dasplan"_s);
         if (!writeFile(file, planToJson(m_plan), kPublicFileMode))
             return {};
         return runCliCommand(QStringList{u"databases"_s, file} + options);
     }
-    /// One who may use the databases that are there, but not create the one that is missing.
-    void makeUserWithoutRights()
+    /// Switches the plan to a user who can use the existing databases, but cannot create the
+    /// missing one.
+    void useUserWithoutCreatePrivilege()
     {
         m_plan.connection().user = u"limited"_s;
         QVERIFY(m_mariaDb.execute(

@@ -19,26 +19,27 @@ using test::Fault;
 
 namespace {
 
-constexpr auto kBudget = 1500ms;
-/// What a task may take beyond its budget on a machine that has other things to do.
-constexpr auto kGrace = 2500ms;
+constexpr auto kProbeTimeout = 1500ms;
+/// The time by which a connection test may exceed its timeout on a busy computer.
+constexpr auto kTimeoutTolerance = 2500ms;
 
-/// A plan whose every service is the same bad server.
-ProbeInput inputFor(int port, const QString &svnScheme)
+/// Returns the input for a plan in which every service points to the faulty server on `port`.
+ProbeInput probeInputFor(int port, const QString &svnScheme)
 {
     ProbeInput input;
     input.plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     input.plan.nodes = input.plan.nodes.first(2);
     for (NodePlan &node : input.plan.nodes)
-        node.ip = u"192.0.2.1"_s; // no address of this machine, and nothing connects to it
-    const QString number = QString::number(port);
+        // This address does not belong to this computer, and no test connects to it.
+        node.ip = u"192.0.2.1"_s;
+    const QString portText = QString::number(port);
     input.plan.connection().host = u"127.0.0.1"_s;
     input.plan.connection().port = port;
     input.plan.eventStore.zookeeperQuorum = {u"127.0.0.1"_s};
     input.plan.eventStore.zookeeperPort = port;
-    input.plan.eventStore.hbaseMaster = u"127.0.0.1:"_s + number;
-    input.plan.eventStore.hdfs = u"hdfs://127.0.0.1:"_s + number;
-    input.plan.deploymentSync.url = svnScheme + u"://127.0.0.1:"_s + number + u"/repository"_s;
+    input.plan.eventStore.hbaseMaster = u"127.0.0.1:"_s + portText;
+    input.plan.eventStore.hdfs = u"hdfs://127.0.0.1:"_s + portText;
+    input.plan.deploymentSync.url = svnScheme + u"://127.0.0.1:"_s + portText + u"/repository"_s;
     input.plan.hosts.clear();
     input.profile = profileById(input.plan.product);
     input.secrets = {{kDatabasePasswordName, u"mysql-s3cret"_s},
@@ -46,8 +47,8 @@ ProbeInput inputFor(int port, const QString &svnScheme)
     return input;
 }
 
-/// The words of each fault, whatever the protocol.
-QStringList wordsOf(Fault fault)
+/// Returns texts of which at least one must appear in the report of `fault`, for any protocol.
+QStringList expectedTextsFor(Fault fault)
 {
     switch (fault) {
     case Fault::Refused:
@@ -72,7 +73,7 @@ QStringList wordsOf(Fault fault)
 
 } // namespace
 
-/// Every probe of the catalog meets every fault.
+/// Runs every connection test of the catalog against every kind of faulty server.
 class TestProbeFaults : public QObject {
     Q_OBJECT
 
@@ -88,7 +89,8 @@ private slots:
             {"closes", Fault::ClosesAtOnce},     {"garbage", Fault::Garbage},
             {"web server", Fault::WrongProtocol}};
         for (const Probe &probe : probeCatalog()) {
-            // The names of hosts are not connected to, and HBase leaves this to ZooKeeper's tasks.
+            // The hosts probe opens no connections, and the HBase probe leaves these faults to the
+            // ZooKeeper probe.
             if (probe.name == u"hosts"_s || probe.name == u"hbase"_s)
                 continue;
             const QStringList schemes = probe.name == u"svn"_s
@@ -96,7 +98,7 @@ private slots:
                                             : QStringList{u"svn"_s};
             for (const QString &scheme : schemes) {
                 for (const auto &[name, fault] : faults) {
-                    // A web server is the right protocol for http.
+                    // An HTTP response is not a wrong protocol for an http:// URL.
                     if (fault == Fault::WrongProtocol && scheme == u"http"_s)
                         continue;
                     QTest::addRow("%s over %s: %s", qPrintable(probe.name), qPrintable(scheme),
@@ -112,31 +114,32 @@ private slots:
         QFETCH(const Fault, fault);
         QFETCH(const QString, scheme);
         const test::FaultServer server(fault);
-        const QList<ProbeTask> tasks = probeTasks(inputFor(server.port(), scheme), {probe});
+        const QList<ProbeTask> tasks = probeTasks(probeInputFor(server.port(), scheme), {probe});
         QVERIFY(!tasks.isEmpty());
         ProbeRunner runner;
-        QElapsedTimer clock;
-        clock.start();
+        QElapsedTimer timer;
+        timer.start();
         QList<QFuture<ProbeReport>> futures;
         for (const ProbeTask &task : tasks)
-            futures.append(runner.start(task, kBudget));
+            futures.append(runner.start(task, kProbeTimeout));
         for (qsizetype i = 0; i < tasks.size(); ++i) {
             futures[i].waitForFinished();
             const QList<ProbeReport> reports = futures[i].results();
             const QString text = test::textOf(reports);
-            QCOMPARE_LT(clock.elapsed(), (kBudget + kGrace).count());
+            QCOMPARE_LT(timer.elapsed(), (kProbeTimeout + kTimeoutTolerance).count());
             QCOMPARE(reports.size(), tasks[i].checks.size());
             QVERIFY2(std::ranges::count(reports, ProbeStatus::Failed, &ProbeReport::status) == 1,
                      qPrintable(text));
-            QVERIFY2(std::ranges::any_of(wordsOf(fault),
-                                         [&](const QString &words) {
-                                             return text.contains(words, Qt::CaseInsensitive);
+            QVERIFY2(std::ranges::any_of(expectedTextsFor(fault),
+                                         [&](const QString &expectedText) {
+                                             return text.contains(expectedText,
+                                                                  Qt::CaseInsensitive);
                                          }),
                      qPrintable(text));
             QVERIFY2(!text.contains(u"s3cret"_s), qPrintable(text));
-            const auto failed =
+            const auto failedReport =
                 std::ranges::find(reports, ProbeStatus::Failed, &ProbeReport::status);
-            QVERIFY2(!failed->hint.isEmpty(), qPrintable(text));
+            QVERIFY2(!failedReport->hint.isEmpty(), qPrintable(text));
         }
     }
 
@@ -154,13 +157,13 @@ private slots:
         const test::FaultServer server(Fault::Silent);
         ProbeRunner runner;
         QFuture<ProbeReport> future =
-            runner.start(probeTasks(inputFor(server.port(), u"svn"_s), {probe}).first(), 60s);
+            runner.start(probeTasks(probeInputFor(server.port(), u"svn"_s), {probe}).first(), 60s);
         QTRY_VERIFY(server.acceptedConnectionCount() > 0);
-        QElapsedTimer clock;
-        clock.start();
+        QElapsedTimer timer;
+        timer.start();
         future.cancel();
         future.waitForFinished();
-        QCOMPARE_LT(clock.elapsed(), 5000);
+        QCOMPARE_LT(timer.elapsed(), 5000);
     }
 };
 

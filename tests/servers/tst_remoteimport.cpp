@@ -23,7 +23,8 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-/// Three nodes that somebody else set up, each a host behind its own ssh server.
+/// Imports a cluster of three nodes that was set up without DAS Setup. Each node has its own SSH
+/// server.
 class TestRemoteImport : public QObject {
     Q_OBJECT
 
@@ -31,19 +32,19 @@ class TestRemoteImport : public QObject {
     test::SshCluster m_cluster;
     std::list<test::StandInServer> m_servers;
 
-    QString address() const
+    QString firstNodeAddress() const
     {
-        const NodePlan &first = m_cluster.plan.nodes.first();
-        return u"root@%1:%2"_s.arg(first.ip, first.home);
+        const NodePlan &firstNode = m_cluster.plan.nodes.first();
+        return u"root@%1:%2"_s.arg(firstNode.ip, firstNode.home);
     }
 
-    test::CliRun import(const QStringList &options) const
+    test::CliRun runImport(const QStringList &options) const
     {
         return test::runCliCommand(
             QStringList{u"import"_s, u"--out"_s, m_cluster.path(u"found.dasplan"_s)} + options);
     }
 
-    QStringList foundNodes() const
+    QStringList importedNodeIds() const
     {
         const QString file = m_cluster.path(u"found.dasplan"_s);
         QStringList ids;
@@ -53,8 +54,9 @@ class TestRemoteImport : public QObject {
         return ids;
     }
 
-    /// As SSH of this user is set up: nothing is known of the hosts' keys.
-    void forgetHosts() const
+    /// Resets the user's SSH configuration, so that all host keys are unknown and must be
+    /// confirmed.
+    void forgetHostKeys() const
     {
         QFile::remove(m_cluster.path(u"known"_s));
         m_cluster.createFile(u"user/.ssh/config"_s,
@@ -94,13 +96,13 @@ private slots:
         }
         m_cluster.snapshotHomes();
         m_cluster.writeAnsibleAndSshSettings();
-        forgetHosts();
+        forgetHostKeys();
         QVERIFY(m_network.setUserHomeFolder(m_cluster.path(u"user"_s)));
     }
 
     void import_does_not_sign_in_to_an_unknown_host()
     {
-        const test::CliRun run = import({address()});
+        const test::CliRun run = runImport({firstNodeAddress()});
         QCOMPARE(run.exitCode, int(ExitFailure));
         QVERIFY2(run.err.contains("SHA256:") && run.err.contains("--new-keys"),
                  run.err.constData());
@@ -109,43 +111,43 @@ private slots:
 
     void other_members_are_not_contacted_without_confirmation()
     {
-        const QByteArray before = m_cluster.servers.back().output();
-        const test::CliRun run = import({address(), u"--new-keys"_s});
+        const QByteArray serverLogBefore = m_cluster.servers.back().output();
+        const test::CliRun run = runImport({firstNodeAddress(), u"--new-keys"_s});
         QVERIFY2(run.err.contains("--yes") && run.err.contains("member.unknown"),
                  run.err.constData());
-        QCOMPARE(foundNodes(), QStringList{u"receiver1"_s});
-        QCOMPARE(m_cluster.servers.back().output(), before);
+        QCOMPARE(importedNodeIds(), QStringList{u"receiver1"_s});
+        QCOMPARE(m_cluster.servers.back().output(), serverLogBefore);
     }
 
     void one_address_imports_all_nodes_without_passwords()
     {
-        const test::CliRun run = import({address(), u"--new-keys"_s, u"--yes"_s});
+        const test::CliRun run = runImport({firstNodeAddress(), u"--new-keys"_s, u"--yes"_s});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
-        QCOMPARE(foundNodes(), (QStringList{u"receiver1"_s, u"receiver2"_s, u"analyzer1"_s}));
+        QCOMPARE(importedNodeIds(), (QStringList{u"receiver1"_s, u"receiver2"_s, u"analyzer1"_s}));
         const test::FolderSnapshot snapshots =
             test::snapshotTree(m_cluster.path(u"found.snapshots"_s));
         QCOMPARE(snapshots.size(), 3);
         for (const test::TreeEntry &snapshot : snapshots)
             QVERIFY(!snapshot.content.contains("Passw0rd"));
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
-        const test::CliRun diff =
+        const test::CliRun diffRun =
             test::runCliCommand({u"diff"_s, m_cluster.path(u"found.dasplan"_s)});
-        QVERIFY2(diff.exitCode == ExitDone, (diff.out + diff.err).constData());
+        QVERIFY2(diffRun.exitCode == ExitDone, (diffRun.out + diffRun.err).constData());
     }
 
     void masked_values_are_compared_but_neither_shown_nor_saved()
     {
-        const auto writeSettings = [this](qsizetype index, const QByteArray &pin) {
+        const auto writeSettings = [this](qsizetype index, const QByteArray &secretValue) {
             const NodePlan &node = m_cluster.plan.nodes[index];
             return writeFile(node.home + u"/repository/conf/own.xml"_s,
                              "<own>\n<url>https://" + node.hostName.toUtf8() +
-                                 "/a</url>\n<same>Equal-Secret</same>\n<door>" + pin +
+                                 "/a</url>\n<same>Equal-Secret</same>\n<door>" + secretValue +
                                  "</door>\n</own>",
                              kPublicFileMode);
         };
         for (const qsizetype index : {0, 1, 2})
             QVERIFY_OK(writeSettings(index, index == 1 ? "Other-Secret" : "Usual-Secret"));
-        const test::CliRun run = import({address(), u"--new-keys"_s, u"--yes"_s});
+        const test::CliRun run = runImport({firstNodeAddress(), u"--new-keys"_s, u"--yes"_s});
         QVERIFY2(run.err.count("import.setting.differs") == 1 && run.err.contains("own.xml:4") &&
                      run.err.contains("receiver2: door has another value than on receiver1"),
                  run.err.constData());
@@ -158,16 +160,16 @@ private slots:
 
     void window_imports_remotely_and_shows_changes_without_a_pack()
     {
-        forgetHosts();
+        forgetHostKeys();
         test::WizardDriver driver(createInitialPlan(Pattern::FullyDistributed, defaultProductId()));
         driver.click(u"readClusterButton"_s);
-        driver.find<QLineEdit>(u"readAddressEdit"_s)->setText(address());
+        driver.find<QLineEdit>(u"readAddressEdit"_s)->setText(firstNodeAddress());
         driver.saveScreenshot(u"start-import-address"_s);
         const auto *button = driver.find<QPushButton>(u"readHomesButton"_s);
-        for (const QString &answer : {u"Import"_s, u"Trust"_s, u"Sign in"_s, u"Trust"_s}) {
+        for (const QString &buttonText : {u"Import"_s, u"Trust"_s, u"Sign in"_s, u"Trust"_s}) {
             QTRY_VERIFY_WITH_TIMEOUT(button->isEnabled(), test::kBackgroundWorkTimeoutMs);
-            QCOMPARE(button->text(), answer);
-            driver.saveScreenshot(u"start-import-"_s + answer);
+            QCOMPARE(button->text(), buttonText);
+            driver.saveScreenshot(u"start-import-"_s + buttonText);
             driver.click(u"readHomesButton"_s);
         }
         QTRY_COMPARE_WITH_TIMEOUT(driver.session().plan().nodes.size(), 3,
@@ -190,11 +192,11 @@ private slots:
     void unreachable_member_is_reported()
     {
         m_cluster.servers.pop_back();
-        const test::CliRun run = import({address(), u"--new-keys"_s, u"--yes"_s});
+        const test::CliRun run = runImport({firstNodeAddress(), u"--new-keys"_s, u"--yes"_s});
         QVERIFY2(run.err.contains("The member " + m_cluster.plan.nodes.last().ip.toUtf8() +
                                   " was not imported"),
                  run.err.constData());
-        QCOMPARE(foundNodes(), (QStringList{u"receiver1"_s, u"receiver2"_s}));
+        QCOMPARE(importedNodeIds(), (QStringList{u"receiver1"_s, u"receiver2"_s}));
     }
 };
 

@@ -24,26 +24,26 @@ class TestRollingUpdate : public QObject {
     test::NetworkSandbox m_network;
     test::SshCluster m_cluster;
     ClusterPlan &m_plan = m_cluster.plan;
-    qsizetype m_seenCount = 0;
-    QByteArray m_output;
+    qsizetype m_reportedEventCount = 0;
+    QByteArray m_lastOutput;
 
-    int run(const QString &command, const QStringList &options = {u"--no-databases"_s})
+    int runCommand(const QString &command, const QStringList &options = {u"--no-databases"_s})
     {
         m_cluster.createFile(u"cluster.dasplan"_s, planToJson(m_plan));
         const test::CliRun result =
             test::runCliCommand(QStringList{command, m_cluster.path(u"cluster.dasplan"_s),
                                             u"--settings"_s, m_cluster.path(u"settings.yml"_s)} +
                                 options);
-        m_output = result.out + result.err;
+        m_lastOutput = result.out + result.err;
         return result.exitCode;
     }
 
     /// Returns the stops and starts since the last call, such as "-homes/dashboard +new/dashboard".
-    QString newEvents()
+    QString takeStartsAndStops()
     {
         const QStringList history = m_cluster.java.startStopHistory();
         QStringList events;
-        for (const QString &line : history.mid(std::exchange(m_seenCount, history.size())))
+        for (const QString &line : history.mid(std::exchange(m_reportedEventCount, history.size())))
             events.append(line.first(1) + line.section(u'/', -2));
         return events.join(u' ');
     }
@@ -88,61 +88,65 @@ private slots:
         m_cluster.writeAnsibleAndSshSettings();
         qputenv(kDatabasePasswordVariable, "mysql-Passw0rd");
         qputenv(kSvnPasswordVariable, "svn-Passw0rd");
-        QVERIFY2(run(u"deploy"_s) == ExitDone, m_output.constData());
+        QVERIFY2(runCommand(u"deploy"_s) == ExitDone, m_lastOutput.constData());
         writeIndex(u"homes"_s, "first");
-        newEvents();
+        takeStartsAndStops();
         setParentFolder(u"new"_s);
     }
 
     void dry_run_announces_the_move()
     {
-        QVERIFY2(run(u"deploy"_s, {u"--dry-run"_s}) == ExitDone, m_output.constData());
-        QVERIFY2(m_output.contains("analyzer1  moves from " +
-                                   m_cluster.path(u"homes/analyzer1"_s).toUtf8()),
-                 m_output.constData());
+        QVERIFY2(runCommand(u"deploy"_s, {u"--dry-run"_s}) == ExitDone, m_lastOutput.constData());
+        QVERIFY2(m_lastOutput.contains("analyzer1  moves from " +
+                                       m_cluster.path(u"homes/analyzer1"_s).toUtf8()),
+                 m_lastOutput.constData());
         QVERIFY(!QFileInfo::exists(m_cluster.path(u"new"_s)));
     }
 
     void node_that_fails_in_the_new_folder_runs_in_the_old_one_again()
     {
         m_cluster.java.setFault(u"port-taken"_s, m_plan.node(u"analyzer1"_s)->home);
-        QVERIFY2(run(u"deploy"_s) == ExitIssuesFound, m_output.constData());
+        QVERIFY2(runCommand(u"deploy"_s) == ExitIssuesFound, m_lastOutput.constData());
         m_cluster.java.setFault(u"port-taken"_s, {});
-        QVERIFY2(m_output.contains("running again with its previous files"), m_output.constData());
-        QVERIFY(newEvents().endsWith(u"+homes/analyzer1"_s));
+        QVERIFY2(m_lastOutput.contains("running again with its previous files"),
+                 m_lastOutput.constData());
+        QVERIFY(takeStartsAndStops().endsWith(u"+homes/analyzer1"_s));
         verifyAnalyzerIsIn(u"homes"_s, "first");
     }
 
     void nodes_move_one_at_a_time()
     {
         writeIndex(u"homes"_s, "second");
-        QVERIFY2(run(u"deploy"_s) == ExitDone, m_output.constData());
-        QCOMPARE(newEvents(), u"-homes/analyzer1 +new/analyzer1 -homes/receiver1 +new/receiver1"_s);
+        QVERIFY2(runCommand(u"deploy"_s) == ExitDone, m_lastOutput.constData());
+        QCOMPARE(takeStartsAndStops(),
+                 u"-homes/analyzer1 +new/analyzer1 -homes/receiver1 +new/receiver1"_s);
         verifyAnalyzerIsIn(u"new"_s, "second");
-        QVERIFY2(run(u"deploy"_s) == ExitDone, m_output.constData());
-        QCOMPARE(newEvents(), QString());
+        QVERIFY2(runCommand(u"deploy"_s) == ExitDone, m_lastOutput.constData());
+        QCOMPARE(takeStartsAndStops(), QString());
     }
 
     void undo_returns_to_the_old_folders()
     {
         writeIndex(u"new"_s, "third");
-        QVERIFY2(run(u"undo"_s, {u"--yes"_s}) == ExitDone, m_output.constData());
-        QCOMPARE(newEvents(), u"-new/analyzer1 +homes/analyzer1 -new/receiver1 +homes/receiver1"_s);
+        QVERIFY2(runCommand(u"undo"_s, {u"--yes"_s}) == ExitDone, m_lastOutput.constData());
+        QCOMPARE(takeStartsAndStops(),
+                 u"-new/analyzer1 +homes/analyzer1 -new/receiver1 +homes/receiver1"_s);
         verifyAnalyzerIsIn(u"homes"_s, "third");
-        run(u"status"_s, {u"--user"_s, u"root"_s});
-        QVERIFY2(
-            m_output.contains("The node is in " + m_cluster.path(u"homes/analyzer1"_s).toUtf8()),
-            m_output.constData());
+        runCommand(u"status"_s, {u"--user"_s, u"root"_s});
+        QVERIFY2(m_lastOutput.contains("The node is in " +
+                                       m_cluster.path(u"homes/analyzer1"_s).toUtf8()),
+                 m_lastOutput.constData());
     }
 
     void earlier_plan_also_returns_to_the_old_folders()
     {
-        QVERIFY2(run(u"deploy"_s) == ExitDone, m_output.constData());
+        QVERIFY2(runCommand(u"deploy"_s) == ExitDone, m_lastOutput.constData());
         writeIndex(u"new"_s, "fourth");
-        newEvents();
+        takeStartsAndStops();
         setParentFolder(u"homes"_s);
-        QVERIFY2(run(u"deploy"_s) == ExitDone, m_output.constData());
-        QCOMPARE(newEvents(), u"-new/analyzer1 +homes/analyzer1 -new/receiver1 +homes/receiver1"_s);
+        QVERIFY2(runCommand(u"deploy"_s) == ExitDone, m_lastOutput.constData());
+        QCOMPARE(takeStartsAndStops(),
+                 u"-new/analyzer1 +homes/analyzer1 -new/receiver1 +homes/receiver1"_s);
         verifyAnalyzerIsIn(u"homes"_s, "fourth");
     }
 };

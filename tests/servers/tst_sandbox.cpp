@@ -22,7 +22,7 @@ namespace {
 
 constexpr int kHangTimeoutMs = 240'000;
 
-QByteArray contentOf(const QString &path)
+QByteArray fileContentOf(const QString &path)
 {
     return readFile(path).value_or(QByteArray());
 }
@@ -32,7 +32,7 @@ QList<QByteArray> commandLinesWith(const QString &text)
 {
     QList<QByteArray> commandLines;
     for (const QString &process : QDir(u"/proc"_s).entryList({u"[0-9]*"_s}, QDir::Dirs)) {
-        const QByteArray commandLine = contentOf(u"/proc/%1/cmdline"_s.arg(process));
+        const QByteArray commandLine = fileContentOf(u"/proc/%1/cmdline"_s.arg(process));
         if (commandLine.contains(text.toUtf8()))
             commandLines.append(commandLine);
     }
@@ -60,14 +60,14 @@ public:
 class TestSandbox : public QObject {
     Q_OBJECT
 
-    QTemporaryDir m_parent;
-    QString m_folder = m_parent.filePath(u"sandbox"_s);
+    QTemporaryDir m_parentFolder;
+    QString m_folder = m_parentFolder.filePath(u"sandbox"_s);
     QString m_planFile = m_folder + u"/sandbox.dasplan"_s;
     QString m_secretsFile = m_folder + u"/secrets.json"_s;
 
-    ClusterPlan plan() const
+    ClusterPlan readPlan() const
     {
-        return planFromJson(contentOf(m_planFile), {}).value_or(ClusterPlan());
+        return planFromJson(fileContentOf(m_planFile), {}).value_or(ClusterPlan());
     }
 
 private slots:
@@ -83,33 +83,34 @@ private slots:
         QVERIFY2(sandbox.startAndWait(m_folder), sandbox.output.constData());
         QVERIFY(sandbox.output.contains("contains no server"));
 
-        const test::CliRun tested =
+        const test::CliRun testRun =
             test::runCliCommand({u"test"_s, m_planFile, u"--secrets"_s, m_secretsFile, u"--json"_s,
                                  u"--timeout=60"_s, u"--only=databases,svn"_s});
-        const QJsonArray reports = QJsonDocument::fromJson(tested.out).array();
-        QVERIFY2(reports.size() > 8, tested.err.constData());
+        const QJsonArray reports = QJsonDocument::fromJson(testRun.out).array();
+        QVERIFY2(reports.size() > 8, testRun.err.constData());
         for (const QJsonValue report : reports)
             QVERIFY2(report[u"status"_s] == "passed"_L1 || report[u"status"_s] == "skipped"_L1,
-                     tested.out.constData());
-        const test::CliRun checked = test::runCliCommand({u"check"_s, m_planFile});
-        QVERIFY2(checked.exitCode == 0 && !checked.out.contains("warning  "),
-                 checked.out.constData());
-        QVERIFY(contentOf(m_folder + u"/node2/repository/conf/axis2/axis2.xml"_s)
+                     testRun.out.constData());
+        const test::CliRun checkRun = test::runCliCommand({u"check"_s, m_planFile});
+        QVERIFY2(checkRun.exitCode == 0 && !checkRun.out.contains("warning  "),
+                 checkRun.out.constData());
+        QVERIFY(fileContentOf(m_folder + u"/node2/repository/conf/axis2/axis2.xml"_s)
                     .contains("sandbox.domain"));
 
         QCOMPARE(QFile::permissions(m_secretsFile) & 0x77, QFile::Permissions());
-        const QJsonObject secrets = QJsonDocument::fromJson(contentOf(m_secretsFile)).object();
+        const QJsonObject secrets = QJsonDocument::fromJson(fileContentOf(m_secretsFile)).object();
         QCOMPARE(secrets.size(), 3);
         for (const QJsonValue password : secrets) {
             QVERIFY(password.toString().size() > 15);
             QVERIFY(commandLinesWith(password.toString()).isEmpty());
-            QVERIFY(
-                !(sandbox.output + contentOf(m_planFile)).contains(password.toString().toUtf8()));
+            QVERIFY(!(sandbox.output + fileContentOf(m_planFile))
+                         .contains(password.toString().toUtf8()));
         }
 
-        const test::CliRun second = test::runCliCommand({u"sandbox"_s, m_folder, u"--once"_s});
-        QVERIFY2(second.exitCode == 3 && second.err.contains("already running"),
-                 second.err.constData());
+        const test::CliRun secondSandboxRun =
+            test::runCliCommand({u"sandbox"_s, m_folder, u"--once"_s});
+        QVERIFY2(secondSandboxRun.exitCode == 3 && secondSandboxRun.err.contains("already running"),
+                 secondSandboxRun.err.constData());
 
         ::kill(pid_t(sandbox.processId()), SIGINT);
         QVERIFY(sandbox.waitForFinished(kHangTimeoutMs));
@@ -132,25 +133,27 @@ private slots:
         const QStringList command{u"sandbox"_s, m_folder, u"--once"_s};
         if (!QFile::exists(m_planFile))
             QCOMPARE(test::runCliCommand(command).exitCode, 0);
-        ClusterPlan edited = plan();
-        edited.cluster.domain = u"edited.domain"_s;
-        QVERIFY_OK(writeFile(m_planFile, planToJson(edited), kPublicFileMode));
-        const QByteArray secrets = contentOf(m_secretsFile);
+        ClusterPlan editedPlan = readPlan();
+        editedPlan.cluster.domain = u"edited.domain"_s;
+        QVERIFY_OK(writeFile(m_planFile, planToJson(editedPlan), kPublicFileMode));
+        const QByteArray secrets = fileContentOf(m_secretsFile);
         QTcpServer otherProgram;
-        QVERIFY(otherProgram.listen(QHostAddress::LocalHost, quint16(edited.connection().port)));
+        QVERIFY(
+            otherProgram.listen(QHostAddress::LocalHost, quint16(editedPlan.connection().port)));
 
         const test::CliRun run = test::runCliCommand(command);
         QVERIFY2(run.exitCode == 0, run.err.constData());
-        QCOMPARE(contentOf(m_secretsFile), secrets);
-        QCOMPARE(plan().cluster.domain, edited.cluster.domain);
-        QVERIFY(plan().connection().port != edited.connection().port);
-        QVERIFY(contentOf(m_folder + u"/node1/repository/conf/datasources/master-datasources.xml"_s)
-                    .contains(':' + QByteArray::number(plan().connection().port)));
+        QCOMPARE(fileContentOf(m_secretsFile), secrets);
+        QCOMPARE(readPlan().cluster.domain, editedPlan.cluster.domain);
+        QVERIFY(readPlan().connection().port != editedPlan.connection().port);
+        QVERIFY(
+            fileContentOf(m_folder + u"/node1/repository/conf/datasources/master-datasources.xml"_s)
+                .contains(':' + QByteArray::number(readPlan().connection().port)));
 
-        edited.connection().host = u"192.0.2.53"_s;
-        QVERIFY_OK(writeFile(m_planFile, planToJson(edited), kPublicFileMode));
+        editedPlan.connection().host = u"192.0.2.53"_s;
+        QVERIFY_OK(writeFile(m_planFile, planToJson(editedPlan), kPublicFileMode));
         QVERIFY(test::runCliCommand(command).err.contains("outside the sandbox"));
-        QCOMPARE(plan(), edited);
+        QCOMPARE(readPlan(), editedPlan);
     }
 
     void folder_with_other_files_is_left_alone()
@@ -165,7 +168,8 @@ private slots:
 
     void path_with_a_space_is_rejected_before_a_server_starts()
     {
-        const test::CliRun run = test::runCliCommand({u"sandbox"_s, m_parent.filePath(u"a b"_s)});
+        const test::CliRun run =
+            test::runCliCommand({u"sandbox"_s, m_parentFolder.filePath(u"a b"_s)});
         QVERIFY2(run.exitCode == 3 && run.err.contains("has a space"), run.err.constData());
         QVERIFY(!run.err.contains("MariaDB"));
     }

@@ -19,12 +19,12 @@ namespace {
 
 constexpr int kSandboxTimeoutMs = 4 * test::kBackgroundWorkTimeoutMs;
 
-/// A user who has just opened the window, and whose clicks are counted.
+/// Simulates a first-time user who has just opened the wizard, and counts the user's clicks.
 class NewUser : public test::SimulatedUser {
 public:
     NewUser() : SimulatedUser(createInitialPlan(Pattern::FullyDistributed, defaultProductId()))
     {
-        tests().setTaskFactory([](const ProbeInput &input) { return probeTasks(input); });
+        connectionTests().setTaskFactory([](const ProbeInput &input) { return probeTasks(input); });
         driver().wizard().resize(1024, 700);
     }
 
@@ -38,7 +38,7 @@ public:
         click(name);
     }
 
-    ConnectionTests &tests() { return ConnectionTests::of(driver().session()); }
+    ConnectionTests &connectionTests() { return ConnectionTests::of(driver().session()); }
     SandboxRun &sandbox() { return SandboxRun::of(driver().session()); }
     QString bannerText() { return driver().find<QLabel>(u"sandboxBannerText"_s)->text(); }
 
@@ -69,13 +69,15 @@ private slots:
         QCOMPARE(driver.step(), u"review"_s);
 
         user.countedClick(u"testAllButton"_s);
-        const QStringList servers{u"databases"_s, u"svn"_s};
-        QTRY_COMPARE_WITH_TIMEOUT(user.tests().counts().runningCount, 0, kSandboxTimeoutMs);
-        QCOMPARE(user.tests().counts(servers).targetCount, 2);
-        QCOMPARE(user.tests().counts(servers).notPassedCount, 0);
-        QCOMPARE(user.tests().counts(servers).warnedCount, 0);
+        const QStringList probeNames{u"databases"_s, u"svn"_s};
+        QTRY_COMPARE_WITH_TIMEOUT(user.connectionTests().counts().runningCount, 0,
+                                  kSandboxTimeoutMs);
+        QCOMPARE(user.connectionTests().counts(probeNames).targetCount, 2);
+        QCOMPARE(user.connectionTests().counts(probeNames).notPassedCount, 0);
+        QCOMPARE(user.connectionTests().counts(probeNames).warnedCount, 0);
         QList<Issue> issues = driver.session().issues();
-        // The sandbox keeps the key of its pack.
+        // The sandbox uses the default key of its product pack, so ignore the warning about that
+        // key.
         issues.removeIf([](const Issue &issue) { return issue.id == "pack.key"_L1; });
         QCOMPARE(countIssues(issues).warnings, 0);
         driver.saveScreenshot(u"sandbox-tested"_s);

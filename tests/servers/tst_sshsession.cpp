@@ -15,7 +15,7 @@ class TestSshSession : public QObject {
     test::SshServer m_server;
     QList<HostKey> m_offeredKeys;
 
-    SshAccess access() const
+    SshAccess sshAccess() const
     {
         return {.port = m_server.port(),
                 .keyFile = m_folder.filePath(u"my key"_s),
@@ -31,7 +31,7 @@ class TestSshSession : public QObject {
         }};
     }
 
-    static RemoteCommand command(const QByteArray &script, const QStringList &arguments = {})
+    static RemoteCommand remoteCommand(const QByteArray &script, const QStringList &arguments = {})
     {
         return {u"127.0.0.1"_s, script, arguments};
     }
@@ -42,10 +42,10 @@ private slots:
     void initTestCase()
     {
         DAS_NEEDS_PROGRAM("sshd");
-        test::SshServer::makeKey(access().keyFile);
+        test::SshServer::makeKey(sshAccess().keyFile);
         const QByteArray entry =
             "command=\"echo Welcome; echo Hello >&2; eval \\\"$SSH_ORIGINAL_COMMAND\\\"\" " +
-            readFile(access().keyFile + u".pub"_s).value();
+            readFile(sshAccess().keyFile + u".pub"_s).value();
         QVERIFY(writeFile(m_folder.filePath(u"authorized"_s), entry, kPrivateFileMode));
         QVERIFY(m_server.start(m_folder.filePath(u"authorized"_s)));
     }
@@ -58,8 +58,9 @@ private slots:
 
     void declined_host_key_prevents_the_sign_in()
     {
-        SshSession session(access(), answerHostKeys(false));
-        const RemoteResult result = session.run({command("true"), command("true")}, {}).first();
+        SshSession session(sshAccess(), answerHostKeys(false));
+        const RemoteResult result =
+            session.run({remoteCommand("true"), remoteCommand("true")}, {}).first();
         QVERIFY(!result);
         QCOMPARE(result.error().kind, SshRefusal::Kind::UnknownHostKey);
         QCOMPARE(m_offeredKeys.size(), 1);
@@ -69,24 +70,26 @@ private slots:
 
     void denied_sign_in_is_not_repeated()
     {
-        SshAccess stranger = access();
-        stranger.keyFile = m_folder.filePath(u"other key"_s);
-        test::SshServer::makeKey(stranger.keyFile);
-        SshSession session(stranger, answerHostKeys(true));
-        QVERIFY(!session.run({command("true")}, {}).first());
+        SshAccess wrongKeyAccess = sshAccess();
+        wrongKeyAccess.keyFile = m_folder.filePath(u"other key"_s);
+        test::SshServer::makeKey(wrongKeyAccess.keyFile);
+        SshSession session(wrongKeyAccess, answerHostKeys(true));
+        QVERIFY(!session.run({remoteCommand("true")}, {}).first());
 
-        // With the right key in its place, a second attempt would succeed.
-        QVERIFY(QFile::remove(stranger.keyFile) && QFile::remove(stranger.keyFile + u".pub"_s));
-        QVERIFY(QFile::copy(access().keyFile, stranger.keyFile));
-        QVERIFY(!session.run({command("true")}, {}).first());
-        QVERIFY(SshSession(stranger, {}).run({command("true")}, {}).first());
+        // The key file now contains the correct key, so a second attempt to sign in would succeed.
+        QVERIFY(QFile::remove(wrongKeyAccess.keyFile) &&
+                QFile::remove(wrongKeyAccess.keyFile + u".pub"_s));
+        QVERIFY(QFile::copy(sshAccess().keyFile, wrongKeyAccess.keyFile));
+        QVERIFY(!session.run({remoteCommand("true")}, {}).first());
+        QVERIFY(SshSession(wrongKeyAccess, {}).run({remoteCommand("true")}, {}).first());
     }
 
     void script_gets_its_arguments_and_returns_only_its_own_output()
     {
-        SshSession session(access(), answerHostKeys(true));
+        SshSession session(sshAccess(), answerHostKeys(true));
         const QByteArray script = "printf '%s|' \"$0\" \"$@\" \"$das_script\"; echo oops >&2";
-        const RemoteResult result = session.run({command(script, {u"a 'b"_s, {}})}, {}).first();
+        const RemoteResult result =
+            session.run({remoteCommand(script, {u"a 'b"_s, {}})}, {}).first();
         QVERIFY2(result, qPrintable(result ? QString() : result.error().text()));
         QCOMPARE(result->output, "node.sh|a 'b||" + script + '|');
         QCOMPARE(result->errors, u"oops\n"_s);
@@ -94,40 +97,42 @@ private slots:
 
     void commands_share_one_connection_and_keep_their_exit_codes()
     {
-        SshSession session(access(), answerHostKeys(true));
-        const qsizetype before = signInCount();
+        SshSession session(sshAccess(), answerHostKeys(true));
+        const qsizetype signInCountBefore = signInCount();
         for (const int code : {0, 4, 255}) {
             const RemoteResult result =
-                session.run({command("exit " + QByteArray::number(code))}, {}).first();
+                session.run({remoteCommand("exit " + QByteArray::number(code))}, {}).first();
             QVERIFY(result);
             QCOMPARE(result->exitCode, code);
         }
-        QCOMPARE(signInCount(), before + 1);
+        QCOMPARE(signInCount(), signInCountBefore + 1);
     }
 
     void destructor_closes_the_shared_connection()
     {
-        const auto isIdle = [this] {
+        const auto areAllSessionsClosed = [this] {
             return m_server.output().count("Disconnected from user") == signInCount();
         };
-        QVERIFY(SshSession(access(), answerHostKeys(true)).run({command("true")}, {}).first());
-        QTRY_VERIFY(isIdle());
+        QVERIFY(
+            SshSession(sshAccess(), answerHostKeys(true)).run({remoteCommand("true")}, {}).first());
+        QTRY_VERIFY(areAllSessionsClosed());
     }
 
     void error_output_is_bounded()
     {
-        SshSession session(access(), answerHostKeys(true));
-        const RemoteResult result = session.run({command("yes | head -c 999999 >&2")}, {}).first();
+        SshSession session(sshAccess(), answerHostKeys(true));
+        const RemoteResult result =
+            session.run({remoteCommand("yes | head -c 999999 >&2")}, {}).first();
         QVERIFY(result);
         QVERIFY(result->errors.size() < 10000);
     }
 
     void cancelling_ends_a_running_command()
     {
-        SshSession session(access(), answerHostKeys(true));
+        SshSession session(sshAccess(), answerHostKeys(true));
         const QDeadlineTimer deadline(500);
         const RemoteResult result =
-            session.run({command("sleep 3")}, [&] { return deadline.hasExpired(); }).first();
+            session.run({remoteCommand("sleep 3")}, [&] { return deadline.hasExpired(); }).first();
         QVERIFY(!result);
         QCOMPARE(result.error().kind, SshRefusal::Kind::Cancelled);
     }
@@ -138,8 +143,8 @@ private slots:
         const QByteArray entry = "[127.0.0.1]:" + QByteArray::number(m_server.port()) + ' ' +
                                  readFile(m_folder.filePath(u"old.pub"_s)).value();
         QVERIFY(writeFile(m_folder.filePath(u"known"_s), entry, kPrivateFileMode));
-        SshSession session(access(), answerHostKeys(true));
-        const RemoteResult result = session.run({command("true")}, {}).first();
+        SshSession session(sshAccess(), answerHostKeys(true));
+        const RemoteResult result = session.run({remoteCommand("true")}, {}).first();
         QVERIFY(!result);
         QCOMPARE(result.error().cause, u"The host key has changed"_s);
         QVERIFY(m_offeredKeys.isEmpty());

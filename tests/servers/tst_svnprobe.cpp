@@ -28,9 +28,10 @@ namespace {
 
 const QString kPassword = u"s3cret-of-svn"_s;
 
-/// The tasks for one URL; the name svn.test stands for 127.0.0.1.
-ProbeTask taskFor(const QString &url, const QString &user = u"writer"_s,
-                  const QString &password = kPassword, bool appendTenantId = true)
+/// Returns the connection test for the Subversion URL `url`. The name svn.test resolves to
+/// 127.0.0.1.
+ProbeTask svnTaskFor(const QString &url, const QString &user = u"writer"_s,
+                     const QString &password = kPassword, bool appendTenantId = true)
 {
     ProbeInput input;
     input.plan.hosts = {{u"svn.test"_s, u"127.0.0.1"_s}};
@@ -45,15 +46,16 @@ ProbeTask taskFor(const QString &url, const QString &user = u"writer"_s,
     return svnProbe().tasks(input).value(0);
 }
 
-/// "server passed, certificate failed", without what was skipped.
+/// Summarizes the reports as "server passed, certificate failed". Skipped checks and the clock
+/// check are left out.
 QString outcomeOf(const QList<ProbeReport> &reports)
 {
-    QStringList parts;
+    QStringList checkOutcomes;
     for (const ProbeReport &report : reports) {
         if (report.status != ProbeStatus::Skipped && report.check != "clock"_L1)
-            parts.append(report.check + u' ' + probeStatusName(report.status));
+            checkOutcomes.append(report.check + u' ' + probeStatusName(report.status));
     }
-    return parts.join(", "_L1);
+    return checkOutcomes.join(", "_L1);
 }
 
 QString failedSummary(const QList<ProbeReport> &reports)
@@ -65,7 +67,7 @@ QString failedSummary(const QList<ProbeReport> &reports)
     return {};
 }
 
-qsizetype countOf(const QList<ProbeReport> &reports, ProbeStatus status)
+qsizetype countWithStatus(const QList<ProbeReport> &reports, ProbeStatus status)
 {
     return std::ranges::count(reports, status, &ProbeReport::status);
 }
@@ -85,7 +87,7 @@ private slots:
         DAS_NEEDS_PROGRAM("openssl");
         m_servers = std::make_unique<SvnServers>(kPassword);
         QVERIFY2(m_servers->start(), m_servers->output().constData());
-        // OpenSSL takes what it trusts by default from here.
+        // OpenSSL reads its default trusted certificates from the paths in these variables.
         qputenv("SSL_CERT_FILE", m_servers->caCertificateFile().toLocal8Bit());
         qputenv("SSL_CERT_DIR", "/nonexistent");
         qputenv("HOME", m_servers->home().toLocal8Bit());
@@ -96,27 +98,32 @@ private slots:
     {
         QTest::addColumn<QString>("url");
         QTest::addColumn<QString>("expected");
-        const QString most = u"server passed, sign-in passed, repository passed, read passed, "
-                             "commit passed, version passed"_s;
-        const QString all =
-            QString(most).replace(u"server passed"_s, u"server passed, certificate passed"_s);
-        QTest::newRow("svn") << m_servers->svnUrl(u"repo/das"_s) << most;
-        QTest::newRow("svn, at the root") << m_servers->svnUrl(u"repo"_s) << most;
-        QTest::newRow("http") << m_servers->httpUrl(u"repo/das"_s) << most;
-        QTest::newRow("http, at the root") << m_servers->httpUrl(u"repo/"_s) << most;
-        QTest::newRow("https") << m_servers->httpsUrl(SvnServers::Valid, u"repo/das"_s) << all;
-        QTest::newRow("svn, folder of the tenant") << m_servers->svnUrl(u"repo/used"_s) << most;
-        QTest::newRow("http, folder of the tenant") << m_servers->httpUrl(u"repo/used"_s) << most;
+        const QString outcomeWithoutTls =
+            u"server passed, sign-in passed, repository passed, read passed, "
+            "commit passed, version passed"_s;
+        const QString outcomeWithTls =
+            QString(outcomeWithoutTls)
+                .replace(u"server passed"_s, u"server passed, certificate passed"_s);
+        QTest::newRow("svn") << m_servers->svnUrl(u"repo/das"_s) << outcomeWithoutTls;
+        QTest::newRow("svn, at the root") << m_servers->svnUrl(u"repo"_s) << outcomeWithoutTls;
+        QTest::newRow("http") << m_servers->httpUrl(u"repo/das"_s) << outcomeWithoutTls;
+        QTest::newRow("http, at the root") << m_servers->httpUrl(u"repo/"_s) << outcomeWithoutTls;
+        QTest::newRow("https") << m_servers->httpsUrl(SvnServers::Valid, u"repo/das"_s)
+                               << outcomeWithTls;
+        QTest::newRow("svn, folder of the tenant")
+            << m_servers->svnUrl(u"repo/used"_s) << outcomeWithoutTls;
+        QTest::newRow("http, folder of the tenant")
+            << m_servers->httpUrl(u"repo/used"_s) << outcomeWithoutTls;
         QTest::newRow("svn, folders still to be made")
-            << m_servers->svnUrl(u"repo/not/yet"_s) << most;
+            << m_servers->svnUrl(u"repo/not/yet"_s) << outcomeWithoutTls;
         QTest::newRow("http, folders still to be made")
-            << m_servers->httpUrl(u"repo/not/yet"_s) << most;
+            << m_servers->httpUrl(u"repo/not/yet"_s) << outcomeWithoutTls;
     }
     void user_with_write_access_passes()
     {
         QFETCH(const QString, url);
         QFETCH(const QString, expected);
-        const QList<ProbeReport> reports = test::runProbeTask(taskFor(url));
+        const QList<ProbeReport> reports = test::runProbeTask(svnTaskFor(url));
         QVERIFY2(outcomeOf(reports) == expected, qPrintable(test::textOf(reports)));
         const QJsonObject facts = test::reportOf(reports, u"repository"_s).facts;
         QCOMPARE(facts.value("revision"_L1).toInt(), 1);
@@ -129,8 +136,9 @@ private slots:
     {
         for (const QString &url :
              {m_servers->svnUrl(u"open"_s), m_servers->anonymousHttpUrl(u"open"_s)}) {
-            const QList<ProbeReport> reports = test::runProbeTask(taskFor(url, {}, {}));
-            QVERIFY2(countOf(reports, ProbeStatus::Failed) == 0, qPrintable(test::textOf(reports)));
+            const QList<ProbeReport> reports = test::runProbeTask(svnTaskFor(url, {}, {}));
+            QVERIFY2(countWithStatus(reports, ProbeStatus::Failed) == 0,
+                     qPrintable(test::textOf(reports)));
             QCOMPARE(test::reportOf(reports, u"commit"_s).status, ProbeStatus::Passed);
         }
     }
@@ -138,7 +146,7 @@ private slots:
     void clock_and_version_of_a_web_server_are_read()
     {
         const QList<ProbeReport> reports =
-            test::runProbeTask(taskFor(m_servers->httpUrl(u"repo"_s)));
+            test::runProbeTask(svnTaskFor(m_servers->httpUrl(u"repo"_s)));
         QCOMPARE(test::reportOf(reports, u"clock"_s).status, ProbeStatus::Passed);
         QVERIFY(test::reportOf(reports, u"version"_s)
                     .facts.value("serverVersion"_L1)
@@ -153,26 +161,27 @@ private slots:
         QTest::addColumn<QString>("password");
         QTest::addColumn<QString>("check");
         QTest::addColumn<QString>("words");
-        for (const auto &[scheme, base] :
+        for (const auto &[scheme, baseUrl] :
              {std::pair{"svn", m_servers->svnUrl({})}, std::pair{"http", m_servers->httpUrl({})},
               std::pair{"https", m_servers->httpsUrl(SvnServers::Valid, {})}}) {
             const auto row = [scheme = scheme](const char *name) -> QTestData & {
                 return QTest::addRow("%s, %s", scheme, name);
             };
-            const QString das = base + u"repo/das"_s;
-            row("wrong password") << das << u"writer"_s << u"wr0ng-one"_s << u"sign-in"_s
+            const QString dasFolderUrl = baseUrl + u"repo/das"_s;
+            row("wrong password") << dasFolderUrl << u"writer"_s << u"wr0ng-one"_s << u"sign-in"_s
                                   << u"Access denied for writer"_s;
-            row("unknown user") << das << u"ghost"_s << kPassword << u"sign-in"_s
+            row("unknown user") << dasFolderUrl << u"ghost"_s << kPassword << u"sign-in"_s
                                 << u"Access denied for ghost"_s;
-            row("no user") << das << QString() << QString() << u"sign-in"_s
+            row("no user") << dasFolderUrl << QString() << QString() << u"sign-in"_s
                            << u"Reading requires a user"_s;
-            row("may only read") << das << u"reader"_s << kPassword << u"commit"_s
+            row("may only read") << dasFolderUrl << u"reader"_s << kPassword << u"commit"_s
                                  << u"reader can sign in, but not commit"_s;
-            row("may write elsewhere only") << das << u"elsewhere"_s << kPassword << u"commit"_s
-                                            << u"elsewhere can sign in, but not commit"_s;
-            row("may not even read") << base + u"repo/secret"_s << u"reader"_s << kPassword
+            row("may write elsewhere only")
+                << dasFolderUrl << u"elsewhere"_s << kPassword << u"commit"_s
+                << u"elsewhere can sign in, but not commit"_s;
+            row("may not even read") << baseUrl + u"repo/secret"_s << u"reader"_s << kPassword
                                      << u"read"_s << u"reader can sign in, but not read"_s;
-            row("no repository") << base + u"nothing/das"_s << u"writer"_s << kPassword
+            row("no repository") << baseUrl + u"nothing/das"_s << u"writer"_s << kPassword
                                  << u"repository"_s << u"No repository at "_s;
         }
         QTest::newRow("svn, anybody reads, no user commits")
@@ -195,9 +204,9 @@ private slots:
         QFETCH(const QString, password);
         QFETCH(const QString, check);
         QFETCH(const QString, words);
-        const QList<ProbeReport> reports = test::runProbeTask(taskFor(url, user, password));
+        const QList<ProbeReport> reports = test::runProbeTask(svnTaskFor(url, user, password));
         const QByteArray text = test::textOf(reports).toUtf8();
-        QVERIFY2(countOf(reports, ProbeStatus::Failed) == 1, text.constData());
+        QVERIFY2(countWithStatus(reports, ProbeStatus::Failed) == 1, text.constData());
         QVERIFY2(test::reportOf(reports, check).status == ProbeStatus::Failed, text.constData());
         QVERIFY2(failedSummary(reports).contains(words), text.constData());
         QVERIFY(!test::reportOf(reports, check).hint.isEmpty());
@@ -220,10 +229,11 @@ private slots:
         QFETCH(const SvnServers::Certificate, certificate);
         QFETCH(const QString, words);
         const QList<ProbeReport> reports =
-            test::runProbeTask(taskFor(m_servers->httpsUrl(certificate, u"repo/das"_s)));
+            test::runProbeTask(svnTaskFor(m_servers->httpsUrl(certificate, u"repo/das"_s)));
         const ProbeReport report = test::reportOf(reports, u"certificate"_s);
         QVERIFY2(report.summary.contains(words), qPrintable(test::textOf(reports)));
-        // The servers' client takes it without a word; the test sends no password to such a server.
+        // The product's SVN client accepts such a certificate silently, so this is only a warning.
+        // The connection test still sends no password to such a server.
         QCOMPARE(outcomeOf(reports), u"server passed, certificate warned"_s);
         QCOMPARE(report.facts.value("sha256"_L1).toString(),
                  m_servers->sha256Fingerprint(certificate));
@@ -268,20 +278,20 @@ private slots:
         QFETCH(const QString, scheme);
         QFETCH(const Fault, fault);
         QFETCH(const QString, words);
-        const QByteArray slow = scheme == "svn"_L1    ? "( success ( 2 2 ( ) ( edit"_ba
-                                : scheme == "http"_L1 ? "HTTP/1.1 200 OK\r\nServer: "_ba
-                                                      : "\x16\x03\x03\x40\x00\x02"_ba;
-        const test::FaultServer server(fault, slow);
+        const QByteArray slowResponse = scheme == "svn"_L1    ? "( success ( 2 2 ( ) ( edit"_ba
+                                        : scheme == "http"_L1 ? "HTTP/1.1 200 OK\r\nServer: "_ba
+                                                              : "\x16\x03\x03\x40\x00\x02"_ba;
+        const test::FaultServer server(fault, slowResponse);
         const QString url = u"%1://127.0.0.1:%2/repo"_s.arg(scheme).arg(server.port());
-        QElapsedTimer clock;
-        clock.start();
-        const QList<ProbeReport> reports = test::runProbeTask(taskFor(url), 600ms);
+        QElapsedTimer timer;
+        timer.start();
+        const QList<ProbeReport> reports = test::runProbeTask(svnTaskFor(url), 600ms);
         QVERIFY2(failedSummary(reports).contains(words), qPrintable(test::textOf(reports)));
-        QCOMPARE(countOf(reports, ProbeStatus::Failed), 1);
-        QCOMPARE_LT(clock.elapsed(), 600 + 700);
+        QCOMPARE(countWithStatus(reports, ProbeStatus::Failed), 1);
+        QCOMPARE_LT(timer.elapsed(), 600 + 700);
     }
 
-    /// libsvn would have sent it.
+    /// The server offers only plain-text authentication, for which libsvn would send the password.
     void svn_protocol_never_sends_a_plain_text_password()
     {
         test::ScriptedServer scriptedServer([](test::ScriptedServer &server, QTcpSocket &client) {
@@ -292,7 +302,7 @@ private slots:
             }
         });
         const QList<ProbeReport> reports =
-            test::runProbeTask(taskFor(u"svn://127.0.0.1:%1/repo"_s.arg(scriptedServer.port())));
+            test::runProbeTask(svnTaskFor(u"svn://127.0.0.1:%1/repo"_s.arg(scriptedServer.port())));
         const ProbeReport report = test::reportOf(reports, u"sign-in"_s);
         QCOMPARE(report.status, ProbeStatus::Failed);
         QVERIFY2(report.summary.contains(u"unencrypted password. It was not sent"_s),
@@ -314,17 +324,18 @@ private slots:
     void server_that_switches_to_basic_authentication_gets_no_password()
     {
         QFETCH(const QByteArray, first);
-        QByteArray asked = first;
-        test::ScriptedServer scriptedServer([&asked](test::ScriptedServer &server,
-                                                     QTcpSocket &client) {
+        QByteArray challengeHeader = first;
+        test::ScriptedServer scriptedServer([&challengeHeader](test::ScriptedServer &server,
+                                                               QTcpSocket &client) {
             while (server.receive(client)) {
-                server.send(client, "HTTP/1.1 401 No\r\nContent-Length: 0\r\n" + asked + "\r\n");
-                asked = "WWW-Authenticate: Basic realm=\"a\"\r\n";
+                server.send(client,
+                            "HTTP/1.1 401 No\r\nContent-Length: 0\r\n" + challengeHeader + "\r\n");
+                challengeHeader = "WWW-Authenticate: Basic realm=\"a\"\r\n";
             }
         });
         const QList<ProbeReport> reports = test::runProbeTask(
-            taskFor(u"http://127.0.0.1:%1/repo"_s.arg(scriptedServer.port())), 5s);
-        QCOMPARE(countOf(reports, ProbeStatus::Failed), 1);
+            svnTaskFor(u"http://127.0.0.1:%1/repo"_s.arg(scriptedServer.port())), 5s);
+        QCOMPARE(countWithStatus(reports, ProbeStatus::Failed), 1);
         QTEST(scriptedServer.receivedBytes().contains("Authorization: Basic"), "isSent");
     }
 
@@ -351,14 +362,14 @@ private slots:
         const QString url = u"%1://svn.test:%2/%3repo/das"_s.arg(scheme)
                                 .arg(proxy.port())
                                 .arg(scheme == "svn"_L1 ? QString() : u"svn/"_s);
-        QElapsedTimer clock;
-        clock.start();
-        const QList<ProbeReport> reports = test::runProbeTask(taskFor(url), 900ms);
-        QCOMPARE_LT(clock.elapsed(), 900 + 700);
+        QElapsedTimer timer;
+        timer.start();
+        const QList<ProbeReport> reports = test::runProbeTask(svnTaskFor(url), 900ms);
+        QCOMPARE_LT(timer.elapsed(), 900 + 700);
         if (bytes == 150)
             QVERIFY2(!outcomeOf(reports).contains(u"certificate passed"_s),
                      qPrintable(test::textOf(reports)));
-        QVERIFY2(countOf(reports, ProbeStatus::Failed) == 1 ||
+        QVERIFY2(countWithStatus(reports, ProbeStatus::Failed) == 1 ||
                      outcomeOf(reports).contains(u"commit passed"_s),
                  qPrintable(test::textOf(reports)));
     }
@@ -366,15 +377,15 @@ private slots:
     void cancelled_run_ends_promptly()
     {
         const test::TruncatingProxy proxy(m_servers->portForScheme(u"http"_s), 1500, false);
-        const ProbeTask task = taskFor(u"http://svn.test:%1/svn/repo/das"_s.arg(proxy.port()));
-        QElapsedTimer clock;
-        clock.start();
+        const ProbeTask task = svnTaskFor(u"http://svn.test:%1/svn/repo/das"_s.arg(proxy.port()));
+        QElapsedTimer timer;
+        timer.start();
         QList<ProbeReport> reports;
         ProbeRun run(
             task, 60s, [&reports](const ProbeReport &report) { reports.append(report); },
-            [&clock] { return clock.elapsed() > 400; });
+            [&timer] { return timer.elapsed() > 400; });
         task.run(run);
-        QCOMPARE_LT(clock.elapsed(), 400 + 1000);
+        QCOMPARE_LT(timer.elapsed(), 400 + 1000);
         QVERIFY2(failedSummary(reports).contains(u"Stopped"_s), qPrintable(test::textOf(reports)));
     }
 
@@ -396,7 +407,7 @@ private slots:
     {
         QFETCH(const QString, url);
         QFETCH(const QString, words);
-        const QList<ProbeReport> reports = test::runProbeTask(taskFor(url));
+        const QList<ProbeReport> reports = test::runProbeTask(svnTaskFor(url));
         QCOMPARE(outcomeOf(reports), u"server failed"_s);
         QVERIFY2(failedSummary(reports).contains(words), qPrintable(test::textOf(reports)));
         QVERIFY(!test::textOf(reports).contains(kPassword));
@@ -404,22 +415,22 @@ private slots:
 
     void concurrent_runs_do_not_interfere()
     {
-        constexpr int kRuns = 8;
+        constexpr int kRunCount = 8;
         std::vector<std::thread> threads;
-        threads.reserve(kRuns);
-        std::atomic<int> passed = 0;
-        for (int i = 0; i < kRuns; ++i) {
-            threads.emplace_back([this, i, &passed] {
+        threads.reserve(kRunCount);
+        std::atomic<int> passedCount = 0;
+        for (int i = 0; i < kRunCount; ++i) {
+            threads.emplace_back([this, i, &passedCount] {
                 const QString url = i % 2 == 0
                                         ? m_servers->svnUrl(u"repo/das"_s)
                                         : m_servers->httpsUrl(SvnServers::Valid, u"repo/das"_s);
-                const QList<ProbeReport> reports = test::runProbeTask(taskFor(url));
-                passed += test::reportOf(reports, u"commit"_s).status == ProbeStatus::Passed;
+                const QList<ProbeReport> reports = test::runProbeTask(svnTaskFor(url));
+                passedCount += test::reportOf(reports, u"commit"_s).status == ProbeStatus::Passed;
             });
         }
         for (std::thread &thread : threads)
             thread.join();
-        QCOMPARE(passed, kRuns);
+        QCOMPARE(passedCount, kRunCount);
     }
 
     void probe_leaves_no_transactions_locks_or_files()

@@ -32,47 +32,49 @@ namespace das {
 
 namespace {
 
-constexpr int kMaxTyped = 10;
-constexpr int kRollingOut = 300'000; ///< ms, on a busy machine
+constexpr int kMaxEnteredValueCount = 10;
+constexpr int kDeploymentTimeoutMs = 300'000; ///< Long enough for a busy computer.
 
-/// Names that the nodes know by DNS.
-const QByteArray kNames = "127.0.0.1 localhost\n"
-                          "192.0.2.10 svn.example.com\n"
-                          "192.0.2.167 hbase1.example.com\n"
-                          "192.0.2.168 hbase2.example.com\n"
-                          "192.0.2.172 hbase3.example.com\n";
-/// Of Subversion, ZooKeeper, HDFS and HBase, in that order.
+/// The host names that the nodes would resolve by DNS, in the format of a hosts file.
+const QByteArray kServiceHostsFile = "127.0.0.1 localhost\n"
+                                     "192.0.2.10 svn.example.com\n"
+                                     "192.0.2.167 hbase1.example.com\n"
+                                     "192.0.2.168 hbase2.example.com\n"
+                                     "192.0.2.172 hbase3.example.com\n";
+/// The ports of Subversion, ZooKeeper, HDFS and HBase, in that order.
 constexpr std::array<quint16, 4> kServicePorts{80, 2181, 9000, 60000};
 
 } // namespace
 
-/// The whole way of somebody who has a keyboard, an empty profile, seven computers that let one in
-/// by SSH, and what the guide asks for beside them: to a running cluster, and back.
+/// Plans, deploys and restores a cluster of seven nodes in the wizard. The simulated user has no
+/// saved settings and starts with the keyboard only. The hosts accept SSH, and the services that
+/// the guide requires are available.
 class TestWindowRollout : public QObject {
     Q_OBJECT
 
     test::NetworkSandbox m_network;
     test::StandInJava m_java;
     test::MariaDbServer m_mysql{3306};
-    std::array<QTcpServer, kServicePorts.size()> m_services;
+    std::array<QTcpServer, kServicePorts.size()> m_serviceListeners;
     QTemporaryDir m_folder;
-    std::list<test::SshServer> m_computers;
-    QHash<QString, QString> m_computerNames; ///< The keys are the addresses.
-    test::FolderSnapshot m_before;
-    std::unique_ptr<test::KeyboardUser> m_typist;
+    std::list<test::SshServer> m_sshServers;
+    /// The names of the simulated hosts, by IP address.
+    QHash<QString, QString> m_hostNameByAddress;
+    test::FolderSnapshot m_initialSnapshot;
+    std::unique_ptr<test::KeyboardUser> m_keyboardUser;
     std::unique_ptr<Dialogs> m_dialogs;
-    test::WizardInputValues m_notes;
+    test::WizardInputValues m_inputValues;
 
     QString path(const QString &name) const { return m_folder.filePath(name); }
-    test::WizardDriver &driver() { return m_typist->simulatedUser().driver(); }
+    test::WizardDriver &driver() { return m_keyboardUser->simulatedUser().driver(); }
     QString headline() { return driver().find<QLabel>(u"writeHeadline"_s)->text(); }
     void press(Qt::Key key, Qt::KeyboardModifiers modifiers = {})
     {
-        m_typist->simulatedUser().press(key, modifiers);
+        m_keyboardUser->simulatedUser().press(key, modifiers);
     }
 
-    /// All that is in /opt of the computers, but for what a server writes for itself.
-    test::FolderSnapshot homes() const
+    /// Returns a snapshot of /opt on all simulated hosts, without the servers' logs and PID files.
+    test::FolderSnapshot snapshotHosts() const
     {
         test::FolderSnapshot tree = test::snapshotTree(path(u"computers"_s));
         tree.removeIf([](const test::FolderSnapshot::iterator &entry) {
@@ -82,26 +84,26 @@ class TestWindowRollout : public QObject {
         return tree;
     }
 
-    /// Returns the files that the Review page has shown, as "COMPUTER/PATH".
+    /// Returns the files that the Review page has shown, as "HOST/PATH".
     QStringList reviewedFiles()
     {
         QStringList files;
         for (const NodePreview &node : PlannedChanges::of(driver().session()).preview().nodes) {
-            // An import gives the nodes other IDs.
+            // Look up the host by its address, because an import gives the nodes other IDs.
             const QString address = driver().session().plan().node(node.nodeId)->ip;
             for (const FilePreview &file : node.files)
-                files.append(m_computerNames.value(address) + u'/' + file.change.path);
+                files.append(m_hostNameByAddress.value(address) + u'/' + file.change.path);
         }
         files.sort();
         return files;
     }
 
-    /// Returns the product's files that differ from `before`, as "COMPUTER/PATH".
+    /// Returns the product's files that differ from the snapshot `before`, as "HOST/PATH".
     QStringList filesWrittenSince(const test::FolderSnapshot &before) const
     {
         QStringList files;
-        const test::FolderSnapshot now = homes();
-        for (const auto &[name, entry] : now.asKeyValueRange()) {
+        const test::FolderSnapshot currentSnapshot = snapshotHosts();
+        for (const auto &[name, entry] : currentSnapshot.asKeyValueRange()) {
             if (entry.content != before.value(name).content && !name.contains("/das-setup/"_L1))
                 files.append(name.section(u'/', 0, 0) + u'/' + name.section(u'/', 2));
         }
@@ -112,9 +114,9 @@ class TestWindowRollout : public QObject {
     void deployAll()
     {
         QTRY_VERIFY2_WITH_TIMEOUT(driver().isNextEnabled(), qPrintable(driver().reason()),
-                                  kRollingOut);
+                                  kDeploymentTimeoutMs);
         driver().next();
-        QTRY_VERIFY_WITH_TIMEOUT(!driver().wizard().isNavigationBlocked(), kRollingOut);
+        QTRY_VERIFY_WITH_TIMEOUT(!driver().wizard().isNavigationBlocked(), kDeploymentTimeoutMs);
     }
 
     /// Replaces the plan with one that is imported over SSH from its nodes.
@@ -124,64 +126,67 @@ class TestWindowRollout : public QObject {
         QStringList addresses;
         for (const NodePlan &node : plan.nodes)
             addresses.append(u"root@%1:%2"_s.arg(node.ip, node.home));
-        RemoteImport remote(addresses);
-        QVERIFY_OK(remote.run([] { return false; }));
-        QCOMPARE(remote.question(), RemoteImport::Question::None);
-        auto cluster = remote.import(newSnapshotFolder(), {}, {});
+        RemoteImport remoteImport(addresses);
+        QVERIFY_OK(remoteImport.run([] { return false; }));
+        QCOMPARE(remoteImport.question(), RemoteImport::Question::None);
+        auto cluster = remoteImport.import(newSnapshotFolder(), {}, {});
         QVERIFY2(cluster, qPrintable(cluster ? QString() : cluster.error().text()));
         for (NodePlan &node : cluster->plan.nodes) {
             // DAS 3.0.0 has no option for a dashboard node, so that server runs with all roles.
-            const Roles planned = plan.nodes[m_notes.addresses.indexOf(node.ip)].roles;
-            if (planned == Role::Dashboard)
-                node.roles = planned;
-            QCOMPARE(node.roles, planned);
+            const Roles plannedRoles = plan.nodes[m_inputValues.addresses.indexOf(node.ip)].roles;
+            if (plannedRoles == Role::Dashboard)
+                node.roles = plannedRoles;
+            QCOMPARE(node.roles, plannedRoles);
         }
         QCOMPARE(cluster->plan.spark.masterCount, plan.spark.masterCount);
         driver().session().start(cluster->plan, true);
         driver().session().setSecrets({});
     }
 
-    /// Each has the pack where the plan wants it.
-    void startComputers()
+    /// Starts an SSH server for each node. Each simulated host has the unpacked product pack in
+    /// /opt.
+    void startHosts()
     {
-        QByteArray names = kNames;
-        m_network.writeHostsFile(kNames); // each computer gets a hosts file with these
+        QByteArray hostsFile = kServiceHostsFile;
+        // Each simulated host starts with a copy of this hosts file.
+        m_network.writeHostsFile(kServiceHostsFile);
         const QString key = QDir::homePath() + u"/.ssh/id_ed25519"_s;
         QVERIFY(QDir().mkpath(QFileInfo(key).path()));
         test::SshServer::makeKey(key);
-        const ClusterPlan packs = test::samplePlanWithHomes(m_folder.path());
-        for (const NodePlan &node : samplePlan(Pattern::FullyDistributed, packs.product).nodes) {
+        const ClusterPlan planWithHomes = test::samplePlanWithHomes(m_folder.path());
+        for (const NodePlan &node :
+             samplePlan(Pattern::FullyDistributed, planWithHomes.product).nodes) {
             const QString home = path(u"computers/"_s + node.id);
-            const QString pack = home + u'/' + packs.product;
+            const QString pack = home + u'/' + planWithHomes.product;
             QVERIFY(QDir().mkpath(QFileInfo(pack).path()));
-            QVERIFY(QDir().rename(packs.node(node.id)->home, pack));
-            const QString drivers = pack + u"/repository/components/lib"_s;
-            QVERIFY(QDir().mkpath(drivers));
-            QVERIFY(writeFile(drivers + u"/mysql-connector-java-5.1.49.jar"_s, "driver",
+            QVERIFY(QDir().rename(planWithHomes.node(node.id)->home, pack));
+            const QString driverFolder = pack + u"/repository/components/lib"_s;
+            QVERIFY(QDir().mkpath(driverFolder));
+            QVERIFY(writeFile(driverFolder + u"/mysql-connector-java-5.1.49.jar"_s, "driver",
                               kPublicFileMode));
             QVERIFY(test::NetworkSandbox::addLoopbackAddress(node.ip.toLatin1()));
-            test::SshServer &computer = m_computers.emplace_back();
-            QVERIFY2(computer.start(key + u".pub"_s, {node.ip, home, m_java.home()}),
-                     computer.output().constData());
-            names += node.ip.toLatin1() + ' ' + node.id.toLatin1() + '\n';
-            m_notes.addresses.append(node.ip);
-            m_computerNames.insert(node.ip, node.id);
+            test::SshServer &sshServer = m_sshServers.emplace_back();
+            QVERIFY2(sshServer.start(key + u".pub"_s, {node.ip, home, m_java.home()}),
+                     sshServer.output().constData());
+            hostsFile += node.ip.toLatin1() + ' ' + node.id.toLatin1() + '\n';
+            m_inputValues.addresses.append(node.ip);
+            m_hostNameByAddress.insert(node.ip, node.id);
         }
-        m_network.writeHostsFile(names);
-        m_before = homes();
+        m_network.writeHostsFile(hostsFile);
+        m_initialSnapshot = snapshotHosts();
     }
 
     void startServices()
     {
-        QVERIFY(test::NetworkSandbox::addLoopbackAddress(m_notes.databaseHost.toLatin1()));
+        QVERIFY(test::NetworkSandbox::addLoopbackAddress(m_inputValues.databaseHost.toLatin1()));
         for (std::size_t i = 0; i < kServicePorts.size(); ++i) {
             // The connections are never accepted, so the queue must hold those of all host checks.
-            m_services[i].setListenBacklogSize(1000);
-            QVERIFY(m_services[i].listen(QHostAddress::AnyIPv4, kServicePorts[i]));
+            m_serviceListeners[i].setListenBacklogSize(1000);
+            QVERIFY(m_serviceListeners[i].listen(QHostAddress::AnyIPv4, kServicePorts[i]));
         }
         QVERIFY2(m_mysql.start({u"--bind-address=0.0.0.0"_s}), m_mysql.output().constData());
         QVERIFY(m_mysql.execute(
-            {u"CREATE USER 'wso2'@'%' IDENTIFIED BY '%1'"_s.arg(m_notes.databasePassword),
+            {u"CREATE USER 'wso2'@'%' IDENTIFIED BY '%1'"_s.arg(m_inputValues.databasePassword),
              u"GRANT ALL PRIVILEGES ON *.* TO 'wso2'@'%'"_s}));
     }
 
@@ -195,15 +200,16 @@ private slots:
             QSKIP("only root can start the SSH hosts");
         if (!m_network.enter())
             DAS_SKIP_UNPRIVILEGED("no network of its own may be made here");
-        m_typist = std::make_unique<test::KeyboardUser>();
-        QSettings().clear(); // no way to write was ever chosen
+        m_keyboardUser = std::make_unique<test::KeyboardUser>();
+        // Clear the settings, so that no deployment target is preselected.
+        QSettings().clear();
         m_dialogs = std::make_unique<Dialogs>(&driver().wizard());
         driver().wizard().setDialogs(*m_dialogs);
         QVERIFY(m_network.setUserHomeFolder(QDir::homePath()));
         startServices();
-        startComputers();
-        m_notes.pack = path(u"wso2das-3.0.0.zip"_s);
-        QVERIFY(test::makePackZip(m_notes.pack, {u"--scripts"_s}));
+        startHosts();
+        m_inputValues.pack = path(u"wso2das-3.0.0.zip"_s);
+        QVERIFY(test::makePackZip(m_inputValues.pack, {u"--scripts"_s}));
     }
 
     void cleanup()
@@ -212,34 +218,35 @@ private slots:
             driver().saveScreenshot(u"windowrollout"_s);
     }
 
-    void cluster_is_planned() { m_typist->planCluster(m_notes); }
+    void cluster_is_planned() { m_keyboardUser->planCluster(m_inputValues); }
 
     void host_keys_are_trusted_and_nodes_are_checked()
     {
         press(Qt::Key_K, Qt::AltModifier);
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 unknown host keys"_s, kRollingOut);
+        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 unknown host keys"_s, kDeploymentTimeoutMs);
         press(Qt::Key_U, Qt::AltModifier);
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes are ready"_s, kRollingOut);
-        QCOMPARE(homes(), m_before);
+        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes are ready"_s, kDeploymentTimeoutMs);
+        QCOMPARE(snapshotHosts(), m_initialSnapshot);
     }
 
     void cluster_is_deployed()
     {
-        QTRY_VERIFY_WITH_TIMEOUT(driver().isNextEnabled(), kRollingOut);
-        const QStringList reviewed = reviewedFiles();
+        QTRY_VERIFY_WITH_TIMEOUT(driver().isNextEnabled(), kDeploymentTimeoutMs);
+        const QStringList reviewedPaths = reviewedFiles();
         press(Qt::Key_D, Qt::AltModifier);
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes have joined the cluster"_s, kRollingOut);
+        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes have joined the cluster"_s,
+                                  kDeploymentTimeoutMs);
         QCOMPARE(m_java.runningServerCount(), 7);
-        QCOMPARE(filesWrittenSince(m_before), reviewed);
-        QVERIFY2(m_typist->enteredValueCount() <= kMaxTyped,
-                 qPrintable(QString::number(m_typist->enteredValueCount())));
+        QCOMPARE(filesWrittenSince(m_initialSnapshot), reviewedPaths);
+        QVERIFY2(m_keyboardUser->enteredValueCount() <= kMaxEnteredValueCount,
+                 qPrintable(QString::number(m_keyboardUser->enteredValueCount())));
     }
 
     void cluster_page_shows_that_all_nodes_run()
     {
-        m_typist->advanceToPage(u"cluster"_s);
+        m_keyboardUser->advanceToPage(u"cluster"_s);
         QTRY_COMPARE_WITH_TIMEOUT(driver().wizard().page(u"cluster"_s)->status().summary,
-                                  u"7 of 7 running"_s, kRollingOut);
+                                  u"7 of 7 running"_s, kDeploymentTimeoutMs);
     }
 
     void restore_returns_every_node_to_its_previous_state()
@@ -255,9 +262,9 @@ private slots:
             if (question->buttonRole(button) == QMessageBox::DestructiveRole)
                 QTest::keyClick(button, Qt::Key_Space);
         }
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes restored"_s, kRollingOut);
+        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes restored"_s, kDeploymentTimeoutMs);
         QCOMPARE(m_java.runningServerCount(), 0);
-        QCOMPARE(test::firstDifference(homes(), m_before), QString());
+        QCOMPARE(test::firstDifference(snapshotHosts(), m_initialSnapshot), QString());
     }
 
     void second_deployment_writes_only_the_reviewed_files()
@@ -268,24 +275,24 @@ private slots:
         driver().click(u"writeRemedyButton"_s);
         deployAll();
         QCOMPARE(headline(), u"7 nodes have joined the cluster"_s);
-        const test::FolderSnapshot first = homes();
+        const test::FolderSnapshot snapshotAfterFirstDeployment = snapshotHosts();
 
         driver().session().update({},
                                   [](ClusterPlan &plan) { plan.nodes[2].heapSize = u"600m"_s; });
-        QTRY_VERIFY_WITH_TIMEOUT(!reviewedFiles().isEmpty(), kRollingOut);
-        const QStringList reviewed = reviewedFiles();
-        QCOMPARE(reviewed, QStringList(u"analyzer1/bin/wso2server.sh"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(!reviewedFiles().isEmpty(), kDeploymentTimeoutMs);
+        const QStringList reviewedPaths = reviewedFiles();
+        QCOMPARE(reviewedPaths, QStringList(u"analyzer1/bin/wso2server.sh"_s));
         driver().click(u"writeRemedyButton"_s);
         deployAll(); // This run only announces the restart.
         QCOMPARE(headline(), u"1 node will change, one after another"_s);
         driver().saveScreenshot(u"windowrollout-risks"_s);
         deployAll();
-        QCOMPARE(filesWrittenSince(first), reviewed);
+        QCOMPARE(filesWrittenSince(snapshotAfterFirstDeployment), reviewedPaths);
     }
 
     void deployment_after_an_import_writes_only_the_reviewed_files()
     {
-        const test::FolderSnapshot imported = homes();
+        const test::FolderSnapshot snapshotBeforeImport = snapshotHosts();
         importCluster();
         QVERIFY(!QTest::currentTestFailed());
         driver().session().update({},
@@ -294,17 +301,17 @@ private slots:
         QVERIFY(driver().wizard().goToStep(u"review"_s));
         const PlannedChanges &changes = PlannedChanges::of(driver().session());
         QTRY_VERIFY2_WITH_TIMEOUT(changes.state() == PlannedChanges::State::Ready,
-                                  qPrintable(changes.error().text()), kRollingOut);
-        const QStringList reviewed = reviewedFiles();
-        QVERIFY2(reviewed.contains(u"indexer2/bin/wso2server.sh"_s),
-                 qPrintable(reviewed.join(u' ')));
+                                  qPrintable(changes.error().text()), kDeploymentTimeoutMs);
+        const QStringList reviewedPaths = reviewedFiles();
+        QVERIFY2(reviewedPaths.contains(u"indexer2/bin/wso2server.sh"_s),
+                 qPrintable(reviewedPaths.join(u' ')));
         QVERIFY(driver().wizard().goToStep(u"write"_s));
         driver().click(u"rolloutTargetRadio"_s);
         driver().click(u"writeRemedyButton"_s);
         deployAll(); // This run only announces the restart.
-        QCOMPARE(filesWrittenSince(imported), QStringList());
+        QCOMPARE(filesWrittenSince(snapshotBeforeImport), QStringList());
         deployAll();
-        QCOMPARE(filesWrittenSince(imported), reviewed);
+        QCOMPARE(filesWrittenSince(snapshotBeforeImport), reviewedPaths);
     }
 };
 

@@ -24,9 +24,9 @@ using test::ZooKeeperServer;
 
 namespace {
 
-constexpr int kMembers = 3;
+constexpr int kMemberCount = 3;
 
-QList<ProbeTask> tasksFor(const QStringList &quorum, int port)
+QList<ProbeTask> zooKeeperTasksFor(const QStringList &quorum, int port)
 {
     ProbeInput input;
     input.plan.eventStore.kind = EventStoreKind::HBase;
@@ -35,13 +35,13 @@ QList<ProbeTask> tasksFor(const QStringList &quorum, int port)
     return probeTasks(input, {u"zookeeper"_s});
 }
 
-/// "passed passed passed": how the checks of a task went.
-QString statesOf(const QList<ProbeReport> &reports)
+/// Returns the statuses of all checks, such as "failed skipped skipped".
+QString statusesOf(const QList<ProbeReport> &reports)
 {
-    QStringList states;
+    QStringList statuses;
     for (const ProbeReport &report : reports)
-        states.append(probeStatusName(report.status));
-    return states.join(u' ');
+        statuses.append(probeStatusName(report.status));
+    return statuses.join(u' ');
 }
 
 } // namespace
@@ -54,39 +54,39 @@ private slots:
     {
         DAS_NEEDS_ZOOKEEPER();
         m_port = test::findFreePort();
-        QByteArray lines;
+        QByteArray serverLines;
         QList<int> electionPorts;
-        for (int id = 1; id <= kMembers; ++id) {
+        for (int id = 1; id <= kMemberCount; ++id) {
             electionPorts.append(test::findFreePort());
-            lines += "server." + QByteArray::number(id) +
-                     "=127.0.0.1:" + QByteArray::number(test::findFreePort()) + ':' +
-                     QByteArray::number(electionPorts.last()) + '\n';
+            serverLines += "server." + QByteArray::number(id) +
+                           "=127.0.0.1:" + QByteArray::number(test::findFreePort()) + ':' +
+                           QByteArray::number(electionPorts.last()) + '\n';
         }
-        for (int id = 1; id <= kMembers; ++id) {
+        for (int id = 1; id <= kMemberCount; ++id) {
             ZooKeeperServer &member = m_members[size_t(id - 1)];
-            QVERIFY2(member.start({id, m_port, lines, electionPorts.at(id - 1)}),
+            QVERIFY2(member.start({id, m_port, serverLines, electionPorts.at(id - 1)}),
                      member.output().constData());
             m_quorum.append(member.host());
         }
         for (const QString &host : std::as_const(m_quorum))
-            QVERIFY2(waitUntil(host, ProbeStatus::Passed), qPrintable(host));
+            QVERIFY2(waitForStatus(host, ProbeStatus::Passed), qPrintable(host));
     }
 
     void each_member_of_a_healthy_quorum_passes()
     {
-        const QList<ProbeTask> tasks = tasksFor(m_quorum, m_port);
-        QCOMPARE(tasks.size(), kMembers);
+        const QList<ProbeTask> tasks = zooKeeperTasksFor(m_quorum, m_port);
+        QCOMPARE(tasks.size(), kMemberCount);
         QStringList modes;
         for (const ProbeTask &task : tasks) {
             const QList<ProbeReport> reports = test::runProbeTask(task);
-            QVERIFY2(statesOf(reports) == u"passed passed passed"_s,
+            QVERIFY2(statusesOf(reports) == u"passed passed passed"_s,
                      qPrintable(test::textOf(reports)));
             QVERIFY(
                 test::reportOf(reports, u"session"_s).summary.contains(u"quorum is complete"_s));
-            const ProbeReport role = test::reportOf(reports, u"role"_s);
-            QCOMPARE(role.where, u"eventStore/zookeeperQuorum"_s);
-            QVERIFY(role.facts.value(u"version"_s).toString().startsWith(u"3."_s));
-            modes.append(role.facts.value(u"mode"_s).toString());
+            const ProbeReport roleReport = test::reportOf(reports, u"role"_s);
+            QCOMPARE(roleReport.where, u"eventStore/zookeeperQuorum"_s);
+            QVERIFY(roleReport.facts.value(u"version"_s).toString().startsWith(u"3."_s));
+            modes.append(roleReport.facts.value(u"mode"_s).toString());
         }
         modes.sort();
         QCOMPARE(modes, (QStringList{u"follower"_s, u"follower"_s, u"leader"_s}));
@@ -96,11 +96,12 @@ private slots:
     {
         QTemporaryFile file;
         QVERIFY(file.open());
-        const int realError = ::dup(STDERR_FILENO);
+        const int originalStderr = ::dup(STDERR_FILENO);
         ::dup2(file.handle(), STDERR_FILENO);
-        const QList<ProbeReport> reports = test::runProbeTask(tasksFor(m_quorum, m_port).first());
-        ::dup2(realError, STDERR_FILENO);
-        ::close(realError);
+        const QList<ProbeReport> reports =
+            test::runProbeTask(zooKeeperTasksFor(m_quorum, m_port).first());
+        ::dup2(originalStderr, STDERR_FILENO);
+        ::close(originalStderr);
         file.seek(0);
         QCOMPARE(file.readAll(), QByteArray());
         QCOMPARE(reports.first().status, ProbeStatus::Passed);
@@ -109,57 +110,59 @@ private slots:
     void hanging_member_is_the_only_failure()
     {
         m_members.front().freeze();
-        const QList<ProbeTask> tasks = tasksFor(m_quorum, m_port);
-        const QList<ProbeReport> hanging = test::runProbeTask(tasks.first(), 800ms);
-        const bool othersHold = waitUntil(m_quorum.at(1), ProbeStatus::Passed) &&
-                                waitUntil(m_quorum.at(2), ProbeStatus::Passed);
+        const QList<ProbeTask> tasks = zooKeeperTasksFor(m_quorum, m_port);
+        const QList<ProbeReport> hangingMemberReports = test::runProbeTask(tasks.first(), 800ms);
+        const bool doOtherMembersPass = waitForStatus(m_quorum.at(1), ProbeStatus::Passed) &&
+                                        waitForStatus(m_quorum.at(2), ProbeStatus::Passed);
         m_members.front().thaw();
-        QCOMPARE(statesOf(hanging), u"failed skipped skipped"_s);
-        QVERIFY2(hanging.first().summary.contains(u"does not respond within 0.8 s"_s),
-                 qPrintable(hanging.first().summary));
-        QVERIFY2(hanging.first().hint.contains(u"2 of its 3 servers"_s),
-                 qPrintable(hanging.first().hint));
-        QVERIFY(othersHold);
-        QVERIFY(waitUntil(m_quorum.first(), ProbeStatus::Passed));
+        QCOMPARE(statusesOf(hangingMemberReports), u"failed skipped skipped"_s);
+        QVERIFY2(hangingMemberReports.first().summary.contains(u"does not respond within 0.8 s"_s),
+                 qPrintable(hangingMemberReports.first().summary));
+        QVERIFY2(hangingMemberReports.first().hint.contains(u"2 of its 3 servers"_s),
+                 qPrintable(hangingMemberReports.first().hint));
+        QVERIFY(doOtherMembersPass);
+        QVERIFY(waitForStatus(m_quorum.first(), ProbeStatus::Passed));
     }
 
     void session_times_out_when_its_server_hangs()
     {
         ProbeRun run({}, 1s, [](const ProbeReport &) {});
-        QElapsedTimer clock;
+        QElapsedTimer timer;
         {
             ZooKeeperSession session(run);
             QVERIFY_OK(session.open(m_quorum.first(), m_port));
             m_members.front().freeze();
             QVERIFY_ERROR(session.data(u"/"_s), u"did not respond for / within 1 s"_s);
             QCOMPARE(run.remainingMs(), 0);
-            clock.start();
+            timer.start();
         }
-        const qint64 closing = clock.elapsed();
+        const qint64 closeDurationMs = timer.elapsed();
         m_members.front().thaw();
-        QCOMPARE_LT(closing, 500);
-        QVERIFY(waitUntil(m_quorum.first(), ProbeStatus::Passed));
+        QCOMPARE_LT(closeDurationMs, 500);
+        QVERIFY(waitForStatus(m_quorum.first(), ProbeStatus::Passed));
     }
 
     void stopped_member_is_the_only_failure()
     {
         m_members.front().kill();
-        const QList<ProbeReport> down = test::runProbeTask(tasksFor(m_quorum, m_port).first());
-        QCOMPARE(statesOf(down), u"failed skipped skipped"_s);
-        QVERIFY(down.first().summary.contains(u"refuses the connection"_s));
-        QVERIFY(waitUntil(m_quorum.at(1), ProbeStatus::Passed));
-        QVERIFY(waitUntil(m_quorum.at(2), ProbeStatus::Passed));
+        const QList<ProbeReport> stoppedMemberReports =
+            test::runProbeTask(zooKeeperTasksFor(m_quorum, m_port).first());
+        QCOMPARE(statusesOf(stoppedMemberReports), u"failed skipped skipped"_s);
+        QVERIFY(stoppedMemberReports.first().summary.contains(u"refuses the connection"_s));
+        QVERIFY(waitForStatus(m_quorum.at(1), ProbeStatus::Passed));
+        QVERIFY(waitForStatus(m_quorum.at(2), ProbeStatus::Passed));
     }
 
     void last_remaining_member_reports_no_quorum()
     {
         m_members.front().kill();
         m_members.back().kill();
-        QVERIFY(waitUntil(m_quorum.at(1), ProbeStatus::Failed));
-        const QList<ProbeReport> alone = test::runProbeTask(tasksFor(m_quorum, m_port).at(1));
-        QCOMPARE(statesOf(alone), u"failed skipped skipped"_s);
-        QVERIFY2(alone.first().summary.contains(u"has no quorum"_s),
-                 qPrintable(alone.first().summary));
+        QVERIFY(waitForStatus(m_quorum.at(1), ProbeStatus::Failed));
+        const QList<ProbeReport> lastMemberReports =
+            test::runProbeTask(zooKeeperTasksFor(m_quorum, m_port).at(1));
+        QCOMPARE(statusesOf(lastMemberReports), u"failed skipped skipped"_s);
+        QVERIFY2(lastMemberReports.first().summary.contains(u"has no quorum"_s),
+                 qPrintable(lastMemberReports.first().summary));
     }
 
     void standalone_server_fails_as_a_quorum_member()
@@ -167,15 +170,17 @@ private slots:
         const int port = test::findFreePort();
         ZooKeeperServer server;
         QVERIFY2(server.start({1, port, {}, 0}), server.output().constData());
-        QVERIFY(waitUntil(u"127.0.0.1"_s, ProbeStatus::Passed, port));
-        const QList<ProbeReport> asOnly =
-            test::runProbeTask(tasksFor({u"127.0.0.1"_s}, port).first());
-        QCOMPARE(statesOf(asOnly), u"passed passed passed"_s);
-        QCOMPARE(test::reportOf(asOnly, u"role"_s).facts.value(u"mode"_s), u"standalone"_s);
-        const QList<ProbeReport> asMember =
-            test::runProbeTask(tasksFor({u"127.0.0.1"_s, u"127.0.0.2"_s}, port).first());
-        QCOMPARE(statesOf(asMember), u"passed passed failed"_s);
-        QVERIFY(test::reportOf(asMember, u"role"_s).summary.contains(u"runs standalone"_s));
+        QVERIFY(waitForStatus(u"127.0.0.1"_s, ProbeStatus::Passed, port));
+        const QList<ProbeReport> standaloneReports =
+            test::runProbeTask(zooKeeperTasksFor({u"127.0.0.1"_s}, port).first());
+        QCOMPARE(statusesOf(standaloneReports), u"passed passed passed"_s);
+        QCOMPARE(test::reportOf(standaloneReports, u"role"_s).facts.value(u"mode"_s),
+                 u"standalone"_s);
+        const QList<ProbeReport> quorumMemberReports =
+            test::runProbeTask(zooKeeperTasksFor({u"127.0.0.1"_s, u"127.0.0.2"_s}, port).first());
+        QCOMPARE(statusesOf(quorumMemberReports), u"passed passed failed"_s);
+        QVERIFY(
+            test::reportOf(quorumMemberReports, u"role"_s).summary.contains(u"runs standalone"_s));
     }
 
     void faults_are_reported_within_the_timeout_data()
@@ -187,12 +192,12 @@ private slots:
         QFETCH(const Fault, fault);
         QFETCH(const QString, words);
         const test::FaultServer server(fault);
-        QElapsedTimer clock;
-        clock.start();
+        QElapsedTimer timer;
+        timer.start();
         const QList<ProbeReport> reports =
-            test::runProbeTask(tasksFor({u"127.0.0.1"_s}, server.port()).first(), 600ms);
-        QCOMPARE_LT(clock.elapsed(), 600 + 1000);
-        QCOMPARE(statesOf(reports), u"failed skipped skipped"_s);
+            test::runProbeTask(zooKeeperTasksFor({u"127.0.0.1"_s}, server.port()).first(), 600ms);
+        QCOMPARE_LT(timer.elapsed(), 600 + 1000);
+        QCOMPARE(statusesOf(reports), u"failed skipped skipped"_s);
         QVERIFY2(reports.first().summary.contains(words), qPrintable(test::textOf(reports)));
         QVERIFY(!reports.first().hint.isEmpty());
     }
@@ -202,27 +207,28 @@ private slots:
         const test::FaultServer server(Fault::Silent);
         ProbeRunner runner;
         QFuture<ProbeReport> future =
-            runner.start(tasksFor({u"127.0.0.1"_s}, server.port()).first(), 60s);
+            runner.start(zooKeeperTasksFor({u"127.0.0.1"_s}, server.port()).first(), 60s);
         QTRY_COMPARE(server.acceptedConnectionCount(), 1);
-        QElapsedTimer clock;
-        clock.start();
+        QElapsedTimer timer;
+        timer.start();
         future.cancel();
         future.waitForFinished();
-        QCOMPARE_LT(clock.elapsed(), 2000);
+        QCOMPARE_LT(timer.elapsed(), 2000);
     }
 
 private:
-    /// Whether the member's door opens or shuts within a while: elections take their time.
-    bool waitUntil(const QString &host, ProbeStatus status, int port = 0) const
+    /// Waits until the first check of the ZooKeeper server on `host` has `status`, because a leader
+    /// election takes some time. Returns false after 30 seconds.
+    bool waitForStatus(const QString &host, ProbeStatus status, int port = 0) const
     {
-        const ProbeTask task = tasksFor({host}, port == 0 ? m_port : port).first();
+        const ProbeTask task = zooKeeperTasksFor({host}, port == 0 ? m_port : port).first();
         return QTest::qWaitFor(
             [&] { return test::runProbeTask(task, 2s).first().status == status; }, 30'000);
     }
 
     int m_port = 0;
     QStringList m_quorum;
-    std::array<ZooKeeperServer, kMembers> m_members;
+    std::array<ZooKeeperServer, kMemberCount> m_members;
 };
 
 } // namespace das
