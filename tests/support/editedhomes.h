@@ -114,7 +114,8 @@ struct InMemoryHomes {
         return computeChanges(*opened.profile, plan, plan.nodes[node], secrets, *edited[node]);
     }
 
-    /// Makes the changes of `plan` on all nodes. Aborts if they cannot be computed.
+    /// Applies the changes of `plan` to the files of all nodes. Aborts if the changes cannot be
+    /// computed.
     void deploy()
     {
         for (qsizetype node = 0; node < edited.size(); ++node) {

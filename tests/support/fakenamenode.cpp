@@ -132,22 +132,23 @@ QByteArray serializedListingReply(const QByteArray &request)
 }
 
 QByteArray serializedFileStatusReply(const QByteArray &request,
-                                     const FakeNameNode::Configuration &setup)
+                                     const FakeNameNode::Configuration &configuration)
 {
     wire::PathRequest path;
     wire::FileStatusReply reply;
     const bool isRequestParsed = path.ParseFromString(request.toStdString());
-    const bool isFolder = path.path() == "/" || (path.path() == "/_data" && setup.hasDataFolder);
+    const bool isFolder =
+        path.path() == "/" || (path.path() == "/_data" && configuration.hasDataFolder);
     if (isRequestParsed && (isFolder || path.path() == "/readme.txt"))
         fillFileStatus(*reply.mutable_file(), "", isFolder);
     if (isFolder)
-        reply.mutable_file()->mutable_permission()->set_mode(setup.mode);
+        reply.mutable_file()->mutable_permission()->set_mode(configuration.mode);
     return serialize(reply);
 }
 
 } // namespace
 
-FakeNameNode::FakeNameNode(Configuration setup) : m_setup(std::move(setup))
+FakeNameNode::FakeNameNode(Configuration configuration) : m_configuration(std::move(configuration))
 {
     sockaddr_in address{};
     address.sin_family = AF_INET;
@@ -201,7 +202,7 @@ void FakeNameNode::serve()
 
 void FakeNameNode::handleConnection(int connection)
 {
-    if (m_setup.state == ServerMode::HttpServer) {
+    if (m_configuration.state == ServerMode::HttpServer) {
         QByteArray line;
         while (!line.endsWith('\n')) {
             const QByteArray nextByte = receive(connection, 1, m_isStopping);
@@ -231,7 +232,7 @@ bool FakeNameNode::acceptHandshake(int connection)
     if (!handshake.startsWith("hrpc"))
         return false;
     const QByteArray version = QByteArray::number(handshake.at(4));
-    if (m_setup.state == ServerMode::HadoopVersion1) {
+    if (m_configuration.state == ServerMode::HadoopVersion1) {
         // Send an error in Hadoop 1's format: call ID, status, exception class and message.
         const QByteArray exception("org.apache.hadoop.ipc.RPC$VersionMismatch");
         const QByteArray message =
@@ -248,7 +249,7 @@ bool FakeNameNode::acceptHandshake(int connection)
                         version.toStdString());
         return false;
     }
-    if (m_setup.state == ServerMode::KerberosOnly && handshake.at(6) == 0) {
+    if (m_configuration.state == ServerMode::KerberosOnly && handshake.at(6) == 0) {
         sendFailure(connection, kFailedHandshakeCallId, kRpcStatusFatal, kUnauthorizedErrorCode,
                     "org.apache.hadoop.security.AccessControlException",
                     "SIMPLE authentication is not enabled.  Available:[TOKEN, KERBEROS]");
@@ -282,7 +283,7 @@ bool FakeNameNode::handleCall(int connection, const QByteArray &frame)
         const std::lock_guard lock(m_mutex);
         m_calledMethodNames.append(name);
     }
-    if (m_setup.state == ServerMode::NonNameNodeService)
+    if (m_configuration.state == ServerMode::NonNameNodeService)
         return sendFailure(connection, header.call_id(), kRpcStatusFatal, kNoSuchProtocolErrorCode,
                            "org.apache.hadoop.ipc.RpcNoSuchProtocolException",
                            "Unknown protocol: " + method.protocol());
@@ -302,12 +303,12 @@ bool FakeNameNode::handleCall(int connection, const QByteArray &frame)
 QByteArray FakeNameNode::statsReply() const
 {
     das::wire::FsStats stats;
-    stats.set_capacity(m_setup.capacityBytes);
-    stats.set_used(m_setup.usedBytes);
-    stats.set_remaining(m_setup.remainingBytes);
+    stats.set_capacity(m_configuration.capacityBytes);
+    stats.set_used(m_configuration.usedBytes);
+    stats.set_remaining(m_configuration.remainingBytes);
     stats.set_under_replicated(0);
     stats.set_corrupt_blocks(0);
-    stats.set_missing_blocks(m_setup.missingBlockCount);
+    stats.set_missing_blocks(m_configuration.missingBlockCount);
     return serialize(stats);
 }
 
@@ -316,7 +317,7 @@ QByteArray FakeNameNode::executeMethod(const QByteArray &method, const QByteArra
 {
     constexpr int kHaStateActive = 1;
     constexpr int kHaStateStandby = 2;
-    if (m_setup.state == ServerMode::Starting)
+    if (m_configuration.state == ServerMode::Starting)
         exception = "org.apache.hadoop.ipc.RetriableException";
     if (method == "setSafeMode") {
         das::wire::SafeModeRequest safeModeRequest;
@@ -324,22 +325,23 @@ QByteArray FakeNameNode::executeMethod(const QByteArray &method, const QByteArra
         if (!safeModeRequest.ParseFromString(request.toStdString()) ||
             safeModeRequest.action() != 3)
             exception = "org.apache.hadoop.security.AccessControlException";
-        reply.set_is_on(m_setup.isInSafeMode);
+        reply.set_is_on(m_configuration.isInSafeMode);
         return serialize(reply);
     }
     if (method == "getServiceStatus") {
         das::wire::ServiceStatus status;
-        status.set_state(m_setup.state == ServerMode::Standby ? kHaStateStandby : kHaStateActive);
+        status.set_state(m_configuration.state == ServerMode::Standby ? kHaStateStandby
+                                                                      : kHaStateActive);
         return serialize(status);
     }
     if (method == "versionRequest") {
         das::wire::VersionReply reply;
-        reply.mutable_info()->set_software_version(m_setup.version.toStdString());
-        if (!m_setup.allowsHadoopVersionQuery)
+        reply.mutable_info()->set_software_version(m_configuration.version.toStdString());
+        if (!m_configuration.allowsHadoopVersionQuery)
             exception = "org.apache.hadoop.security.AccessControlException";
         return serialize(reply);
     }
-    if (m_setup.state == ServerMode::Standby)
+    if (m_configuration.state == ServerMode::Standby)
         exception = "org.apache.hadoop.ipc.StandbyException";
     if (method == "getFsStats")
         return statsReply();
@@ -353,7 +355,7 @@ QByteArray FakeNameNode::executeMethod(const QByteArray &method, const QByteArra
         return serialize(reply);
     }
     if (method == "getFileInfo")
-        return serializedFileStatusReply(request, m_setup);
+        return serializedFileStatusReply(request, m_configuration);
     if (method == "getListing")
         return serializedListingReply(request);
     if (method != "renewLease")

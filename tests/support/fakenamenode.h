@@ -36,7 +36,7 @@ public:
         quint32 mode = 0777;       ///< The Unix permission bits of the folders "/_data" and "/".
     };
 
-    explicit FakeNameNode(Configuration setup);
+    explicit FakeNameNode(Configuration configuration);
     ~FakeNameNode();
     FakeNameNode(const FakeNameNode &) = delete;
     FakeNameNode &operator=(const FakeNameNode &) = delete;
@@ -56,7 +56,7 @@ private:
                              QByteArray &exception);
     QByteArray statsReply() const;
 
-    Configuration m_setup;
+    Configuration m_configuration;
     int m_listeningSocket = -1;
     int m_port = 0;
     std::atomic<bool> m_isStopping = false;

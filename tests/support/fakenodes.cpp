@@ -11,7 +11,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Is called as "node ADDRESS COMMAND ARGUMENT...", and keeps its state in files "ADDRESS.NAME".
+/// A script that simulates node.sh. It is called as "node ADDRESS COMMAND ARGUMENT...", and keeps
+/// its state in files named "ADDRESS.NAME".
 constexpr char kFakeNodeScript[] = R"sh(#!/bin/sh
 here=${0%/*}
 state=$here/$1
@@ -44,7 +45,7 @@ lock | unlock | undo) ;;
 esac
 )sh";
 
-/// Replaces the script that arrives on the standard input by the fake node.
+/// A stand-in for ssh. It runs the fake node script instead of the node.sh on its standard input.
 constexpr char kFakeNodeSsh[] = R"sh(#!/bin/sh
 here=${0%/*}
 while [ $# -gt 0 ] && [ "$1" != -- ]; do shift; done
@@ -93,7 +94,7 @@ for i, address in enumerate(re.findall(r'ansible_host: .*"(.*)"', open('wave/inv
     print(json.dumps(dict(host=f'step{i}', rc=run.returncode, output=run.stdout)))
 )py";
 
-QByteArray ownRecord(const ClusterPlan &plan, const QString &address, const QString &home)
+QByteArray identityRecord(const ClusterPlan &plan, const QString &address, const QString &home)
 {
     return u"own=%1\t%2\t%3\n"_s.arg(plan.cluster.domain, address, home).toUtf8();
 }
@@ -126,7 +127,7 @@ void FakeNodes::expectDeployment(const ClusterWork &work) const
         QByteArray lines;
         for (const FileChange &file : bundle.files)
             lines += u"file=%1  %2\n"_s.arg(sha256Of(file.after), file.path).toUtf8();
-        lines += "backup=1\nbackup_record=" + ownRecord(work.plan, node.ip, node.home) +
+        lines += "backup=1\nbackup_record=" + identityRecord(work.plan, node.ip, node.home) +
                  "backup_record=id=1";
         setState(node.ip, u"deployed"_s, lines);
         setState(node.ip, u"endpoint"_s, "member=" + node.endpoint().toUtf8());
@@ -145,16 +146,16 @@ void FakeNodes::runWithOutdatedFiles(const ClusterPlan &plan) const
 
 void FakeNodes::addFormerNode(const ClusterPlan &plan, const KnownNode &node) const
 {
-    const NodePlan &first = plan.nodes.first();
-    addStatus(first.ip, "history=" + ownRecord(plan, first.ip, first.home) +
-                            "history=node=" + node.toRecord().toUtf8());
-    addStatus(node.address, "history=" + ownRecord(plan, node.address, node.home));
+    const NodePlan &firstNode = plan.nodes.first();
+    addStatus(firstNode.ip, "history=" + identityRecord(plan, firstNode.ip, firstNode.home) +
+                                "history=node=" + node.toRecord().toUtf8());
+    addStatus(node.address, "history=" + identityRecord(plan, node.address, node.home));
 }
 
 void FakeNodes::addStatus(const QString &address, const QByteArray &lines) const
 {
-    const Result<QByteArray> earlier = readFile(m_folder.filePath(address + u".status"_s));
-    setState(address, u"status"_s, earlier.value_or(QByteArray()) + lines);
+    const Result<QByteArray> earlierStatus = readFile(m_folder.filePath(address + u".status"_s));
+    setState(address, u"status"_s, earlierStatus.value_or(QByteArray()) + lines);
 }
 
 void FakeNodes::setFailure(const QString &address, const QString &command,

@@ -16,7 +16,7 @@ public:
     ~FakeNodes();
     Q_DISABLE_COPY_MOVE(FakeNodes)
 
-    /// Tells the nodes which files and which backup to report once they are installed.
+    /// Sets the files and the backup that the fake nodes report after their installation.
     void expectDeployment(const ClusterWork &work) const;
     /// Simulates running servers that have not read their files yet. Call expectDeployment() first.
     void runWithOutdatedFiles(const ClusterPlan &plan) const;
@@ -36,7 +36,8 @@ public:
     /// Makes a command of node.sh wait for as long as `isHeld` is true.
     void setHeld(const QString &address, const QString &command, bool isHeld) const;
 
-    /// Returns the words of the last call of a command of node.sh on that node.
+    /// Returns the arguments of the last call of the node.sh command `command` on the node at
+    /// `address`.
     QStringList lastArguments(const QString &address, const QString &command) const;
     /// Returns true if ssh has run since the last call.
     bool takeWasContacted() const;

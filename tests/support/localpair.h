@@ -66,7 +66,8 @@ struct LocalPair {
         return runCliCommand(QStringList{command, path(u"pair.dasplan"_s)} + options);
     }
     CliRun deploy() const { return run(u"deploy"_s, {u"--local"_s}); }
-    /// Configures the folders and removes the traces of DAS Setup, as if someone else had done it.
+    /// Configures the installation folders and removes DAS Setup's backups, to simulate a manual
+    /// setup.
     void configureByHand() const
     {
         if (const CliRun deployment = deploy(); deployment.exitCode != 0)

@@ -31,7 +31,7 @@ def is_refused(home, configuration):
 
 
 def record_event(line):
-    """Appends an event to the history file, which StandInJava::history() reads."""
+    """Appends an event to the history file, which StandInJava::startStopHistory() reads."""
     with open(os.path.join(MEMBERS, '..', 'history'), 'a', encoding='utf-8') as target:
         target.write(line + '\n')
 
@@ -72,7 +72,7 @@ def log_on_other_members(text):
 
 
 def count_down(home, name):
-    """Returns whether a fault that holds a number applies to this start, and lowers that number."""
+    """Decrements the fault counter in the file `name`. Returns whether the fault applies to this start."""
     path = os.path.join(home, name)
     if not os.path.exists(path):
         return False
@@ -84,7 +84,7 @@ def count_down(home, name):
 
 
 def log_shards(home, own_address):
-    """Logs one shard that belongs to this indexer. The file "dropouts" holds the number of starts after which it is not in its group."""
+    """Logs one shard that belongs to this indexer. The file "dropouts" counts the starts that leave it out of its group."""
     indexer = 'org.wso2.carbon.analytics.dataservice.core.indexing.IndexNodeCoordinator'
     member = 'null' if count_down(home, 'dropouts') else 'Member [%s]:%s this' % tuple(own_address.split(':'))
     log(home, indexer, 'My Analytics Node ID: %s' % own_address)

@@ -27,13 +27,13 @@ bool isDasVersion30x(const QString &productId)
 /// recognition).
 QByteArray productDisplayName(const QString &productId)
 {
-    static const QMap<QString, QByteArray> namesInFolder{
+    static const QMap<QString, QByteArray> displayNames{
         {u"wso2das"_s, "WSO2 Data Analytics Server"},
         {u"wso2ei"_s, "WSO2 Enterprise Integrator"},
         {u"wso2am"_s, "WSO2 API Manager Analytics Server"},
         {u"wso2is"_s, "WSO2 Identity Server Analytics"},
         {u"wso2esb"_s, "WSO2 Enterprise Service Bus Analytics"}};
-    return namesInFolder[productId.section(u'-', 0, 0)];
+    return displayNames[productId.section(u'-', 0, 0)];
 }
 
 /// Returns whether the product's event-processor.xml has the format of DAS 3.2.0, which names the

@@ -32,7 +32,8 @@ QByteArray keystoreWith(const QByteArray &certificate)
     return keystore + QByteArray(20, '\0');
 }
 
-/// Writes the keystore, and names it in carbon.xml, which has none in the sample pack.
+/// Writes a keystore with `certificate`, and adds it to carbon.xml, because the sample pack has no
+/// keystore.
 void installKeystore(const QString &home, const QSslCertificate &certificate)
 {
     const QString path = home + u"/repository/resources/security/wso2carbon.jks"_s;
@@ -101,34 +102,34 @@ StandInReceiver::StandInReceiver(const NodePlan &node, const QSslConfiguration &
 
 void StandInReceiver::deployArtifactsFrom(const QString &home)
 {
-    const QByteArray stream = "event.stream.core.EventStreamDeployer";
-    const QByteArray receiver = "event.receiver.core.EventReceiverDeployer";
-    const QByteArray sink = "analytics.eventsink.AnalyticsEventStoreDeployer";
+    const QByteArray streamLogger = "event.stream.core.EventStreamDeployer";
+    const QByteArray receiverLogger = "event.receiver.core.EventReceiverDeployer";
+    const QByteArray sinkLogger = "analytics.eventsink.AnalyticsEventStoreDeployer";
     const Result<QByteArray> receiverFile =
         readFile(home + u"/repository/deployment/server/eventreceivers/DAS_SETUP_TEST.xml"_s);
     const qsizetype fileCount = deployedFiles(home).size();
     if (m_hasStream && fileCount == 0) {
-        log("INFO", sink, "Undeploying analytics event store: eventsink/DAS_SETUP_TEST.xml");
-        log("INFO", stream,
+        log("INFO", sinkLogger, "Undeploying analytics event store: eventsink/DAS_SETUP_TEST.xml");
+        log("INFO", streamLogger,
             "Stream Definition was undeployed successfully : DAS_SETUP_TEST_1.0.0.json");
         if (m_hasEventReceiver)
-            log("ERROR", receiver, "DAS_SETUP_TEST.xml cannot be found");
+            log("ERROR", receiverLogger, "DAS_SETUP_TEST.xml cannot be found");
         m_hasStream = false;
     }
     if (!receiverFile && std::exchange(m_hasEventReceiver, false))
-        log("INFO", receiver, "Event Receiver undeployed successfully: DAS_SETUP_TEST.xml");
+        log("INFO", receiverLogger, "Event Receiver undeployed successfully: DAS_SETUP_TEST.xml");
     if (m_hasStream || fileCount != 3)
         return;
     m_hasStream = m_hasEventReceiver = true;
     m_eventReceivers.append(*receiverFile);
-    log("INFO", sink, "Deployed successfully analytics event store: DAS_SETUP_TEST.xml");
-    log("INFO", receiver,
+    log("INFO", sinkLogger, "Deployed successfully analytics event store: DAS_SETUP_TEST.xml");
+    log("INFO", receiverLogger,
         "Event receiver deployment held back and in inactive state: DAS_SETUP_TEST.xml, Stream "
         "validation exception: Stream DAS_SETUP_TEST:1.0.0 does not exist");
-    log("INFO", receiver, "Event Receiver undeployed successfully: DAS_SETUP_TEST.xml");
-    log("INFO", receiver,
+    log("INFO", receiverLogger, "Event Receiver undeployed successfully: DAS_SETUP_TEST.xml");
+    log("INFO", receiverLogger,
         "Event Receiver configuration successfully deployed and in active state: DAS_SETUP_TEST_1");
-    log("INFO", stream, "Stream definition is deployed successfully  : DAS_SETUP_TEST:1.0.0");
+    log("INFO", streamLogger, "Stream definition is deployed successfully  : DAS_SETUP_TEST:1.0.0");
 }
 
 void StandInReceiver::log(const QByteArray &level, const QByteArray &source,
@@ -170,7 +171,8 @@ QByteArray StandInReceiver::respondToBinary(const QByteArray &request)
 {
     QDataStream message(request);
     qint8 kind = 0;
-    QByteArray body; // QDataStream encodes a QByteArray as the protocol encodes a text.
+    // QDataStream encodes a QByteArray in the same way as the binary protocol encodes a string.
+    QByteArray body;
     if ((message >> kind >> body).status() != QDataStream::Ok)
         return {};
     QDataStream fields(body);

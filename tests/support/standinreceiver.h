@@ -12,13 +12,14 @@ namespace das::test {
 /// Creates a key and a self-signed certificate for the name `commonName`.
 QSslConfiguration selfSignedConfiguration(const QString &commonName);
 
-/// The state that the stand-ins of one cluster share. Tests change it to play a fault.
+/// The state that the simulated servers of one cluster share. Tests change it to inject a fault.
 struct StandInBackend {
     QByteArray user = "admin";
     QByteArray password = "admin";
     bool storesEvents = true;
     bool indexesEvents = true;
-    /// Complete responses that replace the normal ones, by the start of the request, such as "GET".
+    /// Complete HTTP responses that replace the normal ones. Each key is the start of a request,
+    /// such as "GET".
     QMap<QByteArray, QByteArray> httpResponses = {};
     QByteArray signInException = {}; ///< If set, every sign-in fails with this message.
 
@@ -29,8 +30,8 @@ struct StandInBackend {
     QByteArray unencryptedBytes = {}; ///< Everything that clients have sent without TLS.
 };
 
-/// Plays the running server of a node for the test event: its process, its keystore, the binary
-/// ports and the REST API. It responds while the thread runs an event loop.
+/// Simulates the running server of a node for the test event: its process, its keystore, the ports
+/// of the binary protocol and the REST API. It responds only while the thread runs an event loop.
 class StandInReceiver {
 public:
     StandInReceiver(const NodePlan &node, const QSslConfiguration &tls, StandInBackend &backend);
@@ -47,7 +48,8 @@ public:
 private:
     using Responder = QByteArray (StandInReceiver::*)(const QByteArray &request);
     void serve(QTcpServer &server, const NodePlan &node, int port, Responder respond);
-    /// These return an empty array while the request is incomplete.
+    /// The two responders return the reply to `request`, or an empty array while the request is
+    /// incomplete.
     QByteArray respondToBinary(const QByteArray &request);
     QByteArray respondToHttp(const QByteArray &request);
 
