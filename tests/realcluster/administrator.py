@@ -1,4 +1,4 @@
-"""A node whose user database is already filled gets another administrator password."""
+"""Tests a change of the administrator's password in the files of a pair whose user database already contains that user."""
 import contextlib
 import http.client
 import json
@@ -18,11 +18,11 @@ class AdministratorPassword(DeployedPair):
 
     def sign_in_with_generated_password(self):
         for node in PAIR:
-            expect(f'{node} accepts the generated password', self.accepts(node, self.admin_password()))
-            expect(f'{node} refuses the default password', not self.accepts(node, 'admin'))
+            expect(f'{node} accepts the generated password', self.accepts_password(node, self.admin_password()))
+            expect(f'{node} refuses the default password', not self.accepts_password(node, 'admin'))
 
     def replace_password_in_files(self):
-        first, servers = self.admin_password(), self.servers()
+        first_password, servers = self.admin_password(), self.servers()
         self.plan_file.with_suffix('.secrets.json').write_text(json.dumps({'admin.password': SECOND_PASSWORD}))
         output = self.deploy('--yes')
         expect('the deployment refers to the management console', 'management console' in output and SECOND_PASSWORD not in output, output)
@@ -31,11 +31,11 @@ class AdministratorPassword(DeployedPair):
                all(SECOND_PASSWORD in (host.home / 'repository/conf/user-mgt.xml').read_text() for host in self.pair))
         self.cut_power()
         self.start_services()
-        wait_for('the restarted server accepts the first password', lambda: self.accepts('node1', first))
-        expect('it refuses the password in its files', not self.accepts('node1', SECOND_PASSWORD))
+        wait_for('the restarted server accepts the first password', lambda: self.accepts_password('node1', first_password))
+        expect('it refuses the password in its files', not self.accepts_password('node1', SECOND_PASSWORD))
 
-    def accepts(self, node, password):
-        """Signs in as the management console does. Returns False if the server is not listening yet."""
+    def accepts_password(self, node, password):
+        """Signs in as admin, like the management console. Returns False if the password is refused or the server is not listening yet."""
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
         server = http.client.HTTPSConnection(self.hosts[node].address, 9443, timeout=TIME_LIMIT, context=context)

@@ -1,4 +1,4 @@
-"""A benchmark that measures what restarts and failures cost. It also works with earlier versions of das-setup, for comparison."""
+"""A benchmark that measures lost events and downtime during restarts and failures. It also works with earlier versions of das-setup, for comparison."""
 import contextlib
 import re
 import threading
@@ -11,14 +11,14 @@ from hosts import SERVER_USER, Host, read_log, run
 RECEIVERS = ('node1', 'node2')
 EVENT_PORTS = {'thrift': 7611, 'binary': 9611}
 EVENTS_PER_SECOND = 20
-INDEXED_COUNT = 300
-# Carbon's default failover takes longer than the other waits may.
-FAILOVER_LIMIT = 900
-SHARD_TABLE = re.compile(r'\[(\d{4}-[^]]*)].*(?:Indexing Initialized: CLUSTERED|current shard mapping:) (.*)')
+INDEXED_EVENT_COUNT = 300
+# The time limit for a failover in seconds. With Carbon's default settings, a failover takes longer than TIME_LIMIT.
+FAILOVER_LIMIT_SECONDS = 900
+SHARD_MAPPING_PATTERN = re.compile(r'\[(\d{4}-[^]]*)].*(?:Indexing Initialized: CLUSTERED|current shard mapping:) (.*)')
 
 
 class Availability(EventPair):
-    """Two nodes that receive and index, and a third one. With three members, the product can drop indexers from their group."""
+    """Runs two nodes that receive and index, and one analyzer and dashboard node. With three members, the product can drop indexers from their group."""
 
     STEPS = ('deploy_to_empty_hosts', 'restart_with_open_ports', *['restart_with_closed_ports'] * 4, 'replace_indexer', 'remove_indexer',
              'silence_active_receiver')
@@ -44,13 +44,13 @@ class Availability(EventPair):
         self.install_orders()
         for node in RECEIVERS:
             self.wait_until_events_are_stored(node)
-        self.publish('node1', 'indexed', INDEXED_COUNT)
+        self.publish('node1', 'indexed', INDEXED_EVENT_COUNT)
 
     def restart_with_open_ports(self):
         self.measure_rolling_restart()
 
     def restart_with_closed_ports(self):
-        """A version that cannot close the ports restarts with open ones."""
+        """Measures a rolling restart with closed event ports. A das-setup that lacks this option leaves the ports open."""
         self.measure_rolling_restart(*['--close-event-ports'] * self.can_close_ports)
         rules = ''.join(self.hosts[node].run('nft list ruleset') for node in RECEIVERS)
         expect('no firewall rule is left', not rules, rules)
@@ -74,18 +74,18 @@ class Availability(EventPair):
         with self.steady_events('thrift', 'failover'):
             run('ip', 'netns', 'exec', active, 'nft', 'table inet silence { chain i { type filter hook input priority 0; policy drop; }; '
                 'chain o { type filter hook output priority 0; policy drop; }; }')
-            begin = time.monotonic()
+            start_time = time.monotonic()
             time.sleep(2)  # The database finishes the writes that it has received.
             count = self.event_count()
-            while self.event_count() == count and time.monotonic() < begin + FAILOVER_LIMIT:
+            while self.event_count() == count and time.monotonic() < start_time + FAILOVER_LIMIT_SECONDS:
                 time.sleep(1)
-            seconds = time.monotonic() - begin
-        report(f'  RESULT  after the host of {active} fell silent, no event was stored for {"more than " * (seconds > FAILOVER_LIMIT)}{seconds:.0f} s')
+            seconds = time.monotonic() - start_time
+        report(f'  RESULT  after the host of {active} fell silent, no event was stored for {"more than " * (seconds > FAILOVER_LIMIT_SECONDS)}{seconds:.0f} s')
 
     # Helpers
 
     def admin_password(self):
-        """The sample of an earlier version keeps the product's password."""
+        """Returns the administrator's password. Earlier versions of das-setup keep the product's default password."""
         return super().admin_password() if 'security' in self.plan else 'admin'
 
     def add_node(self, number, *roles):
@@ -99,20 +99,20 @@ class Availability(EventPair):
         name = f'restart{self.restart_count}'
         self.use_new_database_user(name, 'password')
         with contextlib.ExitStack() as publishers:
-            sent = {protocol: publishers.enter_context(self.steady_events(protocol, f'{name}{protocol}', is_drained=True)) for protocol in EVENT_PORTS}
+            sent_by_protocol = {protocol: publishers.enter_context(self.steady_events(protocol, f'{name}{protocol}', is_drained=True)) for protocol in EVENT_PORTS}
             self.deploy(*options, command='rollout')
-            unowned = self.incomplete_shard_count()
+            incomplete_shards = self.incomplete_shard_count()
             time.sleep(35)  # Publishers return to the first receiver within 30 s.
         stored = [record['batch'] for record in self.records('ORDERS')]
-        for protocol, batches in sent.items():
-            copies = [batch for batch in stored if batch.startswith(f'{name}{protocol}-')]
-            report(f'  RESULT  {protocol}, {" ".join(options) or "open ports"}: {len(set(batches) - set(copies))} of {len(batches)} events lost, '
-                   f'{len(copies) - len(set(copies))} stored twice')
-        report(f'  RESULT  {unowned} shards without all their owners after the restart; searches find {self.search_counts()} of {INDEXED_COUNT} events')
+        for protocol, batches in sent_by_protocol.items():
+            stored_batches = [batch for batch in stored if batch.startswith(f'{name}{protocol}-')]
+            report(f'  RESULT  {protocol}, {" ".join(options) or "open ports"}: {len(set(batches) - set(stored_batches))} of {len(batches)} events lost, '
+                   f'{len(stored_batches) - len(set(stored_batches))} stored twice')
+        report(f'  RESULT  {incomplete_shards} shards without all their owners after the restart; searches find {self.search_counts()} of {INDEXED_EVENT_COUNT} events')
 
     def measure_index(self, occasion):
         report(f'  RESULT  {self.incomplete_shard_count()} shards without all their owners after {occasion}')
-        expect_eventually('ten searches in a row find all events', self.search_counts, lambda counts: counts == {INDEXED_COUNT})
+        expect_eventually('ten searches in a row find all events', self.search_counts, lambda counts: counts == {INDEXED_EVENT_COUNT})
 
     def search_counts(self):
         """Returns the results of ten searches, each of which asks a random owner of each shard."""
@@ -131,8 +131,8 @@ class Availability(EventPair):
         batches, is_finished = [], threading.Event()
         with self.publisher(protocol, url) as send:
             def send_steadily():
-                begin = time.monotonic()
-                while not is_finished.wait(begin + len(batches) / EVENTS_PER_SECOND - time.monotonic()):
+                start_time = time.monotonic()
+                while not is_finished.wait(start_time + len(batches) / EVENTS_PER_SECOND - time.monotonic()):
                     batches.append(f'{name}-{len(batches)}')
                     send(batches[-1], 1)
 
@@ -158,5 +158,5 @@ class Availability(EventPair):
 
     def incomplete_shard_count(self):
         """Returns the number of shards that have an absent owner or fewer than two owners, according to the newest line of any log."""
-        _, table = max(SHARD_TABLE.findall(read_log(self.hosts[node].log))[-1] for node in self.servers())
+        _, table = max(SHARD_MAPPING_PATTERN.findall(read_log(self.hosts[node].log))[-1] for node in self.servers())
         return sum('=null' in owners or owners.count('=Member') < 2 for owners in re.findall(r'\d+=\{([^}]*)}', table))

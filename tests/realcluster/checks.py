@@ -2,7 +2,7 @@
 import time
 
 START_TIME = time.monotonic()
-# The limit of every wait, in seconds. It only ends a test that hangs, so it is far above the times of a busy machine.
+# The timeout of every wait, in seconds. It only serves to end a test that hangs, so it is generous even for a busy computer.
 TIME_LIMIT = 600
 
 

@@ -1,4 +1,4 @@
-"""What all scenarios share: a network with a database server, a plan, and the calls of das-setup."""
+"""Provides the base class of the scenarios: a network with a database server, a plan, and functions that run das-setup."""
 import json
 import os
 import re
@@ -119,6 +119,6 @@ class Cluster:
 
 def have_all_joined(verify_output, nodes):
     """Returns whether `das-setup verify` reports that each of the nodes sees all the others."""
-    others = len(nodes) - 1
+    other_node_count = len(nodes) - 1
     lines = [' '.join(line.split()) for line in verify_output.splitlines()]
-    return all(any(f' {node} {others} of {others} others' in line for line in lines) for node in nodes)
+    return all(any(f' {node} {other_node_count} of {other_node_count} others' in line for line in lines) for node in nodes)

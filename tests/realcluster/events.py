@@ -1,4 +1,4 @@
-"""What the scenarios with events share: publishing, reading and searching, and a pair that stores its events in MySQL."""
+"""Provides the base classes of the scenarios that publish, read and search events, including a pair that stores them in MySQL."""
 import base64
 import contextlib
 import http.client
@@ -39,7 +39,7 @@ class EventCluster(Cluster):
             yield lambda batch, size: print(batch, size, file=process.stdin, flush=True)
 
     def wait_until_events_are_stored(self, receiver, batch=''):
-        """A receiver acknowledges and drops events until all artifacts are active. Only a stored event proves that it is ready."""
+        """Sends events until one is stored. A receiver acknowledges but drops events until all its artifacts are active."""
         batch = batch or f'probe-{receiver}'
         with self.publisher('thrift', f'tcp://{self.hosts[receiver].address}:7611') as send:
             def send_and_read_back():

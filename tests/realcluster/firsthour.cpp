@@ -13,8 +13,8 @@ namespace das {
 
 namespace {
 
-constexpr int kMaxTyped = 5;
-constexpr int kDeploying = 600'000; ///< ms, on a busy machine
+constexpr int kEnteredValueCount = 5;
+constexpr int kDeploymentTimeoutMs = 600'000; ///< Long enough for a busy computer.
 
 } // namespace
 
@@ -24,10 +24,10 @@ constexpr int kDeploying = 600'000; ///< ms, on a busy machine
 class FirstHour : public QObject {
     Q_OBJECT
 
-    test::KeyboardUser m_typist;
+    test::KeyboardUser m_keyboardUser;
     bool m_hasFailed = false;
 
-    test::WizardDriver &driver() { return m_typist.simulatedUser().driver(); }
+    test::WizardDriver &driver() { return m_keyboardUser.simulatedUser().driver(); }
     QString headline() { return driver().find<QLabel>(u"writeHeadline"_s)->text(); }
 
 private slots:
@@ -41,33 +41,33 @@ private slots:
 
     void plan_needs_only_five_typed_values()
     {
-        QSettings().clear(); // no way to deploy was ever chosen
-        m_typist.replaceFocusedText(u"Pair"_s);
-        m_typist.tabTo(u"sourceEdit"_s);
-        m_typist.replaceFocusedText(qEnvironmentVariable("DAS_PACK"));
-        m_typist.simulatedUser().press(Qt::Key_M, Qt::AltModifier);
+        QSettings().clear(); // No deployment target must be preselected.
+        m_keyboardUser.replaceFocusedText(u"Pair"_s);
+        m_keyboardUser.tabTo(u"sourceEdit"_s);
+        m_keyboardUser.replaceFocusedText(qEnvironmentVariable("DAS_PACK"));
+        m_keyboardUser.simulatedUser().press(Qt::Key_M, Qt::AltModifier);
         QTRY_COMPARE(driver().session().plan().nodes.size(), 2);
-        m_typist.advanceToPage(u"nodes"_s);
-        m_typist.paste(qEnvironmentVariable("DAS_ADDRESSES"));
-        m_typist.simulatedUser().press(Qt::Key_Return);
-        m_typist.advanceToPage(u"databases"_s);
-        m_typist.replaceFocusedText(qEnvironmentVariable("DAS_DATABASE_HOST"));
-        m_typist.tabTo(u"mysqlPasswordEdit"_s);
-        m_typist.replaceFocusedText(qEnvironmentVariable("DAS_DATABASE_PASSWORD"));
-        m_typist.advanceToPage(u"review"_s);
-        m_typist.simulatedUser().click(u"downloadJarsButton"_s);
+        m_keyboardUser.advanceToPage(u"nodes"_s);
+        m_keyboardUser.paste(qEnvironmentVariable("DAS_ADDRESSES"));
+        m_keyboardUser.simulatedUser().press(Qt::Key_Return);
+        m_keyboardUser.advanceToPage(u"databases"_s);
+        m_keyboardUser.replaceFocusedText(qEnvironmentVariable("DAS_DATABASE_HOST"));
+        m_keyboardUser.tabTo(u"mysqlPasswordEdit"_s);
+        m_keyboardUser.replaceFocusedText(qEnvironmentVariable("DAS_DATABASE_PASSWORD"));
+        m_keyboardUser.advanceToPage(u"review"_s);
+        m_keyboardUser.simulatedUser().click(u"downloadJarsButton"_s);
         QTRY_VERIFY_WITH_TIMEOUT(!driver().session().plan().connection().driverJar.isEmpty(),
-                                 kDeploying);
-        m_typist.advanceToPage(u"write"_s);
-        QCOMPARE(m_typist.enteredValueCount(), kMaxTyped);
+                                 kDeploymentTimeoutMs);
+        m_keyboardUser.advanceToPage(u"write"_s);
+        QCOMPARE(m_keyboardUser.enteredValueCount(), kEnteredValueCount);
     }
 
     void empty_hosts_are_ready()
     {
-        m_typist.simulatedUser().click(u"writeRemedyButton"_s);
+        m_keyboardUser.simulatedUser().click(u"writeRemedyButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"2 unknown host keys"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        m_typist.simulatedUser().click(u"writeRemedyButton"_s);
+        m_keyboardUser.simulatedUser().click(u"writeRemedyButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"2 nodes are ready"_s,
                                   test::kBackgroundWorkTimeoutMs);
     }
@@ -76,20 +76,20 @@ private slots:
     {
         QVERIFY2(driver().isNextEnabled(), qPrintable(driver().reason()));
         driver().next();
-        QTRY_VERIFY_WITH_TIMEOUT(!driver().wizard().isNavigationBlocked(), kDeploying);
+        QTRY_VERIFY_WITH_TIMEOUT(!driver().wizard().isNavigationBlocked(), kDeploymentTimeoutMs);
         QCOMPARE(headline(), u"2 nodes have joined the cluster"_s);
     }
 
     void cluster_page_shows_the_active_and_the_standby_node()
     {
-        m_typist.advanceToPage(u"cluster"_s);
+        m_keyboardUser.advanceToPage(u"cluster"_s);
         auto *view = driver().find<DiagramView>(u"clusterView"_s);
-        const auto hasNode = [view](QLatin1StringView duty) {
-            return std::ranges::any_of(view->cards(), [duty](const DiagramBox &card) {
-                return card.label.contains("Running"_L1) && card.label.contains(duty);
+        const auto hasRunningNodeAs = [view](QLatin1StringView haRole) {
+            return std::ranges::any_of(view->cards(), [haRole](const DiagramBox &card) {
+                return card.label.contains("Running"_L1) && card.label.contains(haRole);
             });
         };
-        QTRY_VERIFY_WITH_TIMEOUT(hasNode("Active"_L1) && hasNode("Standby"_L1),
+        QTRY_VERIFY_WITH_TIMEOUT(hasRunningNodeAs("Active"_L1) && hasRunningNodeAs("Standby"_L1),
                                  test::kBackgroundWorkTimeoutMs);
         QVERIFY(driver().find(u"openConsoleButton"_s)->isEnabled());
         view->selectCard(u"node:node1"_s); // The screenshot then shows the issues of this node.
@@ -98,11 +98,12 @@ private slots:
 
     void test_event_is_stored_and_indexed()
     {
-        m_typist.simulatedUser().click(u"sendTestEventButton"_s);
+        m_keyboardUser.simulatedUser().click(u"sendTestEventButton"_s);
         const auto *title = driver().find<ElidedLabel>(u"clusterDetailsTitle"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(title->text().startsWith("Test event at"_L1), kDeploying);
+        QTRY_VERIFY_WITH_TIMEOUT(title->text().startsWith("Test event at"_L1),
+                                 kDeploymentTimeoutMs);
         QVERIFY2(title->text().endsWith("was stored and indexed"_L1), qPrintable(title->text()));
-        QCOMPARE(m_typist.enteredValueCount(), kMaxTyped);
+        QCOMPARE(m_keyboardUser.enteredValueCount(), kEnteredValueCount);
     }
 };
 

@@ -36,7 +36,7 @@ mount -t proc proc /proc
 mount --bind /dev/null /usr/bin/svn
 exec /usr/sbin/sshd -D -e
 '''
-SERVER_START = 'Starting WSO2 Carbon...'
+SERVER_START_MESSAGE = 'Starting WSO2 Carbon...'
 
 
 def run(*command):
@@ -113,27 +113,27 @@ class Host:
 
     def find_processes(self, main_class):
         """Returns the IDs, as seen from this computer, of the host's Java processes with that main class."""
-        network = os.stat(f'/run/netns/{self.name}').st_ino
-        parents = {}
+        network_namespace = os.stat(f'/run/netns/{self.name}').st_ino
+        parent_by_process = {}
         for process in Path('/proc').glob('[0-9]*'):
             try:
-                if main_class.encode() in (process / 'cmdline').read_bytes().split(b'\0') and (process / 'ns/net').stat().st_ino == network:
-                    parents[int(process.name)] = int((process / 'stat').read_text().rpartition(')')[2].split()[1])
+                if main_class.encode() in (process / 'cmdline').read_bytes().split(b'\0') and (process / 'ns/net').stat().st_ino == network_namespace:
+                    parent_by_process[int(process.name)] = int((process / 'stat').read_text().rpartition(')')[2].split()[1])
             except OSError:
                 pass  # The process has ended in the meantime.
         # While Java starts a command, the child process briefly has the command line of its parent.
-        return sorted(process for process, parent in parents.items() if parent not in parents)
+        return sorted(process for process, parent in parent_by_process.items() if parent not in parent_by_process)
 
     def server_process(self):
         """Returns the process ID of the host's WSO2 server, or None if it is not running."""
         return next(iter(self.find_processes('org.wso2.carbon.bootstrap.Bootstrap')), None)
 
     def start_count(self):
-        return read_log(self.log).count(SERVER_START)
+        return read_log(self.log).count(SERVER_START_MESSAGE)
 
     def has_logged(self, text):
         """Returns whether the server has logged the text since its last start."""
-        return text in read_log(self.log).rpartition(SERVER_START)[2]
+        return text in read_log(self.log).rpartition(SERVER_START_MESSAGE)[2]
 
     def configuration(self):
         """Returns the contents of all files that administrators edit or add, and of the index node ID, by their paths.

@@ -1,4 +1,4 @@
-"""A new pair with its own administrator password and its own key pair."""
+"""Tests a new pair of nodes that has its own administrator password and its own key pair."""
 import re
 import shlex
 import socket
@@ -26,7 +26,7 @@ class SecuredPair(EventPair):
         expect('both servers run', list(self.servers()) == list(self.hosts), self.servers())
 
     def deploy_after_manual_edit(self):
-        """The edit makes the deployment start from a snapshot, which has neither the key nor its password."""
+        """After a manual edit, the deployment starts from a snapshot of the node, which contains neither the key nor its password."""
         before = self.servers()
         self.hosts['node1'].run(f'echo "<!-- edited -->" >>{self.hosts["node1"].installation_folder}/repository/conf/tomcat/catalina-server.xml')
         self.deploy()
@@ -37,10 +37,10 @@ class SecuredPair(EventPair):
         self.expect_secured_cluster('first')
 
     def renew_certificate(self):
-        """The publisher keeps the truststore with the previous certificate."""
-        previous = self.certificate_file.read_text()
+        """Renews the certificate, while the publisher keeps its truststore with the previous certificate."""
+        previous_certificate = self.certificate_file.read_text()
         self.das_setup('keys', self.plan_file, '--renew')
-        expect('the certificate is a new one', self.certificate_file.read_text() != previous)
+        expect('the certificate is a new one', self.certificate_file.read_text() != previous_certificate)
         self.deploy()
         self.expect_secured_cluster('renewed')
 
@@ -65,8 +65,8 @@ class SecuredPair(EventPair):
                 expect(f'{node} presents the exported certificate for {purpose}', self.presented_certificate(host.address, port) == certificate)
 
     def presented_certificate(self, address, port):
-        """Fails unless OpenSSL accepts the certificate for that address when it trusts only the exported one."""
+        """Returns the server's certificate in DER format. Fails unless it is valid for a client that trusts only the exported certificate."""
         context = ssl.create_default_context(cafile=self.certificate_file)
-        context.verify_flags &= ~ssl.VERIFY_X509_STRICT  # Keytool leaves out some extensions that this requires.
+        context.verify_flags &= ~ssl.VERIFY_X509_STRICT  # Keytool leaves out some extensions that strict verification requires.
         with context.wrap_socket(socket.create_connection((address, port), TIME_LIMIT), server_hostname=address) as server:
             return server.getpeercert(binary_form=True)

@@ -45,18 +45,18 @@ class RestartRecorder:
 
     def restarted_one_by_one(self, *nodes):
         """Returns whether exactly these nodes restarted, and each one ran again before the next one stopped."""
-        stopped = [node for node, runs in self.events if not runs]
-        return sorted(stopped) == sorted(nodes) and self.events == [(node, runs) for node in stopped for runs in (False, True)]
+        stopped = [node for node, is_running in self.events if not is_running]
+        return sorted(stopped) == sorted(nodes) and self.events == [(node, is_running) for node in stopped for is_running in (False, True)]
 
     def restarted_together(self):
-        return [runs for _, runs in self.events] == [False, False, True, True]
+        return [is_running for _, is_running in self.events] == [False, False, True, True]
 
     def __str__(self):
         return str(self.events)
 
 
 class SmallCluster(Cluster):
-    """Three empty hosts, and a plan without nodes."""
+    """The base class of the scenarios with three empty hosts. Each scenario chooses the nodes of its plan."""
 
     def __init__(self, program, store, pack, folder):
         super().__init__(program, store, pack, folder, 'minimum-ha')
@@ -122,14 +122,14 @@ class DeployedPair(SmallCluster):
         start_count = sum(host.start_count() for host in self.pair)
         deployment = threading.Thread(target=self.deploy, kwargs={'exit_code': -signal.SIGKILL})
         deployment.start()
-        other, = wait_for('a server stops', self.servers, lambda servers: len(servers) < len(PAIR))
+        running_node, = wait_for('a server stops', self.servers, lambda servers: len(servers) < len(PAIR))
         run('pkill', '-KILL', '^(das-setup|ansible.*|ssh)$')  # This process namespace contains only the test's processes.
         deployment.join()
         wait_for('the host starts the server again', lambda: sum(host.start_count() for host in self.pair) > start_count)
         self.expect_running(*PAIR)
         with self.record_restarts() as restarts:
             self.deploy()
-        expect('the same command restarts only the other node', restarts.restarted_one_by_one(other), restarts)
+        expect('the same command restarts only the other node', restarts.restarted_one_by_one(running_node), restarts)
         self.expect_running(*PAIR)
 
     def add_node(self):
@@ -156,9 +156,9 @@ class DeployedPair(SmallCluster):
         before = self.servers()
         self.set_nodes(*PAIR)
         output = self.deploy('--yes')
-        kept = {node: process for node, process in self.servers().items() if node in PAIR and before[node] == process}
+        unchanged_servers = {node: process for node, process in self.servers().items() if node in PAIR and before[node] == process}
         expect('only the removed server stopped, unless an indexer had dropped out',
-               tuple(self.servers()) == PAIR and (len(kept) == 2 or 'dropped out' in output), (before, self.servers()))
+               tuple(self.servers()) == PAIR and (len(unchanged_servers) == 2 or 'dropped out' in output), (before, self.servers()))
         self.expect_original_files(self.hosts['node3'].home)
         self.expect_running(*PAIR)
 
@@ -183,8 +183,8 @@ class DeployedPair(SmallCluster):
         self.use_new_database_user('das4', 'fourth')
         with self.record_restarts() as restarts:
             self.deploy()
-        first = restarts.events[0][0]
-        expect('the waiting node restarted twice while the other one ran', restarts.restarted_one_by_one(first, *PAIR), restarts)
+        waiting_node = restarts.events[0][0]
+        expect('the waiting node restarted twice while the other one ran', restarts.restarted_one_by_one(waiting_node, *PAIR), restarts)
         self.expect_running(*PAIR)
 
     def undo_all_deployments(self):
@@ -193,9 +193,9 @@ class DeployedPair(SmallCluster):
                 self.deploy('--yes', command='undo')
         expect('no server runs', not self.servers(), self.servers())
         for host in self.pair:
-            remains = [path for path in (host.root / 'opt').iterdir() if path.name != 'java']
-            expect(f'{host.name} has only the renamed installation folder', [path.name.partition('.')[0] for path in remains] == [host.home.name], remains)
-            self.expect_original_files(remains[0])
+            remaining_paths = [path for path in (host.root / 'opt').iterdir() if path.name != 'java']
+            expect(f'{host.name} has only the renamed installation folder', [path.name.partition('.')[0] for path in remaining_paths] == [host.home.name], remaining_paths)
+            self.expect_original_files(remaining_paths[0])
             hosts_file = (host.root / 'etc/hosts').read_text()
             expect('its hosts file is restored', hosts_file == INITIAL_HOSTS_FILE, hosts_file)
 
@@ -233,7 +233,7 @@ class ImportedPair(SmallCluster):
     STEPS = ('import_pair', 'change_password', 'undo_password_change', 'copy_nodes_from_peer')
 
     def import_pair(self):
-        """The import gets only one address and a user who may use sudo."""
+        """Imports the pair, given only the address of one node and an SSH user who may use sudo."""
         self.use_new_database_user('theirs', 'old password')
         self.set_up_by_hand()
         self.expect_running(*PAIR)
@@ -263,7 +263,7 @@ class ImportedPair(SmallCluster):
         self.expect_password_change('new password', 'old password', command='undo')
 
     def copy_nodes_from_peer(self):
-        """One node loses all its files, and one node is added."""
+        """Rebuilds a node that has lost all its files, and adds a new node. Both get their custom files from node1."""
         peer, lost, added = self.hosts.values()
         before, peer_process = lost.configuration(), peer.server_process()
         lost.wipe()

@@ -37,5 +37,5 @@ def follow_readme(cluster):
             cluster.save_plan()
         else:
             outcome = cluster.try_das_setup(*words[1:])
-            exit_code = 1 if words[1] == 'diff' else 0  # There are differences.
+            exit_code = 1 if words[1] == 'diff' else 0  # The command diff exits with 1 if it finds differences.
             expect(f'"{shlex.join(words)}" exits with {exit_code}', outcome.exit_code == exit_code, outcome)

@@ -1,4 +1,4 @@
-"""The seven nodes of the fully distributed sample, with events, HBase, Spark and Subversion."""
+"""Tests the seven nodes of the fully distributed sample, with events, HBase, Spark and Subversion."""
 import json
 import os
 import re
@@ -30,7 +30,7 @@ SELECT_TOTALS = "SELECT batch, count(*) FROM orders WHERE batch NOT LIKE 'probe%
 
 
 class SevenNodes(EventCluster):
-    """Each node has a different installation folder, as in WSO2's guide."""
+    """Runs the seven nodes with a different installation folder on each host, as in WSO2's guide."""
 
     STEPS = ('deploy_to_empty_hosts', 'synchronize_artifacts', 'store_and_find_events', 'send_test_event', 'summarize_with_spark',
              'kill_leading_analyzer', 'kill_indexers')
@@ -38,7 +38,7 @@ class SevenNodes(EventCluster):
 
     def __init__(self, program, store, pack, folder):
         super().__init__(program, store, pack, folder, 'fully-distributed')
-        # Only addresses, users and paths of the sample may be replaced here: the test is to prove that the sample works.
+        # Only addresses, users and paths of the sample may be replaced here, because the test must show that the sample works.
         hbase = HBase(folder, store).host
         self.plan['eventStore'].update(hbaseMaster=f'{hbase.name}:{HBase.MASTER_PORT}', zookeeperQuorum=[hbase.name])
         self.plan['hosts'] = {hbase.name: hbase.address}
@@ -156,7 +156,7 @@ class SevenNodes(EventCluster):
         """Waits until all running servers have logged that the node has left. A request to a dead member would fail at random."""
         pattern = rf'Member left .*/{re.escape(self.hosts[node].address)}:'
         wait_for(f'all servers notice that {node} has left',
-                 lambda: [other for other in self.servers() if not re.search(pattern, read_log(self.hosts[other].log))], lambda others: not others)
+                 lambda: [peer for peer in self.servers() if not re.search(pattern, read_log(self.hosts[peer].log))], lambda peers: not peers)
 
     def query(self, node, *queries):
         """Runs Spark queries with java/events/SparkConsole.java on the node, and returns the rows of the last one."""
@@ -200,7 +200,7 @@ class SevenNodes(EventCluster):
 
 
 class SevenNodesInOneFolder(SevenNodes):
-    """All nodes have the same installation folder."""
+    """Runs the seven nodes with the same installation folder on all hosts."""
 
     @staticmethod
     def installation_folder(node):

@@ -1,4 +1,4 @@
-"""Updates the product pack of a pair that stores and indexes events, and undoes that."""
+"""Updates the product pack of a pair that stores and indexes events, and undoes the update."""
 import shutil
 import zipfile
 
@@ -9,7 +9,7 @@ from pack import TOP_FOLDER
 from pair import RestartRecorder
 
 UPDATED_HOME = '/opt/wso2das-updated'
-UPDATE_MARK = 'updates/summary.txt'
+UPDATE_MARKER_FILE = 'updates/summary.txt'
 NODE_ID_FILE = 'repository/conf/analytics/my-node-id.dat'
 
 
@@ -30,12 +30,12 @@ class UpdatedPair(EventPair):
     def update_pack(self):
         updated_pack = shutil.copy(self.pack, self.folder / 'updated.zip')
         with zipfile.ZipFile(updated_pack, 'a') as files:
-            files.writestr(TOP_FOLDER + UPDATE_MARK, 'This file tells the updated pack from the original one.')
+            files.writestr(TOP_FOLDER + UPDATE_MARKER_FILE, 'This file tells the updated pack from the original one.')
         self.plan['source'] = str(updated_pack)
         for node in self.plan['nodes']:
             node['home'] = UPDATED_HOME
         self.expect_move(UPDATED_HOME, 'deploy')
-        expect('the new folders have the updated pack', all((host.home / UPDATE_MARK).exists() for host in self.hosts.values()))
+        expect('the new folders have the updated pack', all((host.home / UPDATE_MARKER_FILE).exists() for host in self.hosts.values()))
         self.store_batch('updated', 200)
 
     def undo_update(self):
