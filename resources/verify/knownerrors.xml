@@ -11,14 +11,14 @@
      The texts are those of the products, or of the report that is named (facts: logs, known errors).
      packaging/translations.sh extracts `means` and `cure`, so each must be on a line of its own. -->
 <known-errors>
-    <!-- Java prints these texts to the console and ends (facts: logs, java). -->
+    <!-- Java prints these messages to the console and exits (facts: logs, java). -->
     <error id="java.too-new" kind="permanent" signs="-Djava.endorsed.dirs=" also="is not supported"
            means="This Java is too new for the server"
            cure="Install Java 8, set JAVA_HOME to it, and start the server again"/>
     <error id="java.memory" kind="permanent" signs="Could not reserve enough space"
            means="The host has too little memory for the server's heap"
            cure="Reduce the heap size of this node in the plan, or add memory"/>
-    <!-- Shortages of Java and of the host. -->
+    <!-- These errors mean that Java or the host has run out of a resource, such as memory. -->
     <error id="server.memory" signs="java.lang.OutOfMemoryError"
            means="The server ran out of memory"
            cure="Increase the heap size of this node in the plan, then deploy"/>
@@ -28,47 +28,53 @@
     <error id="server.disk" signs="No space left on device"
            means="A disk of the node is full"
            cure="Free disk space, then restart the server"/>
-    <!-- The statistics of API Manager, whose tables Spark's scripts make (facts: clients, statistics). -->
+    <!-- These errors concern API Manager's statistics database, whose tables are created by Spark
+         scripts (facts: clients, statistics). -->
     <error id="statistics.key-too-long" signs="in WSO2AM_STATS_DB: " also="key was too long"
            means="The statistics database of API Manager must use the character set latin1"
            cure="Drop the database and create it with CHARACTER SET latin1. Its tables appear after some minutes"/>
     <error id="statistics.missing" signs="Datasource WSO2AM_STATS_DB not found"
            means="API Manager's statistics database is not available to Spark"
            cure="Find datasource errors above this line. Compare stats-datasources.xml with the plan: das-setup diff"/>
-    <!-- Texts of the database servers and their drivers; they stand below others' errors. -->
+    <!-- These messages come from database servers and JDBC drivers. In a log, they appear as the
+         cause below the error of another component. -->
     <error id="database.key-too-long" signs="Specified key was too long"
            means="An index is too long for the database's character set"
            cure="Drop the database, create it with CHARACTER SET latin1, and run the pack's script again"/>
-    <!-- (facts: databases, binary log) -->
+    <!-- MySQL refuses the server's writes if its binary log has the statement format (facts:
+         databases, binary log). -->
     <error id="database.binary-log" signs="impossible to write to binary log" also="BINLOG_FORMAT = STATEMENT"
            means="MySQL refuses the server's writes, because its binlog_format is STATEMENT"
            cure="Set binlog_format to ROW or MIXED in my.cnf. Restart MySQL, then the server"/>
-    <!-- (facts: databases, primary keys) -->
+    <!-- Some of the product's tables have no primary key, which some MySQL configurations require
+         (facts: databases, primary keys). -->
     <error id="database.group-replication" signs="does not comply with the requirements by an external plugin"
            means="MySQL's group replication refuses writes to MyISAM tables and to tables without a primary key"
            cure="Run das-setup test, which names the tables and the statement that corrects them"/>
     <error id="database.primary-key" signs="Unable to create or change a table without a primary key|This table type requires a primary key"
            means="The database server refuses tables without a primary key"
            cure="Drop the database, then run das-setup databases --create --tables, which adds the keys"/>
-    <!-- (facts: databases, kinds of table) -->
+    <!-- The event store creates MyISAM tables, which some database servers refuse (facts:
+         databases, kinds of table). -->
     <error id="database.myisam" signs="Storage engine MyISAM is disabled|running with the NO_ENGINE_SUBSTITUTION option"
            means="The database server refuses the MyISAM tables of a record store"
            cure="Set eventStore/innoDb to true in the plan, then deploy"/>
-    <!-- (facts: databases, pgbouncer) -->
+    <!-- Prepared statements fail behind PgBouncer in transaction mode (facts: databases,
+         pgbouncer). -->
     <error id="database.prepared-statement" signs="ERROR: prepared statement &quot;S_|, but prepared statement &quot;S_"
            means="A pooler such as PgBouncer shares prepared statements among clients, so events are lost"
            cure="Add the URL parameter prepareThreshold=0, then deploy"/>
     <error id="database.startup-parameter" signs="unsupported startup parameter"
            means="PgBouncer refuses a parameter that the JDBC driver sends when it connects"
            cure="Run das-setup test, which names the setting that is needed"/>
-    <!-- wso2/analytics-apim#1141 -->
+    <!-- This error was reported in wso2/analytics-apim#1141. -->
     <error id="database.page-size" signs="SQLSTATE=54008"
            means="An index is too long for the page size of DB2"
            cure="Create the database with a page size of 32 K"/>
     <error id="database.zero-date" signs="Invalid default value for"
            means="The script for MySQL 5.6 does not work on this server"
            cure="Drop the database and create it as described in the runbook, without -Dsetup"/>
-    <!-- wso2/product-iots#831, wso2/product-is#15672 -->
+    <!-- This error was reported in wso2/product-iots#831 and wso2/product-is#15672. -->
     <error id="database.pool" kind="connection" signs="Pool empty. Unable to fetch a connection"
            means="All connections of a datasource are in use"
            cure="Increase maxActive of the datasource and max_connections of the database"/>
@@ -78,7 +84,7 @@
     <error id="database.public-key" signs="Public Key Retrieval is not allowed"
            means="The JDBC driver may not retrieve the server's public key"
            cure="Add the URL parameter allowPublicKeyRetrieval=true"/>
-    <!-- wso2/product-iots#560 -->
+    <!-- This error was reported in wso2/product-iots#560. -->
     <error id="database.log-table" severity="hint" signs=".REG_LOG' doesn't exist"
            means="Harmless at a start with -Dsetup"
            cure="Nothing to do, unless it is repeated"/>
@@ -91,7 +97,7 @@
     <error id="database.object" signs="ORA-00942|Invalid object name '"
            means="A table is missing"
            cure="Run the pack's script on that database, as described in the runbook"/>
-    <!-- wso2/product-apim#3731 -->
+    <!-- This error was reported in wso2/product-apim#3731. -->
     <error id="database.name-too-long" signs="ORA-00972"
            means="A table name is too long for this version of Oracle"
            cure="Use Oracle 12.2 or later"/>
@@ -122,7 +128,7 @@
     <error id="database.certificate" signs="could not establish a secure connection to SQL Server" also="PKIX path building failed"
            means="One side of a connection does not trust the other's certificate"
            cure="Import the server's certificate into the client's client-truststore.jks"/>
-    <!-- wso2/carbon-analytics#1931 -->
+    <!-- This error was reported in wso2/carbon-analytics#1931. -->
     <error id="database.deadlock" kind="traffic" signs="Deadlock found when trying to get lock|was deadlocked on lock resources|ERROR: deadlock detected|ORA-00060"
            means="The database has cancelled a write because of a deadlock, so a script has failed"
            cure="Run the script again. If this repeats, let each Spark worker run only one executor"/>
@@ -132,11 +138,11 @@
     <error id="database.tables" signs="Error occurred while creating the database|Error in creating the database|Failed to create database tables for registry resource store"
            means="The tables of a database could not be created"
            cure="Run the pack's script on an empty database, as described in the runbook"/>
-    <!-- wso2/carbon-metrics#55, wso2/product-apim#1645 -->
+    <!-- This error was reported in wso2/carbon-metrics#55 and wso2/product-apim#1645. -->
     <error id="metrics.refused" severity="warning" logger="JDBCReporter" signs="Error when reporting"
            means="The database rejected the metrics. Events are not affected"
            cure="Read the cause below this line, or turn off JDBC reporting in metrics.xml"/>
-    <!-- Data sources. -->
+    <!-- These errors occur while the server loads its datasources. -->
     <error id="datasource.reader" signs="A data source reader cannot be found for the type"
            means="The provider of a datasource is disabled"
            cure="Uncomment the provider in analytics-datasources.xml"/>
@@ -152,7 +158,7 @@
     <error id="datasource.files" signs="Error in intializing system data sources|Error in initializing system data sources"
            means="The datasources of a file could not be loaded"
            cure="Read the reason at the end of this line"/>
-    <!-- Record stores and the analytics file system (rows 31, 32). -->
+    <!-- These errors come from the record stores and the analytics file system. -->
     <error id="store.hdfs-account" signs="Permission denied: user=" also="access=WRITE"
            means="Permission denied by HDFS for the server's user"
            cure="Create the folder /_data with that user as owner. Use the same user on all nodes"/>
@@ -198,7 +204,7 @@
     <error id="store.failed" kind="permanent" signs="Error in activating analytics data service"
            means="The event stores failed to start"
            cure="Read the reason at the end of this line, then restart the node"/>
-    <!-- Registry and user store. -->
+    <!-- These errors come from the registry and the user store. -->
     <error id="registry.data-source" signs="Couldn't find dataSource '"
            means="The datasource in registry.xml does not exist"
            cure="Compare registry.xml with master-datasources.xml"/>
@@ -223,12 +229,13 @@
     <error id="users.store" signs="Cannot start User Manager Core bundle"
            means="The user store failed to start"
            cure="Check the user database, its user, tables and driver"/>
-    <!-- Clustering (rows 1, 5, 9). -->
-    <!-- Seen in tests/realcluster: the server tries again, and succeeds once the member is back. -->
+    <!-- These errors concern the clustering of the nodes. -->
+    <!-- This error was observed in tests/realcluster. The server retries, and succeeds once the
+         member has returned. -->
     <error id="cluster.member-retry" kind="outage" severity="hint" signs="Exception while executing the check Group Member Removal flow"
            means="This node waited for an indexer that had left"
            cure="Start all indexers. While it waits, this node may log new members late: check the status again in two minutes"/>
-    <!-- wso2/kubernetes-apim#48, wso2/product-iots#598 -->
+    <!-- This error was reported in wso2/kubernetes-apim#48 and wso2/product-iots#598. -->
     <error id="cluster.member-gone" kind="outage" signs="ExecutorServiceProxy.submitToMember|TargetNotMemberException|MemberLeftException"
            means="This node still uses a member that has left the cluster"
            cure="If this continues although all nodes run, restart this node"/>
@@ -253,7 +260,7 @@
     <error id="start.identity" severity="hint" signs="Error occurred while populating identity configuration properties"
            means="Harmless in DAS 3.0.1 at a start with -Dsetup"
            cure="Nothing to do"/>
-    <!-- Ports (rows 14, 15). -->
+    <!-- These errors mean that the server cannot open one of its ports. -->
     <error id="port.tomcat" signs="LifeCycleException while starting tomcat connector|Failed to start component [Connector["
            also="Address already in use"
            means="The port of the web console is in use"
@@ -276,14 +283,14 @@
     <error id="port.taken" signs="Address already in use"
            means="A port is in use"
            cure="Stop the program that uses it, or choose another port offset"/>
-    <!-- Event processing in HA mode. -->
+    <!-- These errors come from the event processor in high availability (HA) mode. -->
     <error id="ha.no-mode" signs="Could not create EventProcessorManagementService|Error getting management mode information"
            means="All modes in event-processor.xml are disabled"
            cure="Compare it with the plan: das-setup diff"/>
     <error id="ha.host-name" signs="Please add proper IP address of the node"
            means="An address in event-processor.xml is wrong"
            cure="Set the host names of eventSync, management and presentation to the node's address"/>
-    <!-- wso2/docs-is, "minimum high availability" -->
+    <!-- This message is described in wso2/docs-is, on the page "minimum high availability". -->
     <error id="ha.no-plans" severity="hint" until-started="true" signs="CEP HA State syncing failed" also="No execution plans exist for tenant"
            means="Harmless while the passive node starts"
            cure="Nothing to do, unless it is repeated"/>
@@ -296,12 +303,13 @@
     <error id="ha.connection" kind="outage" severity="warning" logger="TCPEventPublisher" signs="Error connection to|Ping failed to|Error on sending to|Error on reconnection to"
            means="The other node does not respond on its event sync port"
            cure="Start that node, or open the port between them"/>
-    <!-- Spark (rows 39 to 41). -->
-    <!-- wso2/product-ei#112 -->
+    <!-- These errors come from Spark. -->
+    <!-- This error was reported in wso2/product-ei#112. -->
     <error id="spark.bind" kind="permanent" signs="Cannot assign requested address" also="Service '"
            means="The host name leads to an address that this host does not have"
            cure="Correct the name in the hosts file. From DAS 3.1.0 on, you can also put SPARK_LOCAL_IP=ADDRESS before the start command"/>
-    <!-- wso2/puppet-apim#49 (facts: databases, refused writes) -->
+    <!-- This error was reported in wso2/puppet-apim#49. Every write that MySQL refuses causes the
+         same message (facts: databases, refused writes). -->
     <error id="spark.meta-table" signs="SQL String can not be NULL|SQL String cannot be NULL"
            means="The database refused a write, and the record store does not log the reason"
            cure="Run das-setup test, which checks the privileges and the server's settings. If it passes, compare rdbms-config.xml with the original file"/>
@@ -317,18 +325,18 @@
     <error id="spark.no-master" kind="permanent" signs="No Spark master is available in the cluster to be elected as the leader"
            means="No Spark master is running"
            cure="Restart the analyzers"/>
-    <!-- wso2/kubernetes-apim#53 -->
+    <!-- This error was reported in wso2/kubernetes-apim#53. -->
     <error id="spark.key-alias" signs="Cannot process Carbon datasources during Spark executor initialization: null"
            means="The key alias in carbon.xml may be missing in the keystore"
            cure="Compare KeyAlias in carbon.xml with keytool -list"/>
-    <!-- wso2-attic/product-das#349, wso2/carbon-analytics#1553 -->
+    <!-- This error was reported in wso2-attic/product-das#349 and wso2/carbon-analytics#1553. -->
     <error id="spark.stopped" kind="permanent" signs="Cannot call methods on a stopped SparkContext|SparkContext has been shutdown|Master removed our application"
            means="Spark has stopped, for example after a database outage"
            cure="Restart the analyzers"/>
     <error id="spark.executor" kind="permanent" signs="Error initializing analytics executor"
            means="Spark failed to start"
            cure="Read the reason at the end of this line"/>
-    <!-- wso2/puppet-apim#50 -->
+    <!-- This error was reported in wso2/puppet-apim#50. -->
     <error id="spark.no-table" severity="warning" signs="AnalyticsTableNotAvailableException"
            means="A script reads an event table that does not exist"
            cure="Deploy the stream of that table, or remove the script"/>
@@ -350,14 +358,14 @@
     <error id="spark.peer-lost" kind="outage" severity="warning" signs="Connection to master failed|Failed to send RPC|Lost executor "
            means="Spark has lost the connection to another analyzer"
            cure="Start that analyzer, and open Spark's ports between the analyzers"/>
-    <!-- wso2-attic/product-das#351 -->
+    <!-- This error was reported in wso2-attic/product-das#351. -->
     <error id="index.lock" signs="Lock obtain timed out: NativeFSLock"
            means="An index is locked by a server that was killed"
            cure="Stop the node, delete the write.lock named in this line, then start the node"/>
     <error id="index.unreachable" kind="outage" severity="warning" signs="Error in sending remote record batch put to member"
            means="An indexer cannot be reached"
            cure="Start all indexers, and check that they have joined the cluster"/>
-    <!-- Deployment synchronizer (rows 34 to 36). -->
+    <!-- These errors come from the deployment synchronizer. -->
     <error id="sync.two-committers" signs="Working copy is out of date"
            means="More than one node commits"
            cure="Set AutoCommit to true on one node only"/>
@@ -397,27 +405,31 @@
     <error id="tls.expired" signs="CertificateExpiredException"
            means="A certificate has expired"
            cure="Replace it in the keystore and in the clients' truststores"/>
-    <!-- wso2/docker-apim#56. The gadget server logs this with the level INFO. -->
+    <!-- This error was reported in wso2/docker-apim#56. The gadget server logs it with the level
+         INFO. -->
     <error id="dashboard.certificate" logger="BasicHttpFetcher" signs="No subject alternative|hostname in certificate didn't match"
            means="Dashboards stay empty, because the certificate lacks the host name that the portal uses"
            cure="Add that name to the certificate, or set the hostname in portal/configs/designer.json to a name that it has"/>
     <error id="tls.name" severity="warning" signs="No subject alternative|hostname in certificate didn't match"
            means="A certificate was issued for another host name"
            cure="Connect with the name in the certificate, or replace the certificate"/>
-    <!-- Only a warning: any browser can cause it. wso2/docker-apim#114 -->
+    <!-- This error is only a warning, because any browser can cause it. It was reported in
+         wso2/docker-apim#114. -->
     <error id="tls.untrusted" severity="warning" signs="PKIX path building failed|Received fatal alert: certificate_unknown"
            means="One side of a connection does not trust the other's certificate"
            cure="Import the server's certificate into the client's client-truststore.jks"/>
-    <!-- The way of an event (facts: logs, lost events). These rows come last, because the rows above name their causes. -->
-    <!-- wso2/analytics-apim#894 -->
+    <!-- These errors mean that events are lost on their way to the event store (facts: logs, lost
+         events). They come last, because the entries above identify their causes. -->
+    <!-- This error was reported in wso2/analytics-apim#894. -->
     <error id="events.denied" kind="sporadic" logger="Authenticator" signs="wrong userName or password"
            means="A publisher is refused because of its password, so its events are lost"
            cure="Correct the password where the publisher keeps it: in api-manager.xml, in its files in deployment/server/eventpublishers, or in its own settings"/>
-    <!-- A test event that is cancelled causes these lines (facts: clients, test stream). -->
+    <!-- The server logs these lines when a test event is cancelled (facts: clients, test
+         stream). -->
     <error id="events.stream-removed" severity="hint" signs="DAS_SETUP_TEST.xml cannot be found|while un-deploying the Event receiver configuration files"
            means="A stream was removed before its event receiver"
            cure="If you have removed both, or have cancelled a test event, nothing needs to be done"/>
-    <!-- wso2/product-iots#1009, wso2/product-apim#2956 -->
+    <!-- This error was reported in wso2/product-iots#1009 and wso2/product-apim#2956. -->
     <error id="events.no-stream" kind="traffic" signs="No StreamDefinition for streamId" subject-after="for streamId"
            means="Events are dropped, because their stream is not deployed on this node"
            cure="Deploy the stream on this node, in the version that the publisher sends"/>
@@ -433,11 +445,11 @@
     <error id="events.queue-full" kind="traffic" signs="Event queue is full"
            means="Events are dropped, because this node cannot pass them on to the address in this line"
            cure="Start the receiver at that address, and let this node reach it"/>
-    <!-- wso2/product-is#7612 -->
+    <!-- This error was reported in wso2/product-is#7612. -->
     <error id="events.no-receiver" kind="traffic" signs="Cannot borrow client for"
            means="This node cannot sign in at the receiver in this line, so its events do not arrive there"
            cure="Check that receiver's address, certificate and password in the file in deployment/server/eventpublishers"/>
-    <!-- wso2/carbon-analytics#386 -->
+    <!-- This error was reported in wso2/carbon-analytics#386. -->
     <error id="artifacts.reverted" kind="permanent" logger="ApplicationManager" signs="Reverting successfully deployed" subject-after="CApp :"
            means="A Carbon application failed to deploy, and the server has removed its artifacts again"
            cure="Read the error above this line, correct the application, and deploy it again"/>

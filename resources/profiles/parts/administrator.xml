@@ -1,6 +1,6 @@
 <!-- Sets the administrator's password (facts: registry, administrator). With Secure Vault, the
-     password moves from these files into cipher-text.properties like any other that
-     cipher-tool.properties names. The last rule is for a file that has an alias already. -->
+     password moves from these files into cipher-text.properties, like every other password that
+     cipher-tool.properties lists. The last rule applies to a file that already has an alias. -->
 <part>
     <file path="${product.configuration}/user-mgt.xml" kind="xml">
         <set id="admin.password" at="/UserManager/Realm/Configuration/AdminUser/Password" value="${admin.password}" secret="true"

@@ -29,7 +29,8 @@
              value="${keystore.password}" secret="true" when="keystore.hasPassword" why="The password of the cluster's keystore"/>
         <set id="keys.https.keyPassword" at="/Server/Service/Connector[@SSLEnabled='true']/@keyPass"
              value="${keystore.password}" secret="true" when="keystore.hasPassword" why="The password of the cluster's keystore"/>
-        <!-- Tomcat 8.5 and later have the same settings in an element of their own. -->
+        <!-- Tomcat 8.5 and later have the keystore settings in the element
+             SSLHostConfig/Certificate. -->
         <set id="keys.tls.location" at="/Server/Service/Connector/SSLHostConfig/Certificate/@certificateKeystoreFile"
              value="${keystore.location}" why="The cluster's keystore"/>
         <set id="keys.tls.alias" at="/Server/Service/Connector/SSLHostConfig/Certificate/@certificateKeyAlias"
@@ -50,7 +51,8 @@
              at="/Server/EntitlementSettings/ThirftBasedEntitlementConfig/KeyStore[Location='${keystore.location}']/Password"
              value="${keystore.password}" secret="true" why="The password of the cluster's keystore"/>
     </file>
-    <!-- The product packs have these transports only in comments. -->
+    <!-- Updates the keystore of the TLS transports in axis2.xml. In the product packs, these
+         transports are commented out. -->
     <file path="${product.configuration}/axis2/axis2.xml" kind="xml" when="keystore.isPlanned keystore.hasPassword">
         <set id="keys.listener.password"
              at="/axisconfig/transportReceiver/parameter/KeyStore[Location='repository/resources/security/wso2carbon.jks']/Password"

@@ -1,5 +1,5 @@
-<!-- Lists the tables of API Manager Analytics that WSO2's guide allows to purge
-     (facts: event store, purged tables). -->
+<!-- Lists the tables of API Manager Analytics that may be purged according to WSO2's guide (facts:
+     event store, purged tables). -->
 <part>
     <file path="${product.configuration}/analytics/analytics-config.xml" kind="xml" when="eventStore.keepDays !purging.hasOwnTables">
         <set-children id="purging.tables" at="/analytics-dataservice-configuration/analytics-data-purging/purge-include-tables"
