@@ -24,8 +24,8 @@ namespace das {
 
 namespace {
 
-const QString kResources = u":/das/ansible/"_s;
-const QString kSettings = u"settings.yml"_s;
+const QString kAnsibleResourceFolder = u":/das/ansible/"_s;
+const QString kAnsibleSettingsFile = u"settings.yml"_s;
 const QString kStepPlaybook = u"step.yml"_s;
 const QString kProgressPlugin = u"callback_plugins/das_progress.py"_s;
 const QByteArray kRunbookNote =
@@ -36,17 +36,18 @@ const QByteArray kRunbookNote =
 
 QByteArray resource(const QString &name)
 {
-    return readFile(kResources + name).value_or(QByteArray()); // Resources are compiled in.
+    return readFile(kAnsibleResourceFolder + name)
+        .value_or(QByteArray()); // Resources are compiled in.
 }
 
 /// Returns the names of the resources that every export contains unchanged.
 QStringList playbookFiles()
 {
     QStringList names;
-    QDirIterator files(kResources, QDir::Files, QDirIterator::Subdirectories);
+    QDirIterator files(kAnsibleResourceFolder, QDir::Files, QDirIterator::Subdirectories);
     while (files.hasNext()) {
-        const QString name = files.next().mid(kResources.size());
-        if (name != kSettings && name != kStepPlaybook && name != kProgressPlugin)
+        const QString name = files.next().mid(kAnsibleResourceFolder.size());
+        if (name != kAnsibleSettingsFile && name != kStepPlaybook && name != kProgressPlugin)
             names.append(name);
     }
     names.sort();
@@ -54,7 +55,7 @@ QStringList playbookFiles()
 }
 
 // resources/ansible/action_plugins/das_node.py replaces the placeholders.
-const QString kPlaceholder = kPasswordPlaceholderStart + u"%1:\"@"_s;
+const QString kPasswordPlaceholderTemplate = kPasswordPlaceholderStart + u"%1:\"@"_s;
 constexpr QByteArrayView kPlaceholderStart = "@das-setup:";
 
 QByteArray hashPlaceholder(const QString &path)
@@ -68,7 +69,7 @@ Secrets passwordPlaceholders(const ClusterPlan &plan)
 {
     Secrets placeholders;
     for (const QString &name : missingSecrets(plan, {}) + optionalSecretNames(plan))
-        placeholders.insert(name, kPlaceholder.arg(name));
+        placeholders.insert(name, kPasswordPlaceholderTemplate.arg(name));
     return placeholders;
 }
 
@@ -76,10 +77,10 @@ Secrets passwordPlaceholders(const ClusterPlan &plan)
 /// file that contains one. `changes` must have been computed with passwordPlaceholders(). node.sh
 /// refuses to install the bundle until the placeholders are replaced. Ansible templates cannot be
 /// used, because they read every file as UTF-8 and change its line endings.
-QList<BundleFile> unfilledBundle(NodeBundles &bundles, const NodePlan &node,
-                                 const NodeChanges &changes)
+QList<BundleFile> bundleWithPlaceholders(NodeBundles &bundles, const NodePlan &node,
+                                         const NodeChanges &changes)
 {
-    QList<BundleFile> files = bundles.of(node, changes);
+    QList<BundleFile> files = bundles.filesFor(node, changes);
     for (const FileChange &change : changes.files) {
         if (!change.after.contains(kPlaceholderStart))
             continue;
@@ -106,22 +107,23 @@ public:
     Result<> stageBundles(ClusterWork work, const Progress &progress)
     {
         // A node with a snapshot keeps its optional passwords unless new ones were entered.
-        ClusterWork keeping = work;
-        keeping.secrets = passwordPlaceholders(m_plan);
+        ClusterWork snapshotWork = work;
+        snapshotWork.secrets = passwordPlaceholders(m_plan);
         for (const QString &name : optionalSecretNames(m_plan)) {
             if (!work.secrets.contains(name) && !work.isPreview)
-                keeping.secrets.remove(name);
+                snapshotWork.secrets.remove(name);
         }
         work.secrets = passwordPlaceholders(m_plan);
-        WorkChanges ofPack(work);
-        WorkChanges ofNodes(keeping);
+        WorkChanges changesFromPack(work);
+        WorkChanges changesFromSnapshots(snapshotWork);
         const QList<NodeStart> starts = startsOfBundles(work);
         for (qsizetype i = 0; i < m_hosts.size() && m_stage.check(); ++i) {
             const NodePlan &node = m_plan.nodes[i];
             if (progress && !progress(int(i)))
                 return fail(Text::tr("stopped; nothing was changed"));
             Result<NodeChanges> changes =
-                (node.snapshot.isEmpty() && node.templateNodeId.isEmpty() ? ofPack : ofNodes)
+                (node.snapshot.isEmpty() && node.templateNodeId.isEmpty() ? changesFromPack
+                                                                          : changesFromSnapshots)
                     .of(starts[i]);
             if (!changes)
                 return tl::unexpected(changes.error());
@@ -149,7 +151,8 @@ private:
     }
 
     /// Adds a file that the user edits, unless an earlier export of this plan has created it.
-    void addOnce(const QString &name, const QByteArray &bytes, QFileDevice::Permissions permissions)
+    void addEditableFile(const QString &name, const QByteArray &bytes,
+                         QFileDevice::Permissions permissions)
     {
         if (m_stage.replacesOtherPlan() || !QFileInfo::exists(m_stage.target() + u'/' + name))
             m_stage.add(name, bytes, permissions);
@@ -161,10 +164,11 @@ private:
         for (const QString &name : playbookFiles())
             add(name, resource(name));
         add(u"inventory.yml"_s, ansibleInventory(m_plan));
-        const QString all = u"group_vars/all/"_s;
-        add(all + u"plan.yml"_s, ansibleGroupVars(m_profile, m_plan));
-        addOnce(all + kSettings, resource(kSettings), kPublicFileMode);
-        addOnce(all + u"vault.yml"_s, ansibleVault(m_plan), kPrivateFileMode);
+        const QString groupVarsFolder = u"group_vars/all/"_s;
+        add(groupVarsFolder + u"plan.yml"_s, ansibleGroupVars(m_profile, m_plan));
+        addEditableFile(groupVarsFolder + kAnsibleSettingsFile, resource(kAnsibleSettingsFile),
+                        kPublicFileMode);
+        addEditableFile(groupVarsFolder + u"vault.yml"_s, ansibleVault(m_plan), kPrivateFileMode);
     }
 
     void stageClusterFolder()
@@ -174,21 +178,21 @@ private:
                 file.bytes.insert(file.bytes.indexOf("\n\n") + 1, kRunbookNote);
             add(u"cluster/"_s + file.path, file.bytes);
         }
-        m_stage.setAside(u"cluster/"_s, kDatabasesFiles);
+        m_stage.markOutdated(u"cluster/"_s, kDatabasesFiles);
     }
 
     Result<> stageNode(const NodePlan &node, const QString &host, const NodeChanges &changes)
     {
-        QList<BundleFile> files = unfilledBundle(m_bundles, node, changes);
-        Result<Zip> zip = zipOf(files, m_last);
+        QList<BundleFile> files = bundleWithPlaceholders(m_bundles, node, changes);
+        Result<Zip> zip = zipOf(files, m_previousZip);
         if (!zip)
             return tl::unexpected(zip.error());
-        m_last = std::move(*zip);
+        m_previousZip = std::move(*zip);
         QString diff;
         for (const FileChange &file : changes.files)
             diff += m_diffs.cachedUnifiedDiff(node.id, file).unified;
         // The bundle is private, because a pack that was configured before may contain passwords.
-        m_stage.add(u"bundles/"_s + host + u".zip"_s, m_last.bytes, kPrivateFileMode);
+        m_stage.add(u"bundles/"_s + host + u".zip"_s, m_previousZip.bytes, kPrivateFileMode);
         add(u"bundles/"_s + host + u".diff"_s, diff.toUtf8());
         add(u"host_vars/"_s + host + u"/plan.yml"_s, ansibleHostVars(m_profile, m_plan, node));
         return {};
@@ -200,7 +204,7 @@ private:
     StagedFolder m_stage;
     NodeBundles m_bundles;
     NodeDiffs m_diffs;
-    Zip m_last;
+    Zip m_previousZip;
     QList<NodeChanges> m_changes;
 };
 
@@ -235,8 +239,8 @@ Result<> writeAnsibleEngine(const QString &folder)
 Result<WrittenExport> writeAnsible(const ClusterWork &work, const QString &folder,
                                    const Progress &progress, OtherPlanFiles otherPlan)
 {
-    if (const Result<> fits = checkRollout(work.plan); !fits)
-        return tl::unexpected(fits.error());
+    if (const Result<> supported = checkRollout(work.plan); !supported)
+        return tl::unexpected(supported.error());
     AnsibleExport rollout(work, folder, otherPlan);
     return rollout.stageBundles(work, progress).and_then([&] { return rollout.place(); });
 }

@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Exports a plan as Ansible playbooks, and writes the Ansible files that a deployment over SSH
+/// uses.
+
 #include "export/bundle.h"
 #include "support/longwork.h"
 

@@ -48,31 +48,32 @@ void addTemplate(YAML::Emitter &yaml, const char *name, const QString &expressio
          << (u"{{ "_s + expression + u" }}"_s).toStdString();
 }
 
-QByteArray document(const YAML::Emitter &yaml, const QByteArray &comment)
+QByteArray yamlDocument(const YAML::Emitter &yaml, const QByteArray &comment)
 {
     return "---\n# " + comment + "\n" + yaml.c_str() + '\n';
 }
 
-const QByteArray kWrittenAnew =
+const QByteArray kGeneratedFileComment =
     "Created by DAS Setup from the plan. Each export replaces this file.";
 
 /// Returns a name that Ansible reads as one host, and not as a pattern, a group or localhost.
 QString hostNameFor(const QString &id)
 {
-    static const QStringList taken{u"all"_s,          u"ungrouped"_s,   u"localhost"_s,
-                                   u"das"_s,          u"das_first"_s,   u"das_receiver"_s,
-                                   u"das_analyzer"_s, u"das_indexer"_s, u"das_dashboard"_s};
-    const auto isPlain = [](QChar c) {
+    static const QStringList usedNames{u"all"_s,          u"ungrouped"_s,   u"localhost"_s,
+                                       u"das"_s,          u"das_first"_s,   u"das_receiver"_s,
+                                       u"das_analyzer"_s, u"das_indexer"_s, u"das_dashboard"_s};
+    const auto isAsciiAlphanumeric = [](QChar c) {
         return (c >= u'a' && c <= u'z') || (c >= u'A' && c <= u'Z') || (c >= u'0' && c <= u'9');
     };
     QString name = id;
     for (QChar &c : name) {
-        if (!isPlain(c) && c != u'-' && c != u'.')
+        if (!isAsciiAlphanumeric(c) && c != u'-' && c != u'.')
             c = u'_';
     }
-    const bool isHost = !name.isEmpty() && isPlain(name.front()) && !name.endsWith(u'.') &&
-                        !taken.contains(name, Qt::CaseInsensitive);
-    return isHost ? name : u"node_"_s + name;
+    const bool isValidHostName = !name.isEmpty() && isAsciiAlphanumeric(name.front()) &&
+                                 !name.endsWith(u'.') &&
+                                 !usedNames.contains(name, Qt::CaseInsensitive);
+    return isValidHostName ? name : u"node_"_s + name;
 }
 
 /// A node and its host name in the Ansible inventory.
@@ -85,17 +86,17 @@ struct InventoryHost {
 QList<InventoryHost> hostsInOrder(const ClusterPlan &plan)
 {
     const QStringList hosts = ansibleHosts(plan);
-    QHash<QString, QString> hostOf;
+    QHash<QString, QString> hostByNodeId;
     for (qsizetype i = 0; i < hosts.size(); ++i)
-        hostOf.insert(plan.nodes[i].id, hosts[i]);
+        hostByNodeId.insert(plan.nodes[i].id, hosts[i]);
     QList<InventoryHost> ordered;
     for (const QList<NodePlan> &group : startOrder(plan)) {
         for (const NodePlan &node : group)
-            ordered.append({node, hostOf.take(node.id)});
+            ordered.append({node, hostByNodeId.take(node.id)});
     }
     for (const NodePlan &node : plan.nodes) {
-        if (hostOf.contains(node.id))
-            ordered.append({node, hostOf.take(node.id)});
+        if (hostByNodeId.contains(node.id))
+            ordered.append({node, hostByNodeId.take(node.id)});
     }
     return ordered;
 }
@@ -144,20 +145,21 @@ QString passwordExpression(const ClusterPlan &plan, const DatabaseConnection &co
 /// gets the password of the connection.
 void addFurtherPasswords(YAML::Emitter &yaml, const ClusterPlan &plan)
 {
-    const QStringList further = furtherPasswordNames(plan);
-    if (further.isEmpty())
+    const QStringList extraPasswordNames = furtherPasswordNames(plan);
+    if (extraPasswordNames.isEmpty())
         return;
     yaml << YAML::Newline
          << YAML::Comment("yamllint disable rule:line-length"); // For ansible-lint.
     yaml << YAML::Key << "das_further_passwords" << YAML::Value << YAML::BeginMap;
-    for (const QString &name : further) {
-        QString other = u"''"_s;
+    for (const QString &name : extraPasswordNames) {
+        QString fallbackExpression = u"''"_s;
         for (const SharedDatabase &shared : sharedDatabases()) {
             if (databasePasswordName(shared.key) == name)
-                other = passwordExpression(plan, plan.connectionOf(plan.databases.*shared.member));
+                fallbackExpression =
+                    passwordExpression(plan, plan.connectionOf(plan.databases.*shared.member));
         }
         addTemplate(yaml, name.toLatin1().constData(),
-                    furtherPassword(name) + u" | default(%1, true)"_s.arg(other));
+                    furtherPassword(name) + u" | default(%1, true)"_s.arg(fallbackExpression));
     }
     yaml << YAML::EndMap;
 }
@@ -184,13 +186,13 @@ void addConnectionVariables(YAML::Emitter &yaml, const SshPlan &ssh)
 QStringList ansibleHosts(const ClusterPlan &plan)
 {
     QStringList hosts;
-    QSet<QString> taken;
+    QSet<QString> usedNames;
     for (const NodePlan &node : plan.nodes) {
-        const QString wanted = hostNameFor(node.id);
-        QString host = wanted;
-        for (int n = 2; taken.contains(host.toLower()); ++n)
-            host = wanted + u'_' + QString::number(n);
-        taken.insert(host.toLower());
+        const QString preferredName = hostNameFor(node.id);
+        QString host = preferredName;
+        for (int n = 2; usedNames.contains(host.toLower()); ++n)
+            host = preferredName + u'_' + QString::number(n);
+        usedNames.insert(host.toLower());
         hosts.append(host);
     }
     return hosts;
@@ -223,7 +225,7 @@ QByteArray ansibleInventory(const ClusterPlan &plan)
         addGroup(yaml, u"das_"_s + roleName(role), hosts);
     }
     yaml << YAML::EndMap << YAML::EndMap << YAML::EndMap;
-    return document(yaml, kWrittenAnew);
+    return yamlDocument(yaml, kGeneratedFileComment);
 }
 
 QByteArray ansibleGroupVars(const ProductProfile &profile, const ClusterPlan &plan)
@@ -241,7 +243,7 @@ QByteArray ansibleGroupVars(const ProductProfile &profile, const ClusterPlan &pl
         addTemplate(yaml, "das_svn_password", u"vault_svn_password"_s);
     addFurtherPasswords(yaml, plan);
     yaml << YAML::EndMap;
-    return document(yaml, kWrittenAnew);
+    return yamlDocument(yaml, kGeneratedFileComment);
 }
 
 QByteArray ansibleVault(const ClusterPlan &plan, const Secrets &secrets)
@@ -251,16 +253,17 @@ QByteArray ansibleVault(const ClusterPlan &plan, const Secrets &secrets)
     addVariable(yaml, "vault_mysql_password", secrets.value(kDatabasePasswordName));
     if (plan.deploymentSync.kind == SyncKind::Svn)
         addVariable(yaml, "vault_svn_password", secrets.value(kSvnPasswordName));
-    if (const QStringList further = furtherPasswordNames(plan); !further.isEmpty()) {
+    if (const QStringList extraPasswordNames = furtherPasswordNames(plan);
+        !extraPasswordNames.isEmpty()) {
         yaml << YAML::Key << "vault_further_passwords" << YAML::Value << YAML::BeginMap;
-        for (const QString &name : further)
+        for (const QString &name : extraPasswordNames)
             addVariable(yaml, name.toLatin1().constData(), secrets.value(name));
         yaml << YAML::EndMap;
     }
     yaml << YAML::EndMap;
-    return document(yaml,
-                    "Enter the passwords, then run ansible-vault encrypt. Write !unsafe before "
-                    "a password that contains {{.");
+    return yamlDocument(yaml,
+                        "Enter the passwords, then run ansible-vault encrypt. Write !unsafe before "
+                        "a password that contains {{.");
 }
 
 QByteArray ansibleHostVars(const ProductProfile &profile, const ClusterPlan &plan,
@@ -275,7 +278,7 @@ QByteArray ansibleHostVars(const ProductProfile &profile, const ClusterPlan &pla
     addVariable(yaml, "das_unit", serviceName(node));
     addTexts(yaml, "das_ports", portLines(profile, plan, node));
     yaml << YAML::EndMap;
-    return document(yaml, kWrittenAnew);
+    return yamlDocument(yaml, kGeneratedFileComment);
 }
 
 } // namespace das

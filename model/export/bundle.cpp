@@ -24,7 +24,8 @@ namespace {
 
 const QString kClusterFolder = u"cluster"_s;
 
-/// Where each NODE.zip is staged, in the order of the nodes.
+/// Returns the staging path of each NODE.zip, in the order of the nodes. Fails if a node's name is
+/// not a valid file name or is not unique.
 Result<QStringList> stagedPaths(StagedFolder &stage, const ClusterPlan &plan)
 {
     QStringList paths;
@@ -33,14 +34,15 @@ Result<QStringList> stagedPaths(StagedFolder &stage, const ClusterPlan &plan)
             return fail(Text::tr("\"%1\" is not a valid node name; use letters, digits and -")
                             .arg(node.id));
         const QString name = node.id + u".zip"_s;
-        if (stage.holds(name))
+        if (stage.isStaged(name))
             return fail(Text::tr("duplicate node name \"%1\"; rename one").arg(node.id));
         paths.append(stage.stage(name));
     }
     return paths;
 }
 
-/// Whole packs are long: what has no room is better not begun.
+/// Fails if the disk has too little space for a whole pack for each node. Writing them takes long,
+/// so this is checked first.
 Result<> checkSpace(const StagedFolder &stage, const WholePack &pack, qsizetype nodes)
 {
     const qint64 needed = pack.size * nodes;
@@ -57,7 +59,7 @@ Result<> checkSpace(const StagedFolder &stage, const WholePack &pack, qsizetype 
         stage.target());
 }
 
-/// Writes the NODE.zip of one node after the other, on one thread.
+/// Writes bundles one after another. Each worker thread has its own writer.
 class BundleWriter {
 public:
     BundleWriter(const ClusterWork &work, const std::optional<WholePack> &pack)
@@ -70,31 +72,31 @@ public:
                    const CancelCheck &isCancelled)
     {
         if (m_pack)
-            return copyZip(m_pack->zip, m_bundles.of(node, changes, m_pack->topFolder), path,
+            return copyZip(m_pack->zip, m_bundles.filesFor(node, changes, m_pack->topFolder), path,
                            isCancelled);
-        Result<Zip> zip = zipOf(m_bundles.of(node, changes), m_last);
+        Result<Zip> zip = zipOf(m_bundles.filesFor(node, changes), m_previousZip);
         if (!zip)
             return tl::unexpected(zip.error());
-        m_last = std::move(*zip);
-        return writeFile(path, m_last.bytes, kPrivateFileMode);
+        m_previousZip = std::move(*zip);
+        return writeFile(path, m_previousZip.bytes, kPrivateFileMode);
     }
 
 private:
     const std::optional<WholePack> &m_pack;
     NodeBundles m_bundles;
-    Zip m_last;
+    Zip m_previousZip;
 };
 
-/// What of the nodes' changes is still needed once their bundles are written.
-struct Remaining {
-    QList<NodeChanges> changes;      ///< without files
-    QHash<QString, QByteArray> read; ///< files of the pack, as they were
+/// Collects the parts of the nodes' changes that are still needed after their bundles are written.
+struct RetainedChanges {
+    QList<NodeChanges> changes;               ///< The changes of each node, without their files.
+    QHash<QString, QByteArray> originalFiles; ///< The pack's files that were read, by path.
 
     void add(NodeChanges node)
     {
         for (const FileChange &file : std::as_const(node.files)) {
             if (!file.isNew)
-                read.insert(file.path, file.before);
+                originalFiles.insert(file.path, file.before);
         }
         node.files.clear();
         changes.append(std::move(node));
@@ -147,41 +149,45 @@ Result<WrittenExport> writeBundles(const ClusterWork &work, const QString &folde
     const Result<QStringList> paths = stagedPaths(stage, work.plan);
     if (!paths)
         return tl::unexpected(paths.error());
-    if (const Result<> room = pack ? checkSpace(stage, *pack, nodes.size()) : Result<>(); !room)
-        return tl::unexpected(room.error());
+    if (const Result<> spaceCheck = pack ? checkSpace(stage, *pack, nodes.size()) : Result<>();
+        !spaceCheck)
+        return tl::unexpected(spaceCheck.error());
 
-    // Whole packs are copied as they are: whether they are sound is found beside that.
+    // The pack's entries are copied without unpacking them, so another thread checks them for
+    // damage.
     std::atomic<bool> isStopped = false;
-    std::future<Result<>> sound;
+    std::future<Result<>> integrityCheck;
     if (pack)
-        sound = std::async(std::launch::async, [&] {
-            return checkEntries(*pack, [&isStopped] { return isStopped.load(); });
+        integrityCheck = std::async(std::launch::async, [&] {
+            return checkPackIntegrity(*pack, [&isStopped] { return isStopped.load(); });
         });
-    Remaining remaining;
+    RetainedChanges retained;
     const auto newTask = [&]() -> NodeTask {
         return [&, writer = std::make_shared<BundleWriter>(work, pack)](
                    int index, const NodeChanges &changes,
                    const CancelCheck &isCancelled) -> Result<JobEnd> {
             return writer->write(nodes[index], changes, paths->at(index), isCancelled).map([&] {
-                return JobEnd([&remaining, changes] { remaining.add(changes); });
+                return JobEnd([&retained, changes] { retained.add(changes); });
             });
         };
     };
-    const Result<> done = forEachNode(work, startsOfBundles(work), newTask, progress);
-    isStopped = !done;
-    const Result<> whole = sound.valid() ? sound.get() : Result<>();
-    if (!done)
-        return tl::unexpected(done.error());
-    if (!whole)
-        return tl::unexpected(whole.error());
-    if (const Result<> same = pack ? checkUnchanged(*pack, remaining.read) : Result<>(); !same)
-        return tl::unexpected(same.error());
-    for (const BundleFile &file : clusterFolder(*work.profile, work.plan, remaining.changes))
+    const Result<> written = forEachNode(work, startsOfBundles(work), newTask, progress);
+    isStopped = !written;
+    const Result<> integrity = integrityCheck.valid() ? integrityCheck.get() : Result<>();
+    if (!written)
+        return tl::unexpected(written.error());
+    if (!integrity)
+        return tl::unexpected(integrity.error());
+    if (const Result<> unchanged =
+            pack ? checkPackUnchanged(*pack, retained.originalFiles) : Result<>();
+        !unchanged)
+        return tl::unexpected(unchanged.error());
+    for (const BundleFile &file : clusterFolder(*work.profile, work.plan, retained.changes))
         stage.add(kClusterFolder + u'/' + file.path, file.bytes, kPublicFileMode);
-    stage.setAside({}, u"*.zip"_s); // of nodes that the plan has no more
-    stage.setAside(kClusterFolder + u'/', kDatabasesFiles);
+    stage.markOutdated({}, u"*.zip"_s); // These are the bundles of nodes that left the plan.
+    stage.markOutdated(kClusterFolder + u'/', kDatabasesFiles);
     return stage.place().map([&](const QStringList &placed) {
-        return WrittenExport{placed, notesOfMoves(work.plan) + notesOfNodes(remaining.changes)};
+        return WrittenExport{placed, notesOfMoves(work.plan) + notesOfNodes(retained.changes)};
     });
 }
 

@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Creates the node bundles, one zip for each node, and the folder cluster/ with the runbook. The
+/// command `das-setup bundle` and the wizard call writeBundles().
+
 #include "change/nodechanges.h"
 #include "export/connections.h"
 #include "export/filesums.h"
@@ -23,19 +27,20 @@ namespace das {
 struct BundleFile {
     QString path;
     QByteArray bytes;
-    int mode = 0644; ///< Unix permission bits
+    int mode = 0644; ///< The Unix permission bits.
 };
 
-/// Makes what the NODE.zip of one node after the other brings: the changed files
-/// and das-setup/. What is the same for several nodes is made once.
+/// Generates the contents of the bundles of one plan: the changed files and the folder das-setup/.
+/// Data that several nodes share is computed once.
 class NodeBundles {
 public:
     NodeBundles(const ProductProfile &profile, const ClusterPlan &plan);
 
-    /// With a top folder, for the whole pack that has it (empty: its files stand at the top):
-    /// nothing is left for scripts to put in place.
-    QList<BundleFile> of(const NodePlan &node, const NodeChanges &changes,
-                         const std::optional<QString> &topFolder = {});
+    /// Returns the files of the bundle for `node`. Set `topFolder` for a bundle with the whole
+    /// pack, whose node.sh has no files to install. An empty `topFolder` means that the pack's
+    /// files are at the top of the zip.
+    QList<BundleFile> filesFor(const NodePlan &node, const NodeChanges &changes,
+                               const std::optional<QString> &topFolder = {});
 
 private:
     const ProductProfile &m_profile;
@@ -48,30 +53,32 @@ private:
 /// Returns the files of a bundle that node.sh installs, at their paths in the bundle.
 QList<BundleFile> installedFilesOf(const NodeChanges &changes);
 
-/// The bundle of a single node.
+/// Returns the files of one node's bundle. For several nodes, NodeBundles is faster.
 QList<BundleFile> nodeBundle(const ProductProfile &profile, const ClusterPlan &plan,
                              const NodePlan &node, const NodeChanges &changes,
                              const std::optional<QString> &topFolder = {});
 
-/// Everything in DIR/cluster.
+/// Returns the files of an export's folder cluster/, such as the runbook and the SQL scripts.
 QList<BundleFile> clusterFolder(const ProductProfile &profile, const ClusterPlan &plan,
                                 const QList<NodeChanges> &changes);
 
-/// What an export wrote.
+/// The result of an export: the paths of the written files, and notes for the administrator.
 struct WrittenExport {
     QStringList paths;
-    QStringList notes; ///< what the administrator has to know, "NODE: text"
+    QStringList notes; ///< Each note has the form "NODE: text".
 };
 
-/// The notes of all nodes, as WrittenExport has them.
+/// Returns the notes of all nodes, each in the form "NODE: text".
 QStringList notesOfNodes(const QList<NodeChanges> &changes);
 
-/// What a NODE.zip holds besides das-setup/.
+/// Selects whether a bundle contains only the changed files or the whole product pack.
 enum class BundleKind : quint8 { ChangedFiles, WholePack };
 
-/// Writes one NODE.zip (0600) per node and cluster/ into `folder`, which is made if absent. Whole
-/// packs need the zip of the source. Everything is
-/// written into a hidden folder beside its place first, so that a failure or a stop leaves nothing.
+/// Writes a NODE.zip with mode 0600 for each node, and the folder cluster/, into `folder`. Creates
+/// `folder` if necessary. The files are staged in a hidden folder first, so a failed or cancelled
+/// export leaves nothing behind.
+///
+/// BundleKind::WholePack fails if the product pack is not a zip, or if a node has a snapshot.
 Result<WrittenExport> writeBundles(const ClusterWork &work, const QString &folder,
                                    const Progress &progress = {},
                                    BundleKind kind = BundleKind::ChangedFiles,

@@ -15,46 +15,51 @@ namespace das {
 
 namespace {
 
-/// Where a node listens: "10.0.0.1:7612", by the port's id in the profile.
+/// Returns the node's address and the number of a port, such as "10.0.0.1:7612". `portId` is the ID
+/// of the port in the profile.
 QString endpointOf(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node,
-                   QLatin1StringView port)
+                   QLatin1StringView portId)
 {
     const QList<EffectivePort> ports = effectivePorts(profile, plan, node);
-    const auto found = std::ranges::find(ports, port, &EffectivePort::id);
+    const auto found = std::ranges::find(ports, portId, &EffectivePort::id);
     return node.ip + u':' + QString::number(found == ports.end() ? 0 : found->number);
 }
 
-constexpr QChar kFailOver = u'|';
-constexpr QChar kInTurn = u',';
+constexpr QChar kFailoverSeparator = u'|';
+constexpr QChar kLoadBalancingSeparator = u',';
 
-/// All receivers in one group: each event goes to one of them, the first that answers or each in
-/// turn. In two groups, "{a},{b}", every request would count twice (facts: clients, receiver urls).
-QString receivers(const ProductProfile &profile, const ClusterPlan &plan, QLatin1StringView scheme,
-                  QLatin1StringView port, QChar grouping = kFailOver)
+/// Returns one URL group with all receivers, so that each event goes to only one of them.
+/// `separator` selects failover or load balancing. With two groups, "{a},{b}", every request would
+/// be counted twice (facts: clients, receiver urls).
+QString receiverUrlGroup(const ProductProfile &profile, const ClusterPlan &plan,
+                         QLatin1StringView scheme, QLatin1StringView portId,
+                         QChar separator = kFailoverSeparator)
 {
     QStringList addresses;
     for (const NodePlan &node : plan.nodesWith(Role::Receiver))
-        addresses.append(scheme + "://"_L1 + endpointOf(profile, plan, node, port));
-    return u'{' + addresses.join(grouping) + u'}';
+        addresses.append(scheme + "://"_L1 + endpointOf(profile, plan, node, portId));
+    return u'{' + addresses.join(separator) + u'}';
 }
 
-/// For the event publishers of any product, and for programs with a DataPublisher. The agent works
-/// the addresses for signing in out by itself: the port is higher by 100 (DataPublisherUtil).
+/// Returns the receiver URLs for the event publishers of any product, and for programs that use a
+/// DataPublisher. WSO2's agent derives the authentication URLs itself, by adding 100 to each port
+/// (DataPublisherUtil).
 QString publisherUrls(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    const auto lines = [&](QChar grouping) {
+    const auto lines = [&](QChar separator) {
         return u"thrift  %1\nbinary  %2\n"_s.arg(
-            receivers(profile, plan, "tcp"_L1, "thrift"_L1, grouping),
-            receivers(profile, plan, "tcp"_L1, "binary"_L1, grouping));
+            receiverUrlGroup(profile, plan, "tcp"_L1, "thrift"_L1, separator),
+            receiverUrlGroup(profile, plan, "tcp"_L1, "binary"_L1, separator));
     };
     if (plan.nodesWith(Role::Receiver).size() == 1)
-        return lines(kFailOver);
-    return u"# "_s + Text::tr("Load balancing: to all receivers in turn") + u'\n' + lines(kInTurn) +
-           u"\n# "_s + Text::tr("Failover: to the first receiver that responds") + u'\n' +
-           lines(kFailOver);
+        return lines(kFailoverSeparator);
+    return u"# "_s + Text::tr("Load balancing: to all receivers in turn") + u'\n' +
+           lines(kLoadBalancingSeparator) + u"\n# "_s +
+           Text::tr("Failover: to the first receiver that responds") + u'\n' +
+           lines(kFailoverSeparator);
 }
 
-/// A line for each dashboard with ADDRESS and NUMBER filled in.
+/// Returns a copy of `line` for each dashboard node, with ADDRESS and NUMBER filled in.
 QString dashboardLines(const ProductProfile &profile, const ClusterPlan &plan, const QString &line)
 {
     QString lines;
@@ -166,7 +171,7 @@ QString haproxyLines(const ProductProfile &profile, const ClusterPlan &plan)
                       kSignInServicePath, nodeConditions, kConsolePaths);
 }
 
-QString analyticsElements(const ProductProfile &profile, const ClusterPlan &plan)
+QString apiManagerAnalyticsXml(const ProductProfile &profile, const ClusterPlan &plan)
 {
     return u"<Enabled>true</Enabled>\n"
            "<DASServerURL>%1</DASServerURL>\n"
@@ -174,14 +179,15 @@ QString analyticsElements(const ProductProfile &profile, const ClusterPlan &plan
            "<DASUsername>${admin.username}</DASUsername>\n"
            "<DASPassword>${admin.password}</DASPassword>\n"
            "<DASRestApiURL>%3</DASRestApiURL>\n"_s.arg(
-               receivers(profile, plan, "tcp"_L1, "thrift"_L1),
-               receivers(profile, plan, "ssl"_L1, "thrift.ssl"_L1),
+               receiverUrlGroup(profile, plan, "tcp"_L1, "thrift"_L1),
+               receiverUrlGroup(profile, plan, "ssl"_L1, "thrift.ssl"_L1),
                "https://"_L1 +
                    endpointOf(profile, plan, plan.nodesWith(Role::Receiver).first(), "https"_L1));
 }
 
-/// As API Manager's own, with the values of the plan.
-QString statisticsSource(const ProductProfile & /*profile*/, const ClusterPlan &plan)
+/// Returns API Manager's datasource WSO2AM_STATS_DB with the values of the plan, or an empty string
+/// if the plan has no statistics database.
+QString statisticsDatasourceXml(const ProductProfile & /*profile*/, const ClusterPlan &plan)
 {
     const Database &database = plan.databases.statistics;
     if (!database.isPlanned())
@@ -213,13 +219,13 @@ QString statisticsSource(const ProductProfile & /*profile*/, const ClusterPlan &
                                    connection.type->validationQuery);
 }
 
-QString receiverProperty(const ProductProfile &profile, const ClusterPlan &plan)
+QString receiverUrlPropertyXml(const ProductProfile &profile, const ClusterPlan &plan)
 {
     return u"<property name=\"receiverURL\">%1</property>\n"_s.arg(
-        receivers(profile, plan, "tcp"_L1, "thrift"_L1));
+        receiverUrlGroup(profile, plan, "tcp"_L1, "thrift"_L1));
 }
 
-QString loginListeners(const ProductProfile & /*profile*/, const ClusterPlan & /*plan*/)
+QString loginListenersXml(const ProductProfile & /*profile*/, const ClusterPlan & /*plan*/)
 {
     QString lines;
     for (const auto &[name, order] : {std::pair("DASLoginDataPublisherImpl"_L1, "10"_L1),
@@ -231,73 +237,78 @@ QString loginListeners(const ProductProfile & /*profile*/, const ClusterPlan & /
     return lines;
 }
 
-QString flowStatistics(const ProductProfile & /*profile*/, const ClusterPlan & /*plan*/)
+QString flowStatisticsProperty(const ProductProfile & /*profile*/, const ClusterPlan & /*plan*/)
 {
     return u"mediation.flow.statistics.enable=true\n"_s;
 }
 
-/// A place in the other product, and what has to stand there.
-struct ClientRow {
-    QLatin1StringView products; ///< how the ids of those begin that it is a client of
-    const char *title;          ///< to be translated
-    const char *note;           ///< to be translated
+/// Describes one setting that a client product needs in order to work with the cluster.
+struct ClientSetting {
+    QLatin1StringView productIdPrefix; ///< The row applies to profile IDs with this prefix.
+    const char *title;                 ///< The untranslated title of the step.
+    const char *note;                  ///< The untranslated instructions.
     QString (*text)(const ProductProfile &profile, const ClusterPlan &plan);
 };
-constexpr const char *kSendEvents = QT_TRANSLATE_NOOP("das", "Send events");
+constexpr const char *kSendEventsTitle = QT_TRANSLATE_NOOP("das", "Send events");
 constexpr const char *kSendEventsNote =
     QT_TRANSLATE_NOOP("das", "Enter one of these URLs as the receiver URL in your event "
                              "publisher. Also enter the name and password of a user who exists on "
                              "the nodes.");
 // Enterprise Integrator calls its integrator the ESB profile.
-constexpr const char *kFromEsb = QT_TRANSLATE_NOOP("das", "Send events from the ESB");
-constexpr const char *kFromEsbNote = QT_TRANSLATE_NOOP(
+constexpr const char *kEsbEventsTitle = QT_TRANSLATE_NOOP("das", "Send events from the ESB");
+constexpr const char *kEsbEventsNote = QT_TRANSLATE_NOOP(
     "das", "On every ESB node, replace this property in MessageFlowConfigurationPublisher.xml and "
            "MessageFlowStatisticsPublisher.xml. Both are in "
            "repository/deployment/server/eventpublishers. In both files, also enter a user who "
            "exists on the analytics nodes.");
-constexpr const char *kEsbStatistics = QT_TRANSLATE_NOOP("das", "Collect statistics in the ESB");
-constexpr std::array kClients{
-    ClientRow{"wso2das-"_L1, kSendEvents, kSendEventsNote, publisherUrls},
-    ClientRow{"wso2ei-"_L1, kSendEvents, kSendEventsNote, publisherUrls},
-    ClientRow{"wso2ei-"_L1, kFromEsb, kFromEsbNote, receiverProperty},
-    ClientRow{"wso2ei-"_L1, kEsbStatistics,
-              QT_TRANSLATE_NOOP("das", "On every ESB node, replace this line in "
-                                       "conf/synapse.properties. Then restart the ESB."),
-              flowStatistics},
-    ClientRow{"wso2am-analytics-"_L1, QT_TRANSLATE_NOOP("das", "Send events from API Manager"),
-              QT_TRANSLATE_NOOP("das",
-                                "On every API Manager node, replace these elements of <Analytics> "
-                                "in repository/conf/api-manager.xml. API Manager's administrator "
-                                "must exist on the analytics nodes, with the same password."),
-              analyticsElements},
-    ClientRow{"wso2am-analytics-"_L1, QT_TRANSLATE_NOOP("das", "Show statistics in API Manager"),
-              QT_TRANSLATE_NOOP("das", "On every API Manager node, replace this datasource in "
-                                       "repository/conf/datasources/master-datasources.xml. Enter "
-                                       "the database password, then restart API Manager."),
-              statisticsSource},
-    ClientRow{"wso2is-analytics-"_L1, QT_TRANSLATE_NOOP("das", "Send events from Identity Server"),
-              QT_TRANSLATE_NOOP("das",
-                                "On every Identity Server node, replace this property in "
-                                "IsAnalytics-Publisher-wso2event-AuthenticationData.xml and "
-                                "IsAnalytics-Publisher-wso2event-SessionData.xml. Both are in "
-                                "repository/deployment/server/eventpublishers. In both files, also "
-                                "enter a user who exists on the analytics nodes."),
-              receiverProperty},
-    ClientRow{"wso2is-analytics-"_L1,
-              QT_TRANSLATE_NOOP("das", "Publish sign-ins and sessions from Identity Server"),
-              QT_TRANSLATE_NOOP(
-                  "das", "On every Identity Server node, replace these listeners in "
-                         "repository/conf/identity/identity.xml. Then restart Identity Server."),
-              loginListeners},
-    ClientRow{"wso2esb-analytics-"_L1, kFromEsb, kFromEsbNote, receiverProperty},
-    ClientRow{"wso2esb-analytics-"_L1, kEsbStatistics,
-              QT_TRANSLATE_NOOP("das", "On every ESB node, replace this line in "
-                                       "repository/conf/synapse.properties. Then restart the ESB."),
-              flowStatistics},
+constexpr const char *kEsbStatisticsTitle =
+    QT_TRANSLATE_NOOP("das", "Collect statistics in the ESB");
+constexpr std::array kClientSettings{
+    ClientSetting{"wso2das-"_L1, kSendEventsTitle, kSendEventsNote, publisherUrls},
+    ClientSetting{"wso2ei-"_L1, kSendEventsTitle, kSendEventsNote, publisherUrls},
+    ClientSetting{"wso2ei-"_L1, kEsbEventsTitle, kEsbEventsNote, receiverUrlPropertyXml},
+    ClientSetting{"wso2ei-"_L1, kEsbStatisticsTitle,
+                  QT_TRANSLATE_NOOP("das", "On every ESB node, replace this line in "
+                                           "conf/synapse.properties. Then restart the ESB."),
+                  flowStatisticsProperty},
+    ClientSetting{
+        "wso2am-analytics-"_L1, QT_TRANSLATE_NOOP("das", "Send events from API Manager"),
+        QT_TRANSLATE_NOOP("das", "On every API Manager node, replace these elements of <Analytics> "
+                                 "in repository/conf/api-manager.xml. API Manager's administrator "
+                                 "must exist on the analytics nodes, with the same password."),
+        apiManagerAnalyticsXml},
+    ClientSetting{
+        "wso2am-analytics-"_L1, QT_TRANSLATE_NOOP("das", "Show statistics in API Manager"),
+        QT_TRANSLATE_NOOP("das", "On every API Manager node, replace this datasource in "
+                                 "repository/conf/datasources/master-datasources.xml. Enter "
+                                 "the database password, then restart API Manager."),
+        statisticsDatasourceXml},
+    ClientSetting{"wso2is-analytics-"_L1,
+                  QT_TRANSLATE_NOOP("das", "Send events from Identity Server"),
+                  QT_TRANSLATE_NOOP(
+                      "das", "On every Identity Server node, replace this property in "
+                             "IsAnalytics-Publisher-wso2event-AuthenticationData.xml and "
+                             "IsAnalytics-Publisher-wso2event-SessionData.xml. Both are in "
+                             "repository/deployment/server/eventpublishers. In both files, also "
+                             "enter a user who exists on the analytics nodes."),
+                  receiverUrlPropertyXml},
+    ClientSetting{
+        "wso2is-analytics-"_L1,
+        QT_TRANSLATE_NOOP("das", "Publish sign-ins and sessions from Identity Server"),
+        QT_TRANSLATE_NOOP("das",
+                          "On every Identity Server node, replace these listeners in "
+                          "repository/conf/identity/identity.xml. Then restart Identity Server."),
+        loginListenersXml},
+    ClientSetting{"wso2esb-analytics-"_L1, kEsbEventsTitle, kEsbEventsNote, receiverUrlPropertyXml},
+    ClientSetting{"wso2esb-analytics-"_L1, kEsbStatisticsTitle,
+                  QT_TRANSLATE_NOOP("das",
+                                    "On every ESB node, replace this line in "
+                                    "repository/conf/synapse.properties. Then restart the ESB."),
+                  flowStatisticsProperty},
 };
 
-QString pageOfFirst(const QList<NodePlan> &nodes, const ProductProfile &profile,
-                    const ClusterPlan &plan, QLatin1StringView path)
+QString pageUrlOnFirstNode(const QList<NodePlan> &nodes, const ProductProfile &profile,
+                           const ClusterPlan &plan, QLatin1StringView path)
 {
     return nodes.isEmpty()
                ? QString()
@@ -326,8 +337,8 @@ QList<RunbookStep> clientSteps(const ProductProfile &profile, const ClusterPlan 
         return steps;
     if (hasKeystoreFile(plan))
         steps.append(trustCertificateStep(plan));
-    for (const ClientRow &row : kClients) {
-        if (!profile.id.startsWith(row.products))
+    for (const ClientSetting &row : kClientSettings) {
+        if (!profile.id.startsWith(row.productIdPrefix))
             continue;
         const QString text = row.text(profile, plan);
         QString note = Text::tr(row.note);
@@ -346,16 +357,16 @@ QString consoleUrl(const ProductProfile &profile, const ClusterPlan &plan)
 {
     // Behind a load balancer, the redirect to the sign-in page would drop the node's port
     // (facts: clients, public name).
-    return pageOfFirst(plan.nodes, profile, plan,
-                       plan.cluster.publicName.isEmpty() ? "/carbon"_L1
-                                                         : "/carbon/admin/login.jsp"_L1);
+    return pageUrlOnFirstNode(plan.nodes, profile, plan,
+                              plan.cluster.publicName.isEmpty() ? "/carbon"_L1
+                                                                : "/carbon/admin/login.jsp"_L1);
 }
 
 QString dashboardUrl(const ProductProfile &profile, const ClusterPlan &plan)
 {
     if (!plan.cluster.publicName.isEmpty())
         return u"https://%1/portal"_s.arg(plan.cluster.publicName);
-    return pageOfFirst(plan.nodesWith(Role::Dashboard), profile, plan, "/portal"_L1);
+    return pageUrlOnFirstNode(plan.nodesWith(Role::Dashboard), profile, plan, "/portal"_L1);
 }
 
 QList<RunbookStep> balancerSteps(const ProductProfile &profile, const ClusterPlan &plan)

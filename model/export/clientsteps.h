@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Generates the settings with which event publishers, browsers and load balancers reach the
+/// cluster. The runbook, clients.md and the wizard show them.
+
 #include "export/runbooksteps.h"
 
 namespace das {
@@ -7,12 +11,15 @@ namespace das {
 /// The file in the cluster's folder that has the certificate for publishers.
 inline constexpr QLatin1StringView kCertificateFileName{"certificate.pem"};
 
-/// What those have to be told that send events here, ready to paste (facts: clients, products).
+/// Returns the settings that the product's event publishers need, ready to paste (facts: clients,
+/// products). The list is empty if the plan has no receiver.
 QList<RunbookStep> clientSteps(const ProductProfile &profile, const ClusterPlan &plan);
 
-/// The management console of the first node; empty without nodes (facts: clients, web pages).
+/// Returns the URL of the first node's management console, or an empty string if the plan has no
+/// nodes (facts: clients, web pages).
 QString consoleUrl(const ProductProfile &profile, const ClusterPlan &plan);
-/// The dashboards of the first node with that role; empty without one.
+/// Returns the URL of the dashboards at the plan's public name, or else on the first dashboard
+/// node. Returns an empty string if the plan has neither.
 QString dashboardUrl(const ProductProfile &profile, const ClusterPlan &plan);
 
 /// Returns the configurations of nginx and HAProxy that publish the dashboards under the plan's

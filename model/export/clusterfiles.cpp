@@ -33,7 +33,7 @@ struct FirewallSide {
 };
 
 /// Names `nodes` by the role that exactly they have, or else by their IDs.
-FirewallSide sideOfNodes(const ClusterPlan &plan, const QList<NodePlan> &nodes)
+FirewallSide firewallSideForNodes(const ClusterPlan &plan, const QList<NodePlan> &nodes)
 {
     QStringList ids;
     QStringList addresses;
@@ -52,10 +52,10 @@ FirewallSide sideOfNodes(const ClusterPlan &plan, const QList<NodePlan> &nodes)
 }
 
 QByteArray firewallLine(const FirewallSide &from, const FirewallSide &to, const QString &port,
-                        const QString &why)
+                        const QString &purpose)
 {
     return csvLine(
-        {from.name, to.name, port, why, from.addresses.join(u' '), to.addresses.join(u' ')});
+        {from.name, to.name, port, purpose, from.addresses.join(u' '), to.addresses.join(u' ')});
 }
 
 /// Returns a line for each port that nodes open. Nodes connect to the cluster ports that they open
@@ -81,9 +81,9 @@ QByteArray nodePortLines(const ProductProfile &profile, const ClusterPlan &plan)
         const EffectivePort &port = ports[i];
         FirewallSide from{port.peerKind == "people"_L1 ? u"users"_s : port.peerKind, {}};
         if (port.peerKind == "cluster"_L1)
-            from = sideOfNodes(plan, nodesByPortId[port.id]);
+            from = firewallSideForNodes(plan, nodesByPortId[port.id]);
         if (from.addresses.size() != 1) // Traffic within one host passes no firewall.
-            lines += firewallLine(from, sideOfNodes(plan, nodesByPort[i]),
+            lines += firewallLine(from, firewallSideForNodes(plan, nodesByPort[i]),
                                   QString::number(port.number), port.description);
     }
     return lines;
@@ -95,19 +95,19 @@ QByteArray portsCsv(const ProductProfile &profile, const ClusterPlan &plan)
     QByteArray csv =
         csvLine({u"from"_s, u"to"_s, u"port"_s, u"why"_s, u"from addresses"_s, u"to addresses"_s}) +
         nodePortLines(profile, plan);
-    const FirewallSide allNodes = sideOfNodes(plan, plan.nodes);
+    const FirewallSide allNodes = firewallSideForNodes(plan, plan.nodes);
     for (const Connection &service : servicesOf(profile, plan)) {
         if (!service.host.isEmpty() && allNodes.addresses != QStringList(service.host))
-            csv +=
-                firewallLine(allNodes, {service.host, {service.host}}, service.port, service.why);
+            csv += firewallLine(allNodes, {service.host, {service.host}}, service.port,
+                                service.purpose);
     }
     return csv;
 }
 
-/// The drawing under the cluster's domain: the same plan gives the same bytes, whatever its file is
-/// called. Issues are counted by `das-setup check` alone, which looks at the pack too.
-QByteArray drawing(const ProductProfile &profile, const ClusterPlan &plan,
-                   const TopologyState &state)
+/// Returns topology.svg. Its title is the cluster domain, so that the result does not depend on the
+/// name of the plan file. It shows no issue count, because a full count needs the product pack.
+QByteArray topologyDrawingSvg(const ProductProfile &profile, const ClusterPlan &plan,
+                              const TopologyState &state)
 {
     return topologySvg(layoutTopology(plan, &profile, state),
                        svgTitle(plan.cluster.domain, plan, &profile, {}));
@@ -115,12 +115,12 @@ QByteArray drawing(const ProductProfile &profile, const ClusterPlan &plan,
 
 } // namespace
 
-QList<BundleFile> clusterFolder(const ProductProfile &profile, const ClusterPlan &written,
+QList<BundleFile> clusterFolder(const ProductProfile &profile, const ClusterPlan &originalPlan,
                                 const QList<NodeChanges> &changes)
 {
     const EnglishTextScope english;
-    const ClusterPlan plan = withConnectionsForUrls(written);
-    const TopologyState state = topologyState(plan, validate(written, &profile));
+    const ClusterPlan plan = withConnectionsForUrls(originalPlan);
+    const TopologyState state = topologyState(plan, validate(originalPlan, &profile));
     QList<BundleFile> files{{u"RUNBOOK.md"_s, runbook(profile, plan, changes).toUtf8()}};
     for (const DatabaseConnection &connection : plan.connections)
         files.append(
@@ -134,7 +134,7 @@ QList<BundleFile> clusterFolder(const ProductProfile &profile, const ClusterPlan
     if (withCertificate != changes.end())
         files.append({kCertificateFileName, withCertificate->certificatePem});
     files.append({{u"ports.csv"_s, portsCsv(profile, plan)},
-                  {u"topology.svg"_s, drawing(profile, plan, state)},
+                  {u"topology.svg"_s, topologyDrawingSvg(profile, plan, state)},
                   {u"report.html"_s, clusterReport(&profile, plan, {{}, {}, {}, state})}});
     return files;
 }

@@ -12,88 +12,91 @@ namespace {
 
 constexpr qsizetype kMaxPeers = 20;
 
-Connection serviceAt(const QString &hostAndPort, const QString &why)
+Connection serviceAt(const QString &hostAndPort, const QString &purpose)
 {
     const qsizetype colon = hostAndPort.lastIndexOf(u':');
-    return colon < 0 ? Connection{hostAndPort, {}, why}
-                     : Connection{hostAndPort.left(colon), hostAndPort.mid(colon + 1), why};
+    return colon < 0 ? Connection{hostAndPort, {}, purpose}
+                     : Connection{hostAndPort.left(colon), hostAndPort.mid(colon + 1), purpose};
 }
 
-Connection serviceOfUrl(const QString &text, const QString &why)
+Connection serviceOfUrl(const QString &text, const QString &purpose)
 {
     const QUrl url(text);
-    const int standard = url.scheme() == u"https"_s  ? 443
-                         : url.scheme() == u"svn"_s  ? 3690
-                         : url.scheme() == u"hdfs"_s ? 8020
-                                                     : 80;
-    return {url.host(), QString::number(url.port(standard)), why};
+    const int schemePort = url.scheme() == u"https"_s  ? 443
+                           : url.scheme() == u"svn"_s  ? 3690
+                           : url.scheme() == u"hdfs"_s ? 8020
+                                                       : 80;
+    return {url.host(), QString::number(url.port(schemePort)), purpose};
 }
 
-/// Nodes speak to the servers that hold the data directly, on any host of Hadoop that the plan
-/// knows.
-QList<Connection> dataServers(const ProductProfile &profile, const ClusterPlan &plan)
+/// Returns the ports of the HBase region servers and HDFS DataNodes. Nodes connect to them
+/// directly, and they can run on any of the plan's Hadoop hosts.
+QList<Connection> hadoopDataServers(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QStringList hosts;
     for (const HostEntry &host : plan.hosts)
         hosts.append(host.name);
     if (hosts.isEmpty())
         hosts = {u"every host of Hadoop"_s};
-    // A master on the port of HBase before 1.0 has region servers on theirs.
-    const bool isOld = plan.eventStore.hbaseMaster.endsWith(u":60000"_s);
-    QList<Connection> found;
+    // If the master uses the default port of HBase before 1.0, the region servers do so too.
+    const bool usesLegacyPorts = plan.eventStore.hbaseMaster.endsWith(u":60000"_s);
+    QList<Connection> connections;
     for (const QString &host : std::as_const(hosts)) {
-        found.append({host, isOld ? u"60020"_s : u"16020"_s, u"HBase region server"_s, false});
+        connections.append(
+            {host, usesLegacyPorts ? u"60020"_s : u"16020"_s, u"HBase region server"_s, false});
         if (profile.traits.hasAnalyticsFileSystem)
-            found.append({host, u"50010"_s, u"HDFS DataNode (9866 in Hadoop 3)"_s, false});
+            connections.append({host, u"50010"_s, u"HDFS DataNode (9866 in Hadoop 3)"_s, false});
     }
-    return found;
+    return connections;
 }
 
 } // namespace
 
 QList<Connection> servicesOf(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    QList<Connection> found;
-    const ClusterPlan all = withConnectionsForUrls(plan);
-    for (const DatabaseConnection &connection : all.connections) {
+    QList<Connection> connections;
+    const ClusterPlan expandedPlan = withConnectionsForUrls(plan);
+    for (const DatabaseConnection &connection : expandedPlan.connections) {
         for (const DatabaseHost &host : hostsOf(connection))
-            found.append({host.name, QString::number(host.port), serverTitle(all, connection)});
+            connections.append(
+                {host.name, QString::number(host.port), serverTitle(expandedPlan, connection)});
     }
     if (plan.eventStore.kind == EventStoreKind::HBase) {
         const QString zookeeperPort = QString::number(plan.eventStore.zookeeperPort);
         for (const QString &host : plan.eventStore.zookeeperQuorum)
-            found.append({host, zookeeperPort, Text::tr("ZooKeeper of HBase")});
-        found.append(serviceAt(plan.eventStore.hbaseMaster, u"HBase master"_s));
+            connections.append({host, zookeeperPort, Text::tr("ZooKeeper of HBase")});
+        connections.append(serviceAt(plan.eventStore.hbaseMaster, u"HBase master"_s));
         if (profile.traits.hasAnalyticsFileSystem)
-            found.append(serviceOfUrl(plan.eventStore.hdfs, u"HDFS NameNode"_s));
-        found += dataServers(profile, plan);
+            connections.append(serviceOfUrl(plan.eventStore.hdfs, u"HDFS NameNode"_s));
+        connections += hadoopDataServers(profile, plan);
     }
     if (plan.deploymentSync.kind == SyncKind::Svn)
-        found.append(serviceOfUrl(plan.deploymentSync.url, u"Subversion"_s));
-    return found;
+        connections.append(serviceOfUrl(plan.deploymentSync.url, u"Subversion"_s));
+    return connections;
 }
 
-QList<Connection> peersOf(const ClusterPlan &plan, const FreePorts &ports, const NodePlan &node)
+QList<Connection> peerEndpoints(const ClusterPlan &plan, const FreePorts &ports,
+                                const NodePlan &node)
 {
-    QSet<QString> own;
+    QSet<QString> ownClusterPortIds;
     for (const EffectivePort &port : ports.portsOf(node)) {
         if (port.peerKind == u"cluster"_s)
-            own.insert(port.id);
+            ownClusterPortIds.insert(port.id);
     }
-    QList<Connection> found;
-    qsizetype peers = 0;
-    for (const NodePlan &other : plan.nodes) {
-        if (other.id == node.id || other.ip.isEmpty())
+    QList<Connection> connections;
+    qsizetype peerCount = 0;
+    for (const NodePlan &peer : plan.nodes) {
+        if (peer.id == node.id || peer.ip.isEmpty())
             continue;
-        if (++peers > kMaxPeers)
+        if (++peerCount > kMaxPeers)
             break;
-        for (const EffectivePort &port : ports.portsOf(other)) {
-            if (own.contains(port.id))
-                found.append({other.ip, QString::number(port.number),
-                              other.id + u": "_s + port.description, false});
+        for (const EffectivePort &port : ports.portsOf(peer)) {
+            if (ownClusterPortIds.contains(port.id))
+                connections.append({peer.ip, QString::number(port.number),
+                                    peer.id + u": "_s + port.description, false});
         }
     }
-    return found;
+    return connections;
 }
 
 } // namespace das

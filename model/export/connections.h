@@ -1,24 +1,29 @@
 #pragma once
 
+/// \file
+/// Lists the outgoing connections of the nodes, for ports.csv and for `node.sh check`.
+
 #include "plan/clusterplan.h"
 #include "profile/ports.h"
 
 namespace das {
 
-/// A port that nodes connect to.
+/// A host and port to which nodes connect.
 struct Connection {
     QString host;
     QString port;
-    QString why;
-    bool isCertain = true; ///< false: something may run there, such as a region server
+    QString purpose; ///< The name of the service, such as "HBase master".
+    /// False if the port may be closed in a healthy setup, as on a host without a region server.
+    bool mustBeOpen = true;
 };
 
-/// The servers of the plan, to which every node connects.
+/// Returns the external services to which every node connects: databases, Hadoop and Subversion.
 QList<Connection> servicesOf(const ProductProfile &profile, const ClusterPlan &plan);
 
-/// The ports of other nodes to which `node` connects: those that both of them open, HA between its
-/// two receivers, Spark between analyzers (facts: ports, port list), Hazelcast between all. Of very
-/// many nodes the first ones stand for the rest.
-QList<Connection> peersOf(const ClusterPlan &plan, const FreePorts &ports, const NodePlan &node);
+/// Returns the ports of other nodes to which `node` connects. These are the cluster ports that both
+/// nodes open: HA between receivers, Spark between analyzers, and Hazelcast between all nodes
+/// (facts: ports, port list). Only the first 20 other nodes are included.
+QList<Connection> peerEndpoints(const ClusterPlan &plan, const FreePorts &ports,
+                                const NodePlan &node);
 
 } // namespace das

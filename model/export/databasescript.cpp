@@ -10,38 +10,40 @@ namespace das {
 
 namespace {
 
-/// Without the option that lets a client ask; the same with a number is psql's port.
-QString unasked(QString commands)
+/// Removes the option -p, with which a database client prompts for the password. A -p that is
+/// followed by a number stays, because that is the port option of psql.
+QString withoutPasswordPrompt(QString commands)
 {
-    static const QRegularExpression ask(u" -p (?!\\d+ )"_s);
-    return commands.replace(ask, u" "_s).trimmed();
+    static const QRegularExpression promptOption(u" -p (?!\\d+ )"_s);
+    return commands.replace(promptOption, u" "_s).trimmed();
 }
 
-QString tablesOf(const ProductProfile &profile, const ClusterPlan &plan)
+QString tableCreationCommands(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    const QString newer = unasked(tableCommands(profile, plan, true));
-    const QString older = unasked(tableCommands(profile, plan, false));
-    if (newer == older)
-        return newer + u'\n';
+    const QString strictModeCommands = withoutPasswordPrompt(tableCommands(profile, plan, true));
+    const QString lenientModeCommands = withoutPasswordPrompt(tableCommands(profile, plan, false));
+    if (strictModeCommands == lenientModeCommands)
+        return strictModeCommands + u'\n';
     const DatabaseConnection &connection = plan.connection();
     const DatabaseHost host = hostsOf(connection).first();
     return QString(connection.type->strictModeWorkaround->versionCaseStatementTemplate)
         .arg(shellQuoted(host.name), QString::number(host.port), shellQuoted(connection.user),
-             older, newer);
+             lenientModeCommands, strictModeCommands);
 }
 
-/// For a server that the plan names no host of: a client that is given none asks its own machine.
-QString toFillIn(const QString &title, const QString &commands)
+/// Returns `commands` as comments that the user must complete, for a database server without a host
+/// in the plan. Without a host, the client would connect to the computer on which it runs.
+QString commentedOutCommands(const QString &title, const QString &commands)
 {
-    static const QRegularExpression begin(u"^(?=.)"_s, QRegularExpression::MultilineOption);
+    static const QRegularExpression lineStart(u"^(?=.)"_s, QRegularExpression::MultilineOption);
     return u"\n"
            "# %1: replace HOST with the address of the database server, and uncomment the "
            "commands.\n"
            "echo 'Enter the host of %1 in this script' >&2\n"_s.arg(title) +
-           QString(commands).replace(begin, u"# "_s);
+           QString(commands).replace(lineStart, u"# "_s);
 }
 
-QString onServer(const ProductProfile &profile, ClusterPlan plan, const QString &sqlFile)
+QString commandsForServer(const ProductProfile &profile, ClusterPlan plan, const QString &sqlFile)
 {
     if (plannedDatabases(plan).isEmpty())
         return {};
@@ -49,17 +51,19 @@ QString onServer(const ProductProfile &profile, ClusterPlan plan, const QString 
     const bool hasHost = !connection.host.isEmpty() || connection.type->usesUserAsDatabase;
     if (!hasHost)
         connection.host = u"HOST"_s;
-    const QString variable = connection.type->passwordEnvironmentVariable;
-    const QString ask =
-        variable.isEmpty()
+    const QString environmentVariable = connection.type->passwordEnvironmentVariable;
+    const QString passwordPrompt =
+        environmentVariable.isEmpty()
             ? QString()
             : u"ask %1\n%2=$password\nexport %2\n"_s.arg(
-                  shellQuoted(u"%1, %2"_s.arg(connection.host, connection.user)), variable);
-    const QString commands = ask +
-                             unasked(createDatabasesCommand(plan, u"\"$here\"/"_s + sqlFile)) +
-                             u'\n' + tablesOf(profile, plan);
+                  shellQuoted(u"%1, %2"_s.arg(connection.host, connection.user)),
+                  environmentVariable);
+    const QString commands =
+        passwordPrompt +
+        withoutPasswordPrompt(createDatabasesCommand(plan, u"\"$here\"/"_s + sqlFile)) + u'\n' +
+        tableCreationCommands(profile, plan);
     return hasHost ? u"\n# %1\n"_s.arg(connection.type->title) + commands
-                   : toFillIn(connection.type->title, commands);
+                   : commentedOutCommands(connection.type->title, commands);
 }
 
 } // namespace
@@ -84,11 +88,11 @@ QString databasesScript(const ProductProfile &profile, const ClusterPlan &plan)
                      "    stty echo 2>/dev/null || :\n"
                      "    echo >&2\n"
                      "}\n"_s.arg(folder.isEmpty() ? QString() : u'/' + folder);
-    const ClusterPlan all = withConnectionsForUrls(plan);
-    for (const DatabaseConnection &connection : all.connections) {
-        if (unsupportedJdbcScheme(all, connection).isEmpty())
-            script += onServer(profile, planReducedToConnection(all, connection),
-                               databasesFile(all, connection));
+    const ClusterPlan expandedPlan = withConnectionsForUrls(plan);
+    for (const DatabaseConnection &connection : expandedPlan.connections) {
+        if (unsupportedJdbcScheme(expandedPlan, connection).isEmpty())
+            script += commandsForServer(profile, planReducedToConnection(expandedPlan, connection),
+                                        databasesFile(expandedPlan, connection));
     }
     return script;
 }

@@ -7,8 +7,8 @@ namespace das {
 
 inline const QString kDatabasesScript = u"databases.sh"_s;
 
-/// A script for the cluster folder that creates all databases of the plan and makes their tables by
-/// the scripts of a pack. It asks for the password of each server once.
+/// Returns databases.sh, which creates all databases of the plan, and their tables from the SQL
+/// scripts of a product pack. The script asks once for the password of each database server.
 QString databasesScript(const ProductProfile &profile, const ClusterPlan &plan);
 
 } // namespace das

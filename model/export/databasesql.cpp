@@ -14,37 +14,40 @@ namespace das {
 
 namespace {
 
-void add(QList<PlannedDatabase> &databases, const PlannedDatabase &database)
+void addOrMergeDatabase(QList<PlannedDatabase> &databases, const PlannedDatabase &database)
 {
     if (database.name.isEmpty())
         return;
-    const auto known = std::ranges::find_if(databases, [&database](const PlannedDatabase &each) {
-        return each.name == database.name && each.schema == database.schema;
-    });
-    if (known == databases.end())
+    const auto existing =
+        std::ranges::find_if(databases, [&database](const PlannedDatabase &candidate) {
+            return candidate.name == database.name && candidate.schema == database.schema;
+        });
+    if (existing == databases.end())
         databases.append(database);
     else
-        known->purpose += u", "_s + database.purpose;
+        existing->purpose += u", "_s + database.purpose;
 }
 
 QString tablesComment(const DatabaseType &type, const ProductProfile &profile,
                       TableCreationMethod tables)
 {
-    if (const QString maker = tableMaker(tables); !maker.isEmpty())
-        return maker;
-    const QString older = tableScript(type, profile, tables, false);
-    const QString newer = tableScript(type, profile, tables, true);
+    if (const QString creationNote = tableMaker(tables); !creationNote.isEmpty())
+        return creationNote;
+    const QString lenientVariant = tableScript(type, profile, tables, false);
+    const QString strictVariant = tableScript(type, profile, tables, true);
     if (tables == TableCreationMethod::MetricsScript || type.strictModeWorkaround == nullptr)
-        return u"tables: "_s + older;
-    return QString(older == newer ? type.strictModeWorkaround->strictModeOffComment
-                                  : type.strictModeWorkaround->scriptPerVersionComment)
-        .replace(u"{older}"_s, older)
-        .replace(u"{newer}"_s, newer);
+        return u"tables: "_s + lenientVariant;
+    return QString(lenientVariant == strictVariant
+                       ? type.strictModeWorkaround->strictModeOffComment
+                       : type.strictModeWorkaround->scriptPerVersionComment)
+        .replace(u"{older}"_s, lenientVariant)
+        .replace(u"{newer}"_s, strictVariant);
 }
 
-/// Up to kernel 4.4.16 the registry refuses what a user with a name of more than 20 letters writes,
-/// on PostgreSQL alone (facts: databases, postgresql).
-bool cutsNames(const ProductProfile &profile, const QString &script)
+/// Returns whether the user name columns of `script` must be widened. Up to kernel 4.4.16, the
+/// registry on PostgreSQL refuses writes by users whose name has more than 20 characters (facts:
+/// databases, postgresql).
+bool hasShortUserNameColumns(const ProductProfile &profile, const QString &script)
 {
     return script == "dbscripts/postgresql.sql"_L1 &&
            QVersionNumber::fromString(profile.carbonKernelVersions.first()) <
@@ -57,16 +60,16 @@ QString schemaOf(const ClusterPlan &plan, const Database &database)
     return url ? url->schema : QString();
 }
 
-/// The connection as it opens what lies in that schema.
-DatabaseConnection inSchema(DatabaseConnection connection, const QString &schema)
+/// Returns `connection` with `schema` as its current schema, unless `schema` is empty.
+DatabaseConnection connectionWithSchema(DatabaseConnection connection, const QString &schema)
 {
     if (!schema.isEmpty())
         connection.urlOptions = u"currentSchema="_s + schema;
     return connection;
 }
 
-/// The statements for one server.
-QString createOnServer(const ProductProfile &profile, const ClusterPlan &plan)
+/// Returns the SQL that creates the databases of a plan that has only one connection.
+QString creationSqlForServer(const ProductProfile &profile, const ClusterPlan &plan)
 {
     const DatabaseConnection &connection = plan.connection();
     QString sql =
@@ -81,7 +84,7 @@ QString createOnServer(const ProductProfile &profile, const ClusterPlan &plan)
         if (!connection.type->usesUserAsDatabase && database.user != connection.user)
             sql += u"-- The user %1 needs all privileges on it, not %2.\n"_s.arg(
                 oneLine(database.user), oneLine(connection.user));
-        DatabaseConnection owner = inSchema(connection, database.schema);
+        DatabaseConnection owner = connectionWithSchema(connection, database.schema);
         if (!connection.type->usesUserAsDatabase)
             owner.user = database.user;
         sql += connection.type->creationSql(owner, database.name, usesLatin1Charset);
@@ -95,14 +98,16 @@ QList<PlannedDatabase> plannedDatabases(const ClusterPlan &plan)
 {
     QList<PlannedDatabase> databases;
     for (const NodePlan &node : plan.databases.local.isEmbedded ? QList<NodePlan>() : plan.nodes)
-        add(databases,
-            {node.database, u"local registry of "_s + node.id, TableCreationMethod::ServerScript,
-             databaseUserOf(plan, node), schemaOf(plan, localRegistryDatabase(plan, node))});
+        addOrMergeDatabase(databases,
+                           {node.database, u"local registry of "_s + node.id,
+                            TableCreationMethod::ServerScript, databaseUserOf(plan, node),
+                            schemaOf(plan, localRegistryDatabase(plan, node))});
     for (const SharedDatabase &shared : sharedDatabases()) {
         if (shared.isNeededBy(plan))
-            add(databases, {databaseNameOf(plan, plan.databases.*shared.member), shared.purpose,
-                            shared.tables, databaseUserOf(plan, plan.databases.*shared.member),
-                            schemaOf(plan, plan.databases.*shared.member)});
+            addOrMergeDatabase(databases,
+                               {databaseNameOf(plan, plan.databases.*shared.member), shared.purpose,
+                                shared.tables, databaseUserOf(plan, plan.databases.*shared.member),
+                                schemaOf(plan, plan.databases.*shared.member)});
     }
     return databases;
 }
@@ -131,7 +136,7 @@ QStringList statementsOf(const ProductProfile &profile, const QString &script,
 {
     static const QRegularExpression comment(u"^(--|//|REM( |$))"_s,
                                             QRegularExpression::CaseInsensitiveOption);
-    static const QRegularExpression shortName(u"VARCHAR *\\(20\\)"_s);
+    static const QRegularExpression shortNameColumn(u"VARCHAR *\\(20\\)"_s);
     QStringList statements;
     QString statement;
     for (const QString &line : QString::fromUtf8(text).split(u'\n')) {
@@ -144,8 +149,8 @@ QStringList statementsOf(const ProductProfile &profile, const QString &script,
     }
     if (!statement.isEmpty())
         statements.append(statement);
-    if (cutsNames(profile, script))
-        statements.replaceInStrings(shortName, u"VARCHAR(31)"_s);
+    if (hasShortUserNameColumns(profile, script))
+        statements.replaceInStrings(shortNameColumn, u"VARCHAR(31)"_s);
     return statements;
 }
 
@@ -166,17 +171,18 @@ QString tableMaker(TableCreationMethod tables)
 }
 
 QString characterSetOf(const ProductProfile &profile, TableCreationMethod tables,
-                       bool takesLongKeys)
+                       bool allowsLongKeys)
 {
-    const bool holdsNames = tables == TableCreationMethod::ServerScript;
-    return holdsNames && takesLongKeys && profile.traits.hasMySqlStrictModeScript ? u"utf8"_s
-                                                                                  : u"latin1"_s;
+    const bool storesUserNames = tables == TableCreationMethod::ServerScript;
+    return storesUserNames && allowsLongKeys && profile.traits.hasMySqlStrictModeScript
+               ? u"utf8"_s
+               : u"latin1"_s;
 }
 
 int databasesOfNode(const ClusterPlan &plan)
 {
-    const auto isThere = [&plan](const SharedDatabase &shared) { return shared.isNeededBy(plan); };
-    return int(std::ranges::count_if(sharedDatabases(), isThere)) +
+    const auto isNeeded = [&plan](const SharedDatabase &shared) { return shared.isNeededBy(plan); };
+    return int(std::ranges::count_if(sharedDatabases(), isNeeded)) +
            (plan.databases.local.isEmbedded ? 0 : 1);
 }
 
@@ -192,13 +198,15 @@ int connectionPools(const ProductProfile *profile, const ClusterPlan &plan)
 QString createDatabasesSql(const ProductProfile &profile, const ClusterPlan &plan)
 {
     const EnglishTextScope english;
-    const ClusterPlan all = withConnectionsForUrls(plan);
+    const ClusterPlan expandedPlan = withConnectionsForUrls(plan);
     QStringList parts;
-    for (const DatabaseConnection &connection : all.connections) {
-        if (const QString scheme = unsupportedJdbcScheme(all, connection); !scheme.isEmpty())
+    for (const DatabaseConnection &connection : expandedPlan.connections) {
+        if (const QString scheme = unsupportedJdbcScheme(expandedPlan, connection);
+            !scheme.isEmpty())
             parts.append(u"-- Create the %1 databases and their tables by hand.\n"_s.arg(scheme));
         else
-            parts.append(createOnServer(profile, planReducedToConnection(all, connection)));
+            parts.append(
+                creationSqlForServer(profile, planReducedToConnection(expandedPlan, connection)));
     }
     return parts.join(u'\n');
 }
@@ -224,14 +232,17 @@ QString tableCommands(const ProductProfile &profile, const ClusterPlan &plan, bo
             const QString script = tableScript(type, profile, database.tables, isStrict);
             if (script.isEmpty())
                 continue;
-            const bool isRelaxed = isStrict && type.strictModeWorkaround != nullptr &&
-                                   database.tables == TableCreationMethod::ServerScript &&
-                                   script != type.strictModeWorkaround->script;
-            const DatabaseConnection opened = inSchema(connection, database.schema);
-            commands += cutsNames(profile, script)
+            const bool disablesStrictMode = isStrict && type.strictModeWorkaround != nullptr &&
+                                            database.tables == TableCreationMethod::ServerScript &&
+                                            script != type.strictModeWorkaround->script;
+            const DatabaseConnection schemaConnection =
+                connectionWithSchema(connection, database.schema);
+            commands += hasShortUserNameColumns(profile, script)
                             ? u"sed 's/VARCHAR *(20)/VARCHAR(31)/' %1 | "_s.arg(script) +
-                                  type.clientCommand(opened, database.name, u"-"_s, isRelaxed)
-                            : type.clientCommand(opened, database.name, script, isRelaxed);
+                                  type.clientCommand(schemaConnection, database.name, u"-"_s,
+                                                     disablesStrictMode)
+                            : type.clientCommand(schemaConnection, database.name, script,
+                                                 disablesStrictMode);
         }
     }
     return commands;
@@ -239,13 +250,13 @@ QString tableCommands(const ProductProfile &profile, const ClusterPlan &plan, bo
 
 QString tableCommands(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    const QString newer = tableCommands(profile, plan, true);
-    const QString older = tableCommands(profile, plan, false);
-    if (newer == older)
-        return newer;
+    const QString strictVariant = tableCommands(profile, plan, true);
+    const QString lenientVariant = tableCommands(profile, plan, false);
+    if (strictVariant == lenientVariant)
+        return strictVariant;
     const StrictModeWorkaround &strict = *defaultDatabaseType().strictModeWorkaround;
-    return u"# %1\n%2\n# %3\n%4"_s.arg(Text::tr(strict.versionsRejectingZeroDates), newer,
-                                       Text::tr(strict.versionsAcceptingZeroDates), older);
+    return u"# %1\n%2\n# %3\n%4"_s.arg(Text::tr(strict.versionsRejectingZeroDates), strictVariant,
+                                       Text::tr(strict.versionsAcceptingZeroDates), lenientVariant);
 }
 
 } // namespace das

@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Lists the databases that a plan needs, and generates the SQL and the shell commands that create
+/// them. The exports, the connection tests and the creation of databases use these functions.
+
 #include "plan/databases.h"
 #include "profile/productprofile.h"
 
@@ -8,62 +12,69 @@
 
 namespace das {
 
-/// A database of the plan.
+/// A database that must exist before the cluster starts.
 struct PlannedDatabase {
     QString name;
-    QString purpose; ///< "local registry of receiver1"
+    QString purpose; ///< An English description, such as "local registry of receiver1".
     TableCreationMethod tables = TableCreationMethod::ServerScript;
-    QString user = {};   ///< the account that opens it
-    QString schema = {}; ///< PostgreSQL: where its tables lie
+    QString user = {};   ///< The database user with which the nodes connect.
+    QString schema = {}; ///< The schema that contains the tables. Only PostgreSQL uses it.
 };
 
-/// Every database that the plan needs, each name and schema once: the nodes' own first, then the
-/// shared ones.
+/// Returns every database that the plan needs: first the local registries, then the shared
+/// databases. Each combination of name and schema appears once.
 QList<PlannedDatabase> plannedDatabases(const ClusterPlan &plan);
 
-/// The script that makes the tables, below the folder of the analytics server; for
-/// StrictModeWorkaround or for others. Empty where the server makes them.
+/// Returns the path of the SQL script that creates the tables, relative to the folder of the
+/// analytics server, or an empty string if no script creates them. Pass true for `isStrict` if the
+/// database server needs the StrictModeWorkaround.
 QString tableScript(const DatabaseType &type, const ProductProfile &profile,
                     TableCreationMethod tables, bool isStrict);
 
-/// The statements of such a script, divided as the servers themselves do it (carbon-kernel v4.4.2
-/// DatabaseCreator.executeSQLScript).
+/// Splits `text`, the contents of the table script at the path `script`, into statements as the
+/// WSO2 servers do (carbon-kernel v4.4.2 DatabaseCreator.executeSQLScript).
 QStringList statementsOf(const ProductProfile &profile, const QString &script,
                          const QByteArray &text);
 
-/// How the tables come to be where no script makes them; empty where one does.
+/// Returns an English note on how the tables are created, or an empty string if a script of the
+/// product pack creates them.
 QString tableMaker(TableCreationMethod tables);
 
-/// utf8 for what holds names, where the script of the version and the server's index keys let it;
-/// else latin1, in which alone the tables of the stores can be made in every version.
+/// Returns the MySQL character set for a database. Registry and user databases get utf8 if the
+/// product's script supports it and the database server allows long index keys. All others get
+/// latin1, the only character set in which every version can create the tables of the stores.
 QString characterSetOf(const ProductProfile &profile, TableCreationMethod tables,
-                       bool takesLongKeys);
+                       bool allowsLongKeys);
 
-/// What each datasource may open: maxActive, of the stock ones and of those that are added.
+/// The maximum number of connections of one datasource (maxActive). It applies to the datasources
+/// of the product pack and to those that DAS Setup adds.
 inline constexpr int kConnectionsPerPool = 50;
 
-/// How many databases of the plan each node opens: its own, and those that all share.
+/// Returns the number of databases that each node uses: its local registry and the shared ones.
 int databasesOfNode(const ClusterPlan &plan);
 
-/// How many datasources of each node open connections to them.
+/// Returns the number of connection pools that each node opens to the plan's databases.
 int connectionPools(const ProductProfile *profile, const ClusterPlan &plan);
 
-/// The statements that make the databases, with a word on each about who makes its tables.
+/// Returns the SQL that creates the databases. A comment on each one says how its tables are
+/// created.
 QString createDatabasesSql(const ProductProfile &profile, const ClusterPlan &plan);
 
-/// The file of a bundle that holds the statements for one server.
+/// Returns the name of the exported SQL file that creates the databases of `connection`.
 QString databasesFile(const ClusterPlan &plan, const DatabaseConnection &connection);
-/// All that this gives, for any plan.
+/// A wildcard pattern that matches the names of all exported SQL files that create databases.
 inline const QString kDatabasesFiles = u"create-databases*.sql"_s;
 
-/// The command that runs `sqlFile` with createDatabasesSql() in it.
+/// Returns the shell command that runs `sqlFile`, a file with the result of createDatabasesSql().
 QString createDatabasesCommand(const ClusterPlan &plan, const QString &sqlFile);
 
-/// The commands that make all tables by hand, one a line, to be run in the folder of the analytics
-/// server of any node; for StrictModeWorkaround or for others.
+/// Returns the shell commands that create all tables, one on each line. They must be run in the
+/// folder of any node's analytics server. Pass true for `isStrict` if the database server needs the
+/// StrictModeWorkaround.
 QString tableCommands(const ProductProfile &profile, const ClusterPlan &plan, bool isStrict);
 
-/// The same for a server of any version: where these take others, each under its name.
+/// Returns the shell commands that create all tables on a database server of unknown version. If
+/// the commands depend on the version, both variants are listed, each under a comment.
 QString tableCommands(const ProductProfile &profile, const ClusterPlan &plan);
 
 } // namespace das

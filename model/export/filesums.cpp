@@ -4,11 +4,11 @@
 
 namespace das {
 
-QString FileSums::Sum::of(const QByteArray &newer)
+QString FileSums::CachedHash::hashFor(const QByteArray &contents)
 {
-    if (hex.isEmpty() || bytes != newer)
-        *this = {newer, sha256Of(newer)};
-    return hex;
+    if (hexDigest.isEmpty() || bytes != contents)
+        *this = {contents, sha256Of(contents)};
+    return hexDigest;
 }
 
 } // namespace das

@@ -7,24 +7,24 @@
 
 namespace das {
 
-/// The SHA-256 of the files of one node after the other, as sha256sum prints them. What a file has
-/// in common with that of the node before is hashed once.
+/// Computes the SHA-256 hashes of changed files in hexadecimal, as sha256sum prints them. It caches
+/// the last hash for each path, because consecutive nodes often have identical files.
 class FileSums {
 public:
-    QString before(const FileChange &file) { return m_before[file.path].of(file.before); }
-    QString after(const FileChange &file) { return m_after[file.path].of(file.after); }
+    QString before(const FileChange &file) { return m_before[file.path].hashFor(file.before); }
+    QString after(const FileChange &file) { return m_after[file.path].hashFor(file.after); }
 
 private:
-    /// The newest of a path.
-    struct Sum {
+    /// The most recently hashed contents of one path, and their hash.
+    struct CachedHash {
         QByteArray bytes;
-        QString hex;
+        QString hexDigest;
 
-        QString of(const QByteArray &newer);
+        QString hashFor(const QByteArray &contents);
     };
 
-    QHash<QString, Sum> m_before;
-    QHash<QString, Sum> m_after;
+    QHash<QString, CachedHash> m_before;
+    QHash<QString, CachedHash> m_after;
 };
 
 } // namespace das

@@ -21,15 +21,16 @@ constexpr int kScriptMode = 0755;
 
 bool looksLikeAddress(const QString &text)
 {
-    const auto isPart = [](QChar c) {
+    const auto isAddressCharacter = [](QChar c) {
         return c.isDigit() || c == u'.' || c == u':' || (c >= u'a' && c <= u'f') ||
                (c >= u'A' && c <= u'F');
     };
-    return (text.contains(u'.') || text.contains(u':')) && std::ranges::all_of(text, isPart);
+    return (text.contains(u'.') || text.contains(u':')) &&
+           std::ranges::all_of(text, isAddressCharacter);
 }
 
-QByteArray manifest(const ProductProfile &profile, const NodePlan &node, const NodeChanges &changes,
-                    FileSums &sums)
+QByteArray manifestJson(const ProductProfile &profile, const NodePlan &node,
+                        const NodeChanges &changes, FileSums &sums)
 {
     QJsonArray files;
     for (const FileChange &file : changes.files) {
@@ -59,30 +60,31 @@ NodeChanges withoutFiles(NodeChanges changes)
 QByteArray hostsLines(const ClusterPlan &plan)
 {
     QStringList lines;
-    QSet<QString> named;
-    const auto add = [&lines, &named](const QString &address, const QStringList &names) {
-        QStringList missing;
+    QSet<QString> listedNames;
+    const auto addLine = [&lines, &listedNames](const QString &address, const QStringList &names) {
+        QStringList newNames;
         for (const QString &name : names) {
-            if (name.isEmpty() || name == u"localhost"_s || name == address || named.contains(name))
+            if (name.isEmpty() || name == u"localhost"_s || name == address ||
+                listedNames.contains(name))
                 continue;
-            missing.append(name);
-            named.insert(name);
+            newNames.append(name);
+            listedNames.insert(name);
         }
-        if (!missing.isEmpty() && looksLikeAddress(address))
-            lines.append(address + u' ' + missing.join(u' '));
+        if (!newNames.isEmpty() && looksLikeAddress(address))
+            lines.append(address + u' ' + newNames.join(u' '));
     };
     for (const HostEntry &host : plan.hosts)
-        add(host.address, {host.name});
+        addLine(host.address, {host.name});
     const QSet<QString> balancerNames = loadBalancerNames(plan);
     for (const NodePlan &node : plan.nodes) {
         QStringList names{node.hostName, node.managementHostName};
         names.removeIf([&](const QString &name) { return balancerNames.contains(name.toLower()); });
-        add(node.ip, names);
+        addLine(node.ip, names);
     }
     return lines.isEmpty() ? QByteArray() : (lines.join(u'\n') + u'\n').toUtf8();
 }
 
-QString shellHome(const NodePlan &node)
+QString shellQuotedHome(const NodePlan &node)
 {
     return node.home.isEmpty() ? u"\"$DAS_HOME\""_s : shellQuoted(node.home);
 }
@@ -100,26 +102,27 @@ QString serviceName(const NodePlan &node)
 QString markdownText(const QString &text)
 {
     const QString line = oneLine(text);
-    QString safe;
+    QString escapedText;
     for (qsizetype i = 0; i < line.size(); ++i) {
         const bool isWithinWord = line[i] == u'_' && i > 0 && line[i - 1].isLetterOrNumber() &&
                                   i + 1 < line.size() && line[i + 1].isLetterOrNumber();
         if (QStringView(u"\\`*_[]<>|&~").contains(line[i]) && !isWithinWord)
-            safe += u'\\';
-        safe += line[i];
+            escapedText += u'\\';
+        escapedText += line[i];
     }
-    return safe;
+    return escapedText;
 }
 
 QString markdownCode(const QString &text)
 {
     QString code = oneLine(text);
-    QString marks = u"`"_s; // more than stand together in the text
-    while (code.contains(marks))
-        marks += u'`';
+    QString delimiter =
+        u"`"_s; // The delimiter must be longer than any run of backticks in the text.
+    while (code.contains(delimiter))
+        delimiter += u'`';
     if (code.startsWith(u'`') || code.endsWith(u'`'))
         code = u' ' + code + u' ';
-    return marks + code + marks;
+    return delimiter + code + delimiter;
 }
 
 QString logFile(const ProductProfile &profile)
@@ -146,15 +149,15 @@ NodeBundles::NodeBundles(const ProductProfile &profile, const ClusterPlan &plan)
 {
 }
 
-QList<BundleFile> NodeBundles::of(const NodePlan &node, const NodeChanges &changes,
-                                  const std::optional<QString> &topFolder)
+QList<BundleFile> NodeBundles::filesFor(const NodePlan &node, const NodeChanges &changes,
+                                        const std::optional<QString> &topFolder)
 {
     const EnglishTextScope english;
     QList<BundleFile> files = installedFilesOf(changes);
     files += {
         {u"das-setup/README.md"_s,
          nodeReadme(m_profile, m_plan, node, changes, m_hosts, topFolder).toUtf8()},
-        {u"das-setup/manifest.json"_s, manifest(m_profile, node, changes, m_sums)},
+        {u"das-setup/manifest.json"_s, manifestJson(m_profile, node, changes, m_sums)},
         {u"das-setup/hosts"_s, m_hosts},
         {kNodeScriptPath,
          m_scripts.scriptFor(node, topFolder ? withoutFiles(changes) : changes, m_sums),
@@ -167,7 +170,7 @@ QList<BundleFile> nodeBundle(const ProductProfile &profile, const ClusterPlan &p
                              const NodePlan &node, const NodeChanges &changes,
                              const std::optional<QString> &topFolder)
 {
-    return NodeBundles(profile, plan).of(node, changes, topFolder);
+    return NodeBundles(profile, plan).filesFor(node, changes, topFolder);
 }
 
 QList<EffectivePort> portsToOpen(const ProductProfile &profile, const ClusterPlan &plan,
@@ -178,8 +181,9 @@ QList<EffectivePort> portsToOpen(const ProductProfile &profile, const ClusterPla
         if (port.peerKind == u"local"_s || port.peerKind == u"none"_s)
             continue;
         ports.append(port);
-        // The analyzer that leads runs an executor beside the driver, and any may lead: without the
-        // port of its blocks jobs hang.
+        // The leading analyzer runs an executor next to the Spark driver, which needs a second
+        // block manager port. Any analyzer can become the leader, and jobs hang if that port is
+        // closed.
         if (port.id == u"spark.blockManager"_s) {
             ++port.number;
             ports.append(port);

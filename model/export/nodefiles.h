@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// Provides the values and text helpers that the bundles, the runbook and the Ansible export share.
+
 #include "plan/clusterplan.h"
 #include "profile/ports.h"
 #include "profile/productprofile.h"
@@ -9,24 +12,27 @@
 
 namespace das {
 
-/// The lines of the hosts file that every node needs: the names of the plan, then the nodes' own.
+/// Returns the lines that every node needs in its hosts file: first the plan's host entries, then
+/// the names of the nodes.
 QByteArray hostsLines(const ClusterPlan &plan);
 
-/// Where the home of a node is: as planned, or a word to fill in; one word of a shell.
-QString shellHome(const NodePlan &node);
+/// Returns the node's installation folder, quoted as one shell word, or "$DAS_HOME" if the plan has
+/// none.
+QString shellQuotedHome(const NodePlan &node);
 
 /// Returns the name of the systemd service that `node.sh service` creates for the node.
 QString serviceName(const NodePlan &node);
 
-/// Text that Markdown shows as it is, in a line or in a cell of a table.
+/// Escapes `text` so that Markdown shows it literally, in a paragraph or in a table cell.
 QString markdownText(const QString &text);
-/// The same as code; not for a cell of a table, which a bar in it would end.
+/// Returns `text` as Markdown inline code. Do not use it in a table cell if the text can contain
+/// "|", which would end the cell.
 QString markdownCode(const QString &text);
 
-/// The log that a server writes, below its home (facts: logs, file).
+/// Returns the path of the server's log, relative to the installation folder (facts: logs, file).
 QString logFile(const ProductProfile &profile);
 
-/// The ports of the node that others connect to: what a firewall has to let through.
+/// Returns the ports of `node` to which other hosts connect, and which a firewall must allow.
 QList<EffectivePort> portsToOpen(const ProductProfile &profile, const ClusterPlan &plan,
                                  const NodePlan &node);
 

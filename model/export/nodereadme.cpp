@@ -27,9 +27,9 @@ constexpr qsizetype kMaxListedNodes = 8;
 /// changing the meaning of the Markdown. The next line must not look like a list or a code fence.
 bool isBreakableSpace(const QString &text, qsizetype index)
 {
-    static const QRegularExpression harmlessStart(u"^(\\p{L}|`[^`]|\\d+,)"_s);
+    static const QRegularExpression safeLineStart(u"^(\\p{L}|`[^`]|\\d+,)"_s);
     return text[index] == u' ' && index > 1 && text[index - 1] != u' ' &&
-           text[index - 1] != u'\\' && text.mid(index + 1).contains(harmlessStart);
+           text[index - 1] != u'\\' && text.mid(index + 1).contains(safeLineStart);
 }
 
 /// Wraps a paragraph or a list item, and ends it with a line break. Inline code is not wrapped.
@@ -97,10 +97,10 @@ QString requiredDatabases(const ClusterPlan &plan, const NodePlan &node)
 /// Names the nodes that start before `node` and together with it, as the runbook orders them.
 QString startOrderItem(const ClusterPlan &plan, const NodePlan &node)
 {
-    QStringList earlier;
+    QStringList earlierNodeIds;
     QStringList group;
     for (const QList<NodePlan> &nodes : startOrder(plan)) {
-        earlier += std::exchange(group, {});
+        earlierNodeIds += std::exchange(group, {});
         for (const NodePlan &member : nodes)
             group.append(member.id);
         if (group.contains(node.id))
@@ -109,8 +109,8 @@ QString startOrderItem(const ClusterPlan &plan, const NodePlan &node)
     const QString first = group.value(0);
     group.removeAll(node.id);
     QString text;
-    if (!earlier.isEmpty()) {
-        text = u"- These nodes must be running first: %1."_s.arg(nodeList(earlier));
+    if (!earlierNodeIds.isEmpty()) {
+        text = u"- These nodes must be running first: %1."_s.arg(nodeList(earlierNodeIds));
         if (!group.isEmpty())
             text += u" Start this node together with %1."_s.arg(nodeList(group));
     } else if (group.isEmpty()) {
@@ -161,8 +161,9 @@ QString networkItem(const ProductProfile &profile, const ClusterPlan &plan, cons
                          : QString());
 }
 
-/// With "start", the launcher appends its own -DdisableMl=false to the caller's options (facts:
-/// launcher, flags).
+/// Returns the note on turning the machine learner off. An option on the command line does not
+/// suffice, because with "start" the launcher appends its own -DdisableMl=false (facts: launcher,
+/// flags).
 QString machineLearnerHint(const ProductProfile &profile, const NodePlan &node)
 {
     if (!startFlags(profile, node.roles).contains(u"disableMl"_s))
@@ -192,7 +193,7 @@ QString unpackLines(const NodePlan &node, const QString &topFolder)
 {
     const QString zip = shellQuoted(node.id + u".zip"_s);
     if (topFolder.isEmpty())
-        return u"umask 077; mkdir -p %2 && unzip %1 -d %2\n"_s.arg(zip, shellHome(node));
+        return u"umask 077; mkdir -p %2 && unzip %1 -d %2\n"_s.arg(zip, shellQuotedHome(node));
     if (node.home.isEmpty())
         return u"umask 077; unzip %1\nDAS_HOME=$PWD/%2\n"_s.arg(zip, shellQuoted(topFolder));
     const QFileInfo home(QDir::cleanPath(node.home));
@@ -242,7 +243,7 @@ QString installSteps(const NodePlan &node, const NodeChanges &changes,
             u"The bundle changes the files in %1, and keeps their other passwords."_s.arg(folder);
     QString text = u"\n## Install and start\n\n"_s +
                    wrapMarkdown(preparation + u" Run as the server's user:"_s) + u"\n```sh\n"_s;
-    text += topFolder ? unpackLines(node, *topFolder) + u"cd %1\n"_s.arg(shellHome(node))
+    text += topFolder ? unpackLines(node, *topFolder) + u"cd %1\n"_s.arg(shellQuotedHome(node))
                       : u"umask 077; unzip -q %1 -d %2 && cd %2\n"_s.arg(
                             shellQuoted(node.id + u".zip"_s), shellQuoted(node.id));
     text += commentedCommand(node, u"check"_s, u"checks whether this host is ready"_s);
@@ -265,10 +266,11 @@ QString vaultStep(const ProductProfile &profile, const ClusterPlan &plan, const 
                "below. Each start needs the keystore password in the file `password-tmp` in that "
                "folder. The server deletes the file. For a service, name it `password-persist`. "
                "Afterwards, `undo` needs `--force`."_s) +
-           u"\n```sh\n(%1)\n```\n"_s.arg(cipherToolCommand(profile, shellHome(node)));
+           u"\n```sh\n(%1)\n```\n"_s.arg(cipherToolCommand(profile, shellQuotedHome(node)));
 }
 
-QString laterSteps(const ProductProfile &profile, const NodePlan &node, bool isWholePack)
+QString serverManagementSection(const ProductProfile &profile, const NodePlan &node,
+                                bool isWholePack)
 {
     const QString undo = isWholePack
                              ? u"To undo the installation, stop the server and delete the folder."_s
@@ -291,7 +293,7 @@ QString nodeReadme(const ProductProfile &profile, const ClusterPlan &plan, const
     return introduction(profile, plan, node) +
            startRequirements(profile, plan, node, changes, !hosts.isEmpty()) +
            installSteps(node, changes, topFolder) + vaultStep(profile, plan, node) +
-           laterSteps(profile, node, topFolder.has_value());
+           serverManagementSection(profile, node, topFolder.has_value());
 }
 
 } // namespace das

@@ -33,7 +33,7 @@ namespace {
 const QString kScriptStart =
     u"#!/bin/sh\n# shellcheck disable=SC2016,SC2030,SC2031\nset -u\nLC_ALL=C\nexport LC_ALL\n"_s;
 
-/// The parts that even the short script has.
+/// The files of resources/node/ that both the full script and the short script contain.
 const QString kCommonParts =
     u"output owner common server links hosts backups history pack move check undo service job "
     "events keystore observe status stream"_s;
@@ -63,7 +63,8 @@ QString flagAssignment(QLatin1StringView variable, bool isSet)
 }
 
 /// Returns a shell function that calls a command once for each of `lines`, its arguments.
-QString callTable(QLatin1StringView name, QLatin1StringView arguments, const QStringList &lines)
+QString shellTableFunction(QLatin1StringView name, QLatin1StringView arguments,
+                           const QStringList &lines)
 {
     QString table = u"\n"
                     "# Calls COMMAND once for each line below, with the arguments %2.\n"
@@ -76,7 +77,7 @@ QString callTable(QLatin1StringView name, QLatin1StringView arguments, const QSt
 
 /// Returns the shell function that lists the symbolic links of the node, as links.sh describes
 /// them.
-QString linkTable(const ClusterPlan &plan, const NodePlan &node)
+QString linkTableFunction(const ClusterPlan &plan, const NodePlan &node)
 {
     QStringList lines;
     // Only analyzers use the link (facts: spark, settings).
@@ -84,17 +85,17 @@ QString linkTable(const ClusterPlan &plan, const NodePlan &node)
         lines.append(shellQuoted(plan.spark.symbolicLink) + u" server || return 1"_s);
     for (const QString &home : requiredSparkLinkPaths(plan, node))
         lines.append(shellQuoted(home) + u" home || return 1"_s);
-    return callTable("each_link"_L1, "LINK KIND"_L1, lines);
+    return shellTableFunction("each_link"_L1, "LINK KIND"_L1, lines);
 }
 
-QStringList connectionRows(const QList<Connection> &connections, bool areCertain)
+QStringList connectionRows(const QList<Connection> &connections, bool mustBeOpen)
 {
     QStringList lines;
-    for (const Connection &to : connections) {
-        const bool isNamed = !to.host.isEmpty() && !to.host.contains(u' ');
-        if (to.isCertain == areCertain && isNamed && !to.port.isEmpty())
-            lines.append(shellQuoted(to.host) + u' ' + shellQuoted(to.port) + u' ' +
-                         shellQuoted(to.why));
+    for (const Connection &target : connections) {
+        const bool hasHostName = !target.host.isEmpty() && !target.host.contains(u' ');
+        if (target.mustBeOpen == mustBeOpen && hasHostName && !target.port.isEmpty())
+            lines.append(shellQuoted(target.host) + u' ' + shellQuoted(target.port) + u' ' +
+                         shellQuoted(target.purpose));
     }
     return lines;
 }
@@ -224,8 +225,8 @@ QByteArray NodeScripts::scriptFor(const NodePlan &node, const NodeChanges &chang
         assignment(
             "bundle_files"_L1,
             fileRows(changes.files + changes.unchangedFiles.value_or(QList<FileChange>()), sums)) +
-        callTable("each_with_passwords"_L1, "PATH LINES SHA256"_L1,
-                  sumsWithoutPasswords(changes.files)) +
+        shellTableFunction("each_with_passwords"_L1, "PATH LINES SHA256"_L1,
+                           sumsWithoutPasswords(changes.files)) +
         code;
     return text.toUtf8();
 }
@@ -241,7 +242,7 @@ QString NodeScripts::commonText(const NodePlan &node, const NodeChanges &changes
 {
     return kScriptStart +
            u"# Created by DAS Setup. To see the commands, run: sh node.sh --help\n"_s +
-           nodeVariables(node, changes) + m_clusterVariables + linkTable(m_plan, node) +
+           nodeVariables(node, changes) + m_clusterVariables + linkTableFunction(m_plan, node) +
            checkTables(node);
 }
 
@@ -260,11 +261,12 @@ QString NodeScripts::nodeVariables(const NodePlan &node, const NodeChanges &chan
     const QString &heapSize = node.heapSize.isEmpty() ? m_profile.traits.heapSize : node.heapSize;
     // Without a port, node.sh does not look for a previous folder. A former node never moves.
     const NodePlan *planned = m_plan.node(node.id);
-    const bool isOfPlan =
+    const bool isCurrentPlanNode =
         planned != nullptr && planned->ip == node.ip && planned->home == node.home;
     return assignment("node"_L1, node.id) + assignment("address"_L1, node.ip) +
            assignment("plan_home"_L1, node.home) +
-           assignment("cluster_port"_L1, isOfPlan ? QString::number(node.port) : QString()) +
+           assignment("cluster_port"_L1,
+                      isCurrentPlanNode ? QString::number(node.port) : QString()) +
            assignment("snapshot_home"_L1, snapshotOriginOf(node.snapshot).home) +
            assignment("identity"_L1,
                       u"%1\t%2\t%3"_s.arg(m_plan.cluster.domain, node.ip, node.home)) +
@@ -284,10 +286,12 @@ QString NodeScripts::checkTables(const NodePlan &node) const
     QStringList ownPorts;
     for (const EffectivePort &port : m_ports.portsOf(node))
         ownPorts.append(QString::number(port.number) + u' ' + shellQuoted(port.description));
-    const QList<Connection> connections = m_services + peersOf(m_plan, m_ports, node);
-    return callTable("each_port"_L1, "PORT PURPOSE"_L1, ownPorts) +
-           callTable("each_service"_L1, "HOST PORT PURPOSE"_L1, connectionRows(connections, true)) +
-           callTable("each_peer"_L1, "HOST PORT PURPOSE"_L1, connectionRows(connections, false));
+    const QList<Connection> connections = m_services + peerEndpoints(m_plan, m_ports, node);
+    return shellTableFunction("each_port"_L1, "PORT PURPOSE"_L1, ownPorts) +
+           shellTableFunction("each_service"_L1, "HOST PORT PURPOSE"_L1,
+                              connectionRows(connections, true)) +
+           shellTableFunction("each_peer"_L1, "HOST PORT PURPOSE"_L1,
+                              connectionRows(connections, false));
 }
 
 QByteArray snapshotScript(const QList<ProductProfile> &profiles, const QString &usualHome)

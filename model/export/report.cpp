@@ -19,28 +19,30 @@ namespace das {
 
 namespace {
 
-QString escaped(const QString &text)
+QString escapedHtmlLine(const QString &text)
 {
     return oneLine(text).toHtmlEscaped();
 }
 
-/// What belongs to one cell, each on a line of its own.
-QString lines(QStringList texts)
+/// Returns the HTML for a table cell that shows each non-empty text on its own line.
+QString multilineCellHtml(QStringList texts)
 {
     texts.removeAll(QString());
     for (QString &text : texts)
-        text = escaped(text);
+        text = escapedHtmlLine(text);
     return texts.join("<br/>"_L1);
 }
 
-/// A table under its title. Cells are HTML; without rows there is none.
-QString table(const QString &title, const QStringList &head, const QList<QStringList> &rows)
+/// Returns an HTML table with a heading, or an empty string if there are no rows. The cells must
+/// already be HTML.
+QString titledTableHtml(const QString &title, const QStringList &columnTitles,
+                        const QList<QStringList> &rows)
 {
     if (rows.isEmpty())
         return {};
     QString html =
         u"<h2>%1</h2>\n<table width=\"100%\" cellspacing=\"0\">\n<thead><tr>"_s.arg(title);
-    for (const QString &cell : head)
+    for (const QString &cell : columnTitles)
         html += u"<th align=\"left\">%1</th>"_s.arg(cell);
     html += "</tr></thead>\n"_L1;
     for (const QStringList &row : rows)
@@ -51,17 +53,18 @@ QString table(const QString &title, const QStringList &head, const QList<QString
 QString nodesHtml(const ProductProfile *profile, const ClusterPlan &plan)
 {
     QList<QList<EffectivePort>> ports = effectivePortsPerNode(plan, profile);
-    for (QList<EffectivePort> &own : ports)
-        own.removeIf([](const EffectivePort &port) { return port.peerKind == "local"_L1; });
+    for (QList<EffectivePort> &nodePorts : ports)
+        nodePorts.removeIf([](const EffectivePort &port) { return port.peerKind == "local"_L1; });
     QList<QStringList> rows;
     for (const NodePlan &node : plan.nodes) {
-        rows.append(
-            {u"<b>%1</b><br/>%2"_s.arg(escaped(node.id), roleNames(node.roles).join(", "_L1)),
-             lines({node.ip, node.hostName}), escaped(portSummary(ports[rows.size()], node)),
-             escaped(node.home)});
+        rows.append({u"<b>%1</b><br/>%2"_s.arg(escapedHtmlLine(node.id),
+                                               roleNames(node.roles).join(", "_L1)),
+                     multilineCellHtml({node.ip, node.hostName}),
+                     escapedHtmlLine(portSummary(ports[rows.size()], node)),
+                     escapedHtmlLine(node.home)});
     }
-    return table(u"Nodes"_s,
-                 {u"Node"_s, u"Address and name"_s, u"Ports"_s, u"Installation folder"_s}, rows);
+    return titledTableHtml(
+        u"Nodes"_s, {u"Node"_s, u"Address and name"_s, u"Ports"_s, u"Installation folder"_s}, rows);
 }
 
 QString databasesHtml(const ClusterPlan &plan)
@@ -72,10 +75,12 @@ QString databasesHtml(const ClusterPlan &plan)
                                                   QString::number(connection.port));
         for (const PlannedDatabase &database :
              plannedDatabases(planReducedToConnection(plan, connection)))
-            rows.append({u"<b>%1</b>"_s.arg(escaped(database.name)), escaped(database.purpose),
-                         escaped(server), escaped(database.user)});
+            rows.append({u"<b>%1</b>"_s.arg(escapedHtmlLine(database.name)),
+                         escapedHtmlLine(database.purpose), escapedHtmlLine(server),
+                         escapedHtmlLine(database.user)});
     }
-    return table(u"Databases"_s, {u"Database"_s, u"Purpose"_s, u"Server"_s, u"User"_s}, rows);
+    return titledTableHtml(u"Databases"_s, {u"Database"_s, u"Purpose"_s, u"Server"_s, u"User"_s},
+                           rows);
 }
 
 QString servicesTable(const ProductProfile *profile, const ClusterPlan &plan,
@@ -83,23 +88,24 @@ QString servicesTable(const ProductProfile *profile, const ClusterPlan &plan,
 {
     QList<QStringList> rows;
     for (const TopologyService &service : topologyServices(plan, profile, state))
-        rows.append({u"<b>%1</b>"_s.arg(escaped(service.title)), escaped(service.host),
-                     escaped(service.link), escaped(service.detail)});
-    return table(u"Services"_s, {u"Service"_s, u"Host"_s, u"Protocol and port"_s, u"Details"_s},
-                 rows);
+        rows.append({u"<b>%1</b>"_s.arg(escapedHtmlLine(service.title)),
+                     escapedHtmlLine(service.host), escapedHtmlLine(service.link),
+                     escapedHtmlLine(service.detail)});
+    return titledTableHtml(u"Services"_s,
+                           {u"Service"_s, u"Host"_s, u"Protocol and port"_s, u"Details"_s}, rows);
 }
 
-/// "20261122T101500Z-101" as people write it.
-QString timeOf(const BackupSet &write)
+/// Returns the time of a backup in readable form. Its name has the form "20261122T101500Z-101".
+QString backupTimeText(const BackupSet &backup)
 {
     const QDateTime time =
-        QDateTime::fromString(write.name.section(u'-', 0, 0), u"yyyyMMdd'T'HHmmss'Z'"_s);
-    return time.isValid() ? time.toString(u"yyyy-MM-dd HH:mm 'UTC'"_s) : write.name;
+        QDateTime::fromString(backup.name.section(u'-', 0, 0), u"yyyyMMdd'T'HHmmss'Z'"_s);
+    return time.isValid() ? time.toString(u"yyyy-MM-dd HH:mm 'UTC'"_s) : backup.name;
 }
 
-QString stateOf(const BackupSet &write)
+QString backupStateText(const BackupSet &backup)
 {
-    switch (write.state) {
+    switch (backup.state) {
     case BackupState::Applied:
         return u"deployed"_s;
     case BackupState::Restored:
@@ -110,7 +116,7 @@ QString stateOf(const BackupSet &write)
     return u"interrupted"_s;
 }
 
-const QString kStyle =
+const QString kReportStyleSheet =
     u"body { font: 15px/1.45 'Noto Sans', 'DejaVu Sans', sans-serif; "
     "color: #232629; max-width: 1080px; margin: 32px auto; padding: 0 24px }\n"
     "h1 { font-size: 26px; margin: 0 }\n"
@@ -133,9 +139,10 @@ QString reportBody(const ProductProfile *profile, const ClusterPlan &plan, const
 {
     const QString name = notes.name.isEmpty() ? plan.cluster.domain : notes.name;
     const SvgTitle title = svgTitle(name, plan, profile, {});
-    QStringList about{title.summary, u"cluster "_s + plan.cluster.domain, notes.date};
-    about.removeAll(QString());
-    return u"<h1>%1</h1>\n<p>%2</p>\n"_s.arg(escaped(name), escaped(about.join(u" · "_s))) +
+    QStringList subtitleParts{title.summary, u"cluster "_s + plan.cluster.domain, notes.date};
+    subtitleParts.removeAll(QString());
+    return u"<h1>%1</h1>\n<p>%2</p>\n"_s.arg(escapedHtmlLine(name),
+                                             escapedHtmlLine(subtitleParts.join(u" · "_s))) +
            drawing + nodesHtml(profile, plan) + databasesHtml(plan) +
            servicesTable(profile, plan, notes.state) + notes.writes;
 }
@@ -145,22 +152,23 @@ QString reportBody(const ProductProfile *profile, const ClusterPlan &plan, const
 QString writtenTable(const ClusterPlan &plan)
 {
     const EnglishTextScope english;
-    QMap<QString, QStringList> rows; // by time
+    QMap<QString, QStringList> rows; // The keys start with the time, which sorts the rows.
     for (const NodePlan &node : plan.nodes) {
         if (!QFileInfo(node.folderOnThisComputer()).isDir())
             continue;
-        for (const BackupSet &write :
+        for (const BackupSet &backup :
              listBackups(node.folderOnThisComputer()).value_or(QList<BackupSet>())) {
             QStringList files;
-            for (const SavedFile &file : write.files)
+            for (const SavedFile &file : backup.files)
                 files.append(file.path.section(u'/', -1));
-            if (!write.name.isEmpty())
-                rows.insert(write.name + node.id,
-                            {timeOf(write), u"<b>%1</b>"_s.arg(escaped(node.id)),
-                             escaped(files.join(", "_L1)), stateOf(write)});
+            if (!backup.name.isEmpty())
+                rows.insert(backup.name + node.id,
+                            {backupTimeText(backup), u"<b>%1</b>"_s.arg(escapedHtmlLine(node.id)),
+                             escapedHtmlLine(files.join(", "_L1)), backupStateText(backup)});
         }
     }
-    return table(u"Deployments"_s, {u"Time"_s, u"Node"_s, u"Files"_s, u"State"_s}, rows.values());
+    return titledTableHtml(u"Deployments"_s, {u"Time"_s, u"Node"_s, u"Files"_s, u"State"_s},
+                           rows.values());
 }
 
 QByteArray clusterReport(const ProductProfile *profile, const ClusterPlan &plan,
@@ -170,10 +178,11 @@ QByteArray clusterReport(const ProductProfile *profile, const ClusterPlan &plan,
     const QString drawing =
         QString::fromUtf8(topologyFigure(layoutTopology(plan, profile, notes.state)));
     const QString name = notes.name.isEmpty() ? plan.cluster.domain : notes.name;
-    // In parts: of very many nodes it is long.
+    // The parts are converted to UTF-8 separately, because the report of a large cluster is long.
     return (u"<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\"/>\n"
             "<meta name=\"viewport\" content=\"width=device-width\"/>\n<title>"_s +
-            escaped(name) + "</title>\n<style>\n"_L1 + kStyle + "</style>\n</head>\n<body>\n"_L1)
+            escapedHtmlLine(name) + "</title>\n<style>\n"_L1 + kReportStyleSheet +
+            "</style>\n</head>\n<body>\n"_L1)
                .toUtf8() +
            reportBody(profile, plan, notes, drawing).toUtf8() + "</body>\n</html>\n";
 }

@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// Generates the HTML report of a cluster, for `das-setup report`, the wizard and the exports.
+
 #include "plan/clusterplan.h"
 #include "profile/productprofile.h"
 #include "topology/topologydiagram.h"
@@ -10,21 +13,21 @@
 
 namespace das {
 
-/// What a report says of a cluster beside its plan.
+/// The contents of a report that do not come from the plan.
 struct ReportNotes {
-    QString name;          ///< above all; empty: the cluster's domain
-    QString date;          ///< empty where the same plan must give the same bytes
-    QString writes;        ///< writtenTable(), or nothing
-    TopologyState state{}; ///< with the versions of services that were tested
+    QString name;          ///< The title. If it is empty, the cluster domain is used.
+    QString date;          ///< The date to show. Leave it empty for reproducible output.
+    QString writes;        ///< The HTML table of past deployments. It may be empty.
+    TopologyState state{}; ///< The test results, including the versions of the services.
 };
 
-/// What was written into the homes of the plan that are within reach, and when, as a table of HTML.
-/// Reads files: not for the GUI thread.
+/// Returns an HTML table of the deployments to those installation folders that are on this
+/// computer. It reads their backups, so do not call it in the GUI thread.
 QString writtenTable(const ClusterPlan &plan);
 
-/// A page to hand over: the drawing, the nodes with their addresses and ports, the databases, the
-/// services. English and without passwords, for screen and paper; it needs no other file. `profile`
-/// is nullptr for a product nobody knows.
+/// Returns a self-contained HTML page with the cluster's diagram, nodes, databases and services.
+/// The page is in English, contains no passwords, and can be printed. `profile` is nullptr for an
+/// unknown product.
 QByteArray clusterReport(const ProductProfile *profile, const ClusterPlan &plan,
                          const ReportNotes &notes);
 

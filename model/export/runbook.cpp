@@ -20,7 +20,7 @@ namespace das {
 
 namespace {
 
-QString nodesTable(const ProductProfile &profile, const ClusterPlan &plan)
+QString introductionWithNodeTable(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QString table =
         u"# %1, cluster %2\n\n"
@@ -42,14 +42,14 @@ QString nodesTable(const ProductProfile &profile, const ClusterPlan &plan)
     return table;
 }
 
-/// A line for each server.
-QString databaseLines(const ProductProfile &profile, const ClusterPlan &plan)
+/// Returns a Markdown list item for each database server, with the connection limit that it needs.
+QString databaseRequirements(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QString lines;
     for (const DatabaseConnection &connection : plan.connections) {
         const ClusterPlan server = planReducedToConnection(plan, connection);
         const int databases = databasesOfNode(server);
-        const int pools = connectionPools(&profile, server);
+        const int poolCount = connectionPools(&profile, server);
         if (databases == 0)
             continue;
         const QString limit = unsupportedJdbcScheme(plan, connection).isEmpty()
@@ -60,16 +60,16 @@ QString databaseLines(const ProductProfile &profile, const ClusterPlan &plan)
                      serverTitle(plan, connection), markdownText(serverAddressText(connection)),
                      markdownCode(connection.user), QString::number(databases),
                      QString::number(kConnectionsPerPool),
-                     pools > databases ? u", plus as many for the index data"_s : QString(),
+                     poolCount > databases ? u", plus as many for the index data"_s : QString(),
                      QString::number(plan.nodes.size()), limit) +
-                 QString::number(pools * kConnectionsPerPool * plan.nodes.size()) +
+                 QString::number(poolCount * kConnectionsPerPool * plan.nodes.size()) +
                  u". Spark on the analyzers needs some more connections.\n"_s;
     }
     return lines;
 }
 
-/// "MySQL Connector/J and Oracle JDBC"
-QString driversOf(const ClusterPlan &plan)
+/// Returns the names of the plan's JDBC drivers, such as "MySQL Connector/J and Oracle JDBC".
+QString jdbcDriverTitles(const ClusterPlan &plan)
 {
     QStringList drivers;
     for (const DatabaseConnection &connection : plan.connections)
@@ -78,7 +78,7 @@ QString driversOf(const ClusterPlan &plan)
     return drivers.join(u" and "_s);
 }
 
-QString hadoopLines(const ProductProfile &profile, const ClusterPlan &plan)
+QString hadoopRequirements(const ProductProfile &profile, const ClusterPlan &plan)
 {
     if (plan.eventStore.kind != EventStoreKind::HBase)
         return {};
@@ -93,20 +93,21 @@ QString hadoopLines(const ProductProfile &profile, const ClusterPlan &plan)
     return lines;
 }
 
-QString syncLines(const ClusterPlan &plan)
+QString subversionRequirement(const ClusterPlan &plan)
 {
     if (plan.deploymentSync.kind != SyncKind::Svn)
         return {};
-    const QUrl parsed(plan.deploymentSync.url);
-    const QString url = parsed.userInfo().isEmpty() ? plan.deploymentSync.url
-                                                    : parsed.toDisplayString(QUrl::RemoveUserInfo);
+    const QUrl parsedUrl(plan.deploymentSync.url);
+    const QString url = parsedUrl.userInfo().isEmpty()
+                            ? plan.deploymentSync.url
+                            : parsedUrl.toDisplayString(QUrl::RemoveUserInfo);
     return u"- Subversion 1.7 or later at %1. For a new cluster the folder must be **empty**. The "
            "Subversion user of the plan needs permission to commit. Only %2 commits. Every node "
            "needs the two SVN client libraries; an `svn` command does not replace them.\n"_s.arg(
                markdownText(url), markdownText(plan.deploymentSync.autoCommitNode));
 }
 
-QString balancerLines(const ClusterPlan &plan)
+QString loadBalancerRequirement(const ClusterPlan &plan)
 {
     if (plan.cluster.publicName.isEmpty())
         return {};
@@ -132,7 +133,7 @@ QString purgingSection(const ProductProfile &profile, const ClusterPlan &plan)
                    : u"these tables:\n\n- `%1`\n"_s.arg(tables.join(u"`\n- `"_s)));
 }
 
-QString prerequisites(const ProductProfile &profile, const ClusterPlan &plan)
+QString requirementsSection(const ProductProfile &profile, const ClusterPlan &plan)
 {
     return u"\n"
            "## 1. Requirements\n\n"
@@ -167,9 +168,9 @@ QString prerequisites(const ProductProfile &profile, const ClusterPlan &plan)
                    ? QString()
                    : u"- On analyzers: no network interface that was added later, such as "
                      "docker0, because Spark would use its address.\n"_s,
-               driversOf(plan)) +
-           databaseLines(profile, plan) + hadoopLines(profile, plan) + syncLines(plan) +
-           balancerLines(plan);
+               jdbcDriverTitles(plan)) +
+           databaseRequirements(profile, plan) + hadoopRequirements(profile, plan) +
+           subversionRequirement(plan) + loadBalancerRequirement(plan);
 }
 
 const QString kNodePlaceholder = u"NODE"_s;
@@ -207,13 +208,13 @@ QString commandBlocks(const ClusterPlan &plan, const QList<NodeCommand> &command
     return text;
 }
 
-/// The steps about one of these, each under its title.
-QString sections(const ClusterPlan &plan, const QList<RunbookStep> &steps,
-                 std::initializer_list<RunbookTopic> wanted)
+/// Returns a Markdown subsection for each step whose topic is one of `topics`.
+QString stepSubsections(const ClusterPlan &plan, const QList<RunbookStep> &steps,
+                        std::initializer_list<RunbookTopic> topics)
 {
     QString text;
     for (const RunbookStep &step : steps) {
-        if (std::ranges::find(wanted, step.about) == wanted.end())
+        if (std::ranges::find(topics, step.topic) == topics.end())
             continue;
         text += u"\n### %1\n"_s.arg(markdownText(step.title));
         if (!step.note.isEmpty())
@@ -231,25 +232,26 @@ QString databasesTable(const ClusterPlan &plan)
     for (const DatabaseConnection &connection : plan.connections) {
         for (const PlannedDatabase &database :
              plannedDatabases(planReducedToConnection(plan, connection))) {
-            QString holds = database.purpose;
+            QString purposeText = database.purpose;
             if (plan.connections.size() > 1)
-                holds += u", on "_s + connection.host;
+                purposeText += u", on "_s + connection.host;
             if (database.user != connection.user && !connection.type->usesUserAsDatabase)
-                holds += u", user "_s + database.user;
-            const QString maker = tableMaker(database.tables);
+                purposeText += u", user "_s + database.user;
+            const QString creationNote = tableMaker(database.tables);
             table +=
-                u"| %1 | %2 | %3 |\n"_s.arg(markdownCode(database.name), markdownText(holds),
+                u"| %1 | %2 | %3 |\n"_s.arg(markdownCode(database.name), markdownText(purposeText),
                                             database.tables == TableCreationMethod::CreatedAtRuntime
                                                 ? u"created by the server"_s
-                                            : maker.isEmpty() ? u"from the pack's script"_s
-                                                              : maker);
+                                            : creationNote.isEmpty() ? u"from the pack's script"_s
+                                                                     : creationNote);
         }
     }
     return table;
 }
 
-/// What -Dsetup does and does not do for this version (facts: databases, tables).
-QString setupOption(const ProductProfile &profile, const ClusterPlan &plan)
+/// Returns the subsection on creating the tables with -Dsetup, whose limits depend on the product
+/// version (facts: databases, tables). It is empty unless the database server is MySQL.
+QString dsetupSubsection(const ProductProfile &profile, const ClusterPlan &plan)
 {
     if (!isMySql(*plan.connection().type) ||
         !unsupportedJdbcScheme(plan, plan.connection()).isEmpty())
@@ -278,19 +280,19 @@ QString setupOption(const ProductProfile &profile, const ClusterPlan &plan)
     return text;
 }
 
-QString databases(const ProductProfile &profile, const ClusterPlan &plan,
-                  const QList<RunbookStep> &steps)
+QString databaseSection(const ProductProfile &profile, const ClusterPlan &plan,
+                        const QList<RunbookStep> &steps)
 {
     return u"\n## 2. Databases\n"_s + databasesTable(plan) +
-           sections(plan, steps, {RunbookTopic::Databases}) +
+           stepSubsections(plan, steps, {RunbookTopic::Databases}) +
            u"\n"
            "To create the databases by hand instead, open `databases.sh` and run its commands "
            "one by one.\n"_s +
-           setupOption(profile, plan) + sections(plan, steps, {RunbookTopic::EventStore}) +
-           purgingSection(profile, plan);
+           dsetupSubsection(profile, plan) +
+           stepSubsections(plan, steps, {RunbookTopic::EventStore}) + purgingSection(profile, plan);
 }
 
-QString configuration(const ClusterPlan &plan, const QList<RunbookStep> &steps)
+QString configurationSection(const ClusterPlan &plan, const QList<RunbookStep> &steps)
 {
     return u"\n"
            "## 3. Configure every node\n\n"
@@ -299,7 +301,8 @@ QString configuration(const ClusterPlan &plan, const QList<RunbookStep> &steps)
            "that were edited by hand. You can safely run it again at any time.\n\n"
            "If a bundle contains the whole pack (`das-setup bundle --full`), follow its "
            "`das-setup/README.md` instead.\n"_s +
-           sections(plan, steps, {RunbookTopic::Files, RunbookTopic::Names, RunbookTopic::Link});
+           stepSubsections(plan, steps,
+                           {RunbookTopic::Files, RunbookTopic::Names, RunbookTopic::Link});
 }
 
 /// Lists the launcher's command line of each node, for administrators with their own init scripts.
@@ -310,16 +313,16 @@ QString launcherCommands(const ProductProfile &profile, const ClusterPlan &plan,
                    "`node.sh start` runs these commands in the installation folder. Use them if "
                    "you start the servers in another way.\n\n"_s;
     for (const NodePlan &node : plan.nodes) {
-        const auto found = std::ranges::find(changes, node.id, &NodeChanges::nodeId);
-        const bool hasRoleFlags = found != changes.end() && found->launcherHasRoleFlags;
+        const auto nodeChanges = std::ranges::find(changes, node.id, &NodeChanges::nodeId);
+        const bool hasRoleFlags = nodeChanges != changes.end() && nodeChanges->launcherHasRoleFlags;
         text += u"- %1: %2\n"_s.arg(markdownText(node.id),
                                     markdownCode(startCommandLine(profile, node, hasRoleFlags)));
     }
     return text;
 }
 
-QString start(const ProductProfile &profile, const ClusterPlan &plan,
-              const QList<RunbookStep> &steps, const QList<NodeChanges> &changes)
+QString startSection(const ProductProfile &profile, const ClusterPlan &plan,
+                     const QList<RunbookStep> &steps, const QList<NodeChanges> &changes)
 {
     QString text =
         u"\n"
@@ -341,9 +344,9 @@ QString start(const ProductProfile &profile, const ClusterPlan &plan,
                     roleName(*role));
     if (const QString hint = vaultStartHint(profile, plan); !hint.isEmpty())
         text += u'\n' + hint;
-    return text + sections(plan, steps, {RunbookTopic::Start, RunbookTopic::Service}) +
+    return text + stepSubsections(plan, steps, {RunbookTopic::Start, RunbookTopic::Service}) +
            launcherCommands(profile, plan, changes) +
-           sections(plan, steps, {RunbookTopic::Clients}) +
+           stepSubsections(plan, steps, {RunbookTopic::Clients}) +
            u"\nFor the settings of the clients, see `clients.md`.\n"_s;
 }
 
@@ -357,8 +360,9 @@ QString logOptions(const ClusterPlan &plan)
     return options;
 }
 
-/// The lines that show a cluster, and those that show an issue (facts: logs, members).
-QString goodLog(const ProductProfile &profile, const ClusterPlan &plan)
+/// Returns the section that lists the log lines of a healthy cluster, and those that show an issue
+/// (facts: logs, members).
+QString logCheckSection(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QString text =
         u"\n"
@@ -455,17 +459,18 @@ QString adminPasswordText(const ClusterPlan &plan)
 
 /// Returns the section that replaces the pack's password and keys. It ends with Secure Vault,
 /// which must encrypt with the new key (facts: vault, new key).
-QString replaceDefaults(const ProductProfile &profile, const ClusterPlan &plan,
-                        const QList<RunbookStep> &steps)
+QString passwordAndKeySection(const ProductProfile &profile, const ClusterPlan &plan,
+                              const QList<RunbookStep> &steps)
 {
     const QString text = u"\n## 4. Replace password and keys\n\n"_s + adminPasswordText(plan) +
                          u"\n\n"_s + keyPairText(plan);
-    return text + sections(plan, steps, {RunbookTopic::Passwords}) + vaultHint(profile, plan);
+    return text + stepSubsections(plan, steps, {RunbookTopic::Passwords}) +
+           vaultHint(profile, plan);
 }
 
 /// Returns the section that renews the certificate without changing the key (facts: vault, new
 /// key).
-QString renewCertificate()
+QString certificateRenewalSection()
 {
     return u"\n"
            "## 8. Renew the certificate\n\n"
@@ -499,10 +504,11 @@ QString runbook(const ProductProfile &profile, const ClusterPlan &plan,
 {
     const EnglishTextScope english;
     const QList<RunbookStep> steps = runbookSteps(profile, plan);
-    return nodesTable(profile, plan) + prerequisites(profile, plan) +
-           databases(profile, plan, steps) + configuration(plan, steps) +
-           replaceDefaults(profile, plan, steps) + start(profile, plan, steps, changes) +
-           goodLog(profile, plan) + undoSection(plan) + renewCertificate();
+    return introductionWithNodeTable(profile, plan) + requirementsSection(profile, plan) +
+           databaseSection(profile, plan, steps) + configurationSection(plan, steps) +
+           passwordAndKeySection(profile, plan, steps) +
+           startSection(profile, plan, steps, changes) + logCheckSection(profile, plan) +
+           undoSection(plan) + certificateRenewalSection();
 }
 
 QString clientNotes(const ProductProfile &profile, const ClusterPlan &plan)
@@ -515,7 +521,7 @@ QString clientNotes(const ProductProfile &profile, const ClusterPlan &plan)
                  "This document explains how to connect clients to the cluster %2. If you use "
                  "your own keystores, the clients and the nodes must trust each other's "
                  "certificates.\n"_s.arg(profile.title, markdownCode(plan.cluster.domain)) +
-                     clientSignInText(plan) + sections(plan, steps, {RunbookTopic::Clients});
+                     clientSignInText(plan) + stepSubsections(plan, steps, {RunbookTopic::Clients});
 }
 
 } // namespace das

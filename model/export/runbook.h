@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// Generates RUNBOOK.md and clients.md, which clusterFolder() adds to every export.
+
 #include "change/nodechanges.h"
 #include "plan/clusterplan.h"
 #include "profile/productprofile.h"
@@ -9,12 +12,13 @@
 
 namespace das {
 
-/// RUNBOOK.md: how the whole cluster is brought up, for a reader who never saw this program.
-/// English whatever the language of the program: the same bytes for the same plan.
+/// Returns RUNBOOK.md, which explains how to set up and start the cluster by hand. The text is
+/// always English, so that a plan always gives the same file.
 QString runbook(const ProductProfile &profile, const ClusterPlan &plan,
                 const QList<NodeChanges> &changes);
 
-/// The part of it for those that send events or look at the dashboards, as a file of its own.
+/// Returns clients.md, which explains how to connect event publishers and a load balancer to the
+/// cluster. Returns an empty string if the plan needs neither.
 QString clientNotes(const ProductProfile &profile, const ClusterPlan &plan);
 
 } // namespace das

@@ -22,9 +22,9 @@ QString bundleScriptCommand(const NodePlan &node, const QString &command)
     return u"sh %1/das-setup/node.sh %2%3"_s.arg(shellQuoted(node.id), command, homeArgument(node));
 }
 
-/// The same command on each of these nodes.
+/// Returns a NodeCommand for each of `nodes`, with the text that `commandOf` returns for the node.
 template <typename CommandOf>
-QList<NodeCommand> onEach(const QList<NodePlan> &nodes, CommandOf commandOf)
+QList<NodeCommand> commandsForNodes(const QList<NodePlan> &nodes, CommandOf commandOf)
 {
     QList<NodeCommand> commands;
     for (const NodePlan &node : nodes)
@@ -32,31 +32,33 @@ QList<NodeCommand> onEach(const QList<NodePlan> &nodes, CommandOf commandOf)
     return commands;
 }
 
-/// The runbook says more of it, in its first section.
-RunbookStep prepareNodes(const ProductProfile &profile, const ClusterPlan &plan)
+/// Returns the step that lists the software that each node needs. Section 1 of the runbook has the
+/// full list.
+RunbookStep prepareNodesStep(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    QStringList needs{profile.traits.needsJava8
-                          ? Text::tr("JDK 8, and JAVA_HOME for the server's user")
-                          : Text::tr("JDK 7 or 8, and JAVA_HOME for the server's user"),
-                      Text::tr("%1, unpacked and never started").arg(profile.title)};
+    QStringList requirements{profile.traits.needsJava8
+                                 ? Text::tr("JDK 8, and JAVA_HOME for the server's user")
+                                 : Text::tr("JDK 7 or 8, and JAVA_HOME for the server's user"),
+                             Text::tr("%1, unpacked and never started").arg(profile.title)};
     for (const DatabaseConnection &connection : plan.connections) {
         if (connection.driverJar.isEmpty())
-            needs.append(
+            requirements.append(
                 Text::tr("%1 in %2").arg(driverTitle(plan, connection), profile.driverFolder));
     }
     if (plan.deploymentSync.kind == SyncKind::Svn && plan.deploymentSync.clientJars.isEmpty())
-        needs.append(Text::tr("SVN client libraries, as README.md of each bundle describes"));
+        requirements.append(
+            Text::tr("SVN client libraries, as README.md of each bundle describes"));
     return {
         RunbookTopic::Nodes,
         Text::tr("Prepare each node"),
         Text::tr("To see what is missing, unzip the bundle on the node and run \"node.sh check\"."),
         {},
-        needs.join(u'\n')};
+        requirements.join(u'\n')};
 }
 
-/// The servers cannot make it in the root of HDFS, which is its superuser's (facts: event store,
-/// hdfs).
-RunbookStep makeIndexFolder(const ProductProfile &profile, const ClusterPlan &plan)
+/// Returns the step that creates the index folder in HDFS. The servers cannot create it, because
+/// the root of HDFS belongs to the superuser (facts: event store, hdfs).
+RunbookStep createIndexFolderStep(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QList<NodeCommand> commands;
     if (plan.eventStore.kind == EventStoreKind::HBase && profile.traits.hasAnalyticsFileSystem)
@@ -67,9 +69,9 @@ RunbookStep makeIndexFolder(const ProductProfile &profile, const ClusterPlan &pl
             commands};
 }
 
-RunbookStep makeDatabases(const ClusterPlan &plan)
+RunbookStep createDatabasesStep(const ClusterPlan &plan)
 {
-    const QString home = plan.nodes.isEmpty() ? u"HOME"_s : shellHome(plan.nodes.first());
+    const QString home = plan.nodes.isEmpty() ? u"HOME"_s : shellQuotedHome(plan.nodes.first());
     return {RunbookTopic::Databases,
             Text::tr("Create the databases"),
             Text::tr("Run this command once, in the folder that contains this runbook. The host "
@@ -79,21 +81,21 @@ RunbookStep makeDatabases(const ClusterPlan &plan)
             {{{}, u"sh %1 %2"_s.arg(kDatabasesScript, home)}}};
 }
 
-RunbookStep putBundles(const ClusterPlan &plan)
+RunbookStep installBundlesStep(const ClusterPlan &plan)
 {
     return {RunbookTopic::Files, Text::tr("Install the bundles"),
             Text::tr("Copy each bundle to its node, and run this command there. It keeps a backup "
                      "of the files that it replaces."),
-            onEach(plan.nodes, [](const NodePlan &node) {
+            commandsForNodes(plan.nodes, [](const NodePlan &node) {
                 return u"umask 077; unzip -q %1 -d %2 && %3"_s.arg(
                     shellQuoted(node.id + u".zip"_s), shellQuoted(node.id),
                     bundleScriptCommand(node, u"install"_s));
             })};
 }
 
-/// API Manager Analytics sends alerts; as it comes, by a server that is none (facts: event
-/// processing, alerts).
-RunbookStep nameMailServer(const ProductProfile &profile)
+/// Returns the step that configures the mail server for the alerts of API Manager Analytics. The
+/// product pack names a server that does not exist (facts: event processing, alerts).
+RunbookStep mailServerStep(const ProductProfile &profile)
 {
     const QString text = u"<property key=\"mail.smtp.from\">SENDER</property>\n"
                          "<property key=\"mail.smtp.user\">USER</property>\n"
@@ -107,7 +109,7 @@ RunbookStep nameMailServer(const ProductProfile &profile)
             profile.id.startsWith("wso2am-"_L1) ? text : QString()};
 }
 
-RunbookStep createLinks(const ProductProfile &profile, const ClusterPlan &plan)
+RunbookStep createLinksStep(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QList<NodeCommand> commands;
     for (const NodePlan &node : plan.nodes) {
@@ -120,17 +122,19 @@ RunbookStep createLinks(const ProductProfile &profile, const ClusterPlan &plan)
             commands};
 }
 
-RunbookStep encryptPasswords(const ProductProfile &profile, const ClusterPlan &plan)
+RunbookStep encryptPasswordsStep(const ProductProfile &profile, const ClusterPlan &plan)
 {
     return {
         RunbookTopic::Passwords, Text::tr("Encrypt the passwords"),
         Text::tr("Install the bundles with the cluster's key pair first. The command asks for the "
                  "keystore password."),
-        onEach(plan.cluster.secureVault ? plan.nodes : QList<NodePlan>(),
-               [&](const NodePlan &node) { return cipherToolCommand(profile, shellHome(node)); })};
+        commandsForNodes(plan.cluster.secureVault ? plan.nodes : QList<NodePlan>(),
+                         [&](const NodePlan &node) {
+                             return cipherToolCommand(profile, shellQuotedHome(node));
+                         })};
 }
 
-RunbookStep makeServices(const ClusterPlan &plan)
+RunbookStep createServicesStep(const ClusterPlan &plan)
 {
     QString note =
         Text::tr("These commands make each server a systemd service. Afterwards, use systemctl to "
@@ -138,32 +142,32 @@ RunbookStep makeServices(const ClusterPlan &plan)
     if (plan.cluster.secureVault)
         note += u' ' + Text::tr("Save the keystore password in the file password-persist.");
     return {RunbookTopic::Service, Text::tr("Start the servers at boot"), note,
-            onEach(plan.nodes, serviceCommands)};
+            commandsForNodes(plan.nodes, serviceCommands)};
 }
 
-QString groupTitle(const QList<NodePlan> &group)
+QString startStepTitle(const QList<NodePlan> &group)
 {
-    const auto all = [&group](Role role) {
+    const auto allHaveOnlyRole = [&group](Role role) {
         return std::ranges::all_of(
             group, [role](const NodePlan &node) { return node.roles == Roles(role); });
     };
-    const bool isOne = group.size() == 1;
-    if (all(Role::Receiver))
-        return isOne ? Text::tr("Start the receiver") : Text::tr("Start the receivers");
-    if (all(Role::Analyzer))
-        return isOne ? Text::tr("Start the analyzer") : Text::tr("Start the analyzers");
-    if (all(Role::Indexer))
-        return isOne ? Text::tr("Start the indexer") : Text::tr("Start the indexers");
-    if (all(Role::Dashboard))
-        return isOne ? Text::tr("Start the dashboard") : Text::tr("Start the dashboards");
-    return isOne ? Text::tr("Start %1").arg(group.first().id)
-                 : Text::tr("Start the nodes, %1 first").arg(group.first().id);
+    const bool isSingleNode = group.size() == 1;
+    if (allHaveOnlyRole(Role::Receiver))
+        return isSingleNode ? Text::tr("Start the receiver") : Text::tr("Start the receivers");
+    if (allHaveOnlyRole(Role::Analyzer))
+        return isSingleNode ? Text::tr("Start the analyzer") : Text::tr("Start the analyzers");
+    if (allHaveOnlyRole(Role::Indexer))
+        return isSingleNode ? Text::tr("Start the indexer") : Text::tr("Start the indexers");
+    if (allHaveOnlyRole(Role::Dashboard))
+        return isSingleNode ? Text::tr("Start the dashboard") : Text::tr("Start the dashboards");
+    return isSingleNode ? Text::tr("Start %1").arg(group.first().id)
+                        : Text::tr("Start the nodes, %1 first").arg(group.first().id);
 }
 
-QString groupNote(const ClusterPlan &plan, const QList<NodePlan> &group, bool isFirst)
+QString startStepNote(const ClusterPlan &plan, const QList<NodePlan> &group, bool isFirstGroup)
 {
     QStringList notes;
-    if (!isFirst)
+    if (!isFirstGroup)
         notes.append(
             Text::tr("First wait until all earlier nodes log \"WSO2 Carbon started in\"."));
     const QString committer = plan.deploymentSync.autoCommitNode;
@@ -171,7 +175,7 @@ QString groupNote(const ClusterPlan &plan, const QList<NodePlan> &group, bool is
         group.first().id == committer)
         notes.append(Text::tr("Start %1 first, because it creates the folder in Subversion.")
                          .arg(committer));
-    if (group.size() > 1 && isFirst)
+    if (group.size() > 1 && isFirstGroup)
         notes.append(Text::tr("When the cluster starts for the first time, start the other nodes "
                               "only after %1 has logged \"Cluster initialization "
                               "completed\".")
@@ -189,11 +193,11 @@ QString groupNote(const ClusterPlan &plan, const QList<NodePlan> &group, bool is
 QList<RunbookStep> runbookSteps(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QList<RunbookStep> steps{
-        prepareNodes(profile, plan),
-        makeDatabases(plan),
-        makeIndexFolder(profile, plan),
-        putBundles(plan),
-        nameMailServer(profile),
+        prepareNodesStep(profile, plan),
+        createDatabasesStep(plan),
+        createIndexFolderStep(profile, plan),
+        installBundlesStep(plan),
+        mailServerStep(profile),
         {RunbookTopic::Names,
          Text::tr("Add the host names"),
          Text::tr("Add these lines to /etc/hosts on every node, or add the names to DNS. If a "
@@ -201,17 +205,17 @@ QList<RunbookStep> runbookSteps(const ProductProfile &profile, const ClusterPlan
                   "you to add."),
          {},
          QString::fromUtf8(hostsLines(plan))},
-        createLinks(profile, plan),
-        encryptPasswords(profile, plan)};
+        createLinksStep(profile, plan),
+        encryptPasswordsStep(profile, plan)};
     const auto startCommand = [](const NodePlan &node) {
         return bundleScriptCommand(node, u"start"_s);
     };
-    bool isFirst = true;
+    bool isFirstGroup = true;
     for (const QList<NodePlan> &group : startOrder(plan))
-        steps.append({RunbookTopic::Start, groupTitle(group),
-                      groupNote(plan, group, std::exchange(isFirst, false)),
-                      onEach(group, startCommand)});
-    steps.append(makeServices(plan));
+        steps.append({RunbookTopic::Start, startStepTitle(group),
+                      startStepNote(plan, group, std::exchange(isFirstGroup, false)),
+                      commandsForNodes(group, startCommand)});
+    steps.append(createServicesStep(plan));
     steps += clientSteps(profile, plan);
     steps.removeIf(
         [](const RunbookStep &step) { return step.commands.isEmpty() && step.text.isEmpty(); });
@@ -220,14 +224,14 @@ QList<RunbookStep> runbookSteps(const ProductProfile &profile, const ClusterPlan
 
 QList<NodeCommand> restoreCommands(const ClusterPlan &plan)
 {
-    return onEach(plan.nodes, [](const NodePlan &node) -> QString {
+    return commandsForNodes(plan.nodes, [](const NodePlan &node) -> QString {
         return bundleScriptCommand(node, u"stop"_s) + u'\n' + bundleScriptCommand(node, u"undo"_s);
     });
 }
 
 QString homeArgument(const NodePlan &node)
 {
-    return node.home.isEmpty() ? u' ' + shellHome(node) : QString();
+    return node.home.isEmpty() ? u' ' + shellQuotedHome(node) : QString();
 }
 
 QString serviceCommands(const NodePlan &node)
@@ -244,13 +248,13 @@ QStringList linkCommands(const ProductProfile &profile, const ClusterPlan &plan,
     QStringList commands;
     if (node.roles.testFlag(Role::Analyzer) && !plan.spark.symbolicLink.isEmpty()) {
         const QString folder = profile.analyticsFolder();
-        commands.append(
-            u"ln -sT %1 %2"_s.arg(shellHome(node) + (folder.isEmpty() ? QString() : u'/' + folder),
-                                  shellQuoted(plan.spark.symbolicLink)));
+        commands.append(u"ln -sT %1 %2"_s.arg(shellQuotedHome(node) +
+                                                  (folder.isEmpty() ? QString() : u'/' + folder),
+                                              shellQuoted(plan.spark.symbolicLink)));
     }
     for (const QString &home : requiredSparkLinkPaths(plan, node))
         commands.append(u"link=%1; mkdir -p \"${link%/*}/\" && ln -sT %2 \"$link\""_s.arg(
-            shellQuoted(home), shellHome(node)));
+            shellQuoted(home), shellQuotedHome(node)));
     return commands;
 }
 

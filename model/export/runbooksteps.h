@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Describes the steps that set up a cluster by hand, with their shell commands. The runbook and
+/// the README of a bundle format them as Markdown.
+
 #include "plan/clusterplan.h"
 #include "profile/productprofile.h"
 
@@ -8,8 +12,7 @@
 
 namespace das {
 
-/// What a step from stock packs to a running cluster is about, in their order. Settings remember
-/// the numbers.
+/// The subject of a runbook step. It determines the section of the runbook that shows the step.
 enum class RunbookTopic : quint8 {
     Nodes = 100,
     Databases = 0,
@@ -23,27 +26,28 @@ enum class RunbookTopic : quint8 {
     Clients
 };
 
-/// A command, and the node on which it runs.
+/// A shell command, and the node on which it must be run.
 struct NodeCommand {
-    QString node; ///< empty: it runs once
+    QString node; ///< The node's ID, or empty if the command runs once for the whole cluster.
     QString command;
 
     bool operator==(const NodeCommand &) const = default;
 };
 
-/// One step from stock packs to a running cluster.
+/// One step of the runbook, with its explanation and its commands.
 struct RunbookStep {
-    RunbookTopic about;
+    RunbookTopic topic;
     QString title;
     QString note;
     QList<NodeCommand> commands = {};
-    QString text = {}; ///< lines to copy as a whole: SQL, hosts, XML; where there are no commands
+    /// Text to copy, such as XML or lines of a hosts file. Only a step without commands has it.
+    QString text = {};
 
     bool operator==(const RunbookStep &) const = default;
 };
 
 /// Returns the steps that set up and start the cluster, in order, without those that the plan does
-/// not need. The runbook and the wizard show them.
+/// not need.
 QList<RunbookStep> runbookSteps(const ProductProfile &profile, const ClusterPlan &plan);
 
 /// Returns the commands that stop each server and undo the installation of its bundle.

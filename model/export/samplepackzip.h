@@ -6,9 +6,9 @@
 
 namespace das {
 
-/// Writes the sample pack into `folder`, which is made if absent, as a zip like the products' own:
-/// below one top folder. Returns the path of the zip.
-/// `fileName`, if given, replaces the usual name of the zip.
+/// Writes the sample pack into `folder` as a zip with one top folder, like a real product pack, and
+/// returns the path of the zip. Creates `folder` if necessary. A non-empty `fileName` replaces the
+/// default name. Fails if the folder or the zip cannot be written.
 Result<QString> writeSamplePack(const QString &folder, const QString &fileName = {});
 
 } // namespace das

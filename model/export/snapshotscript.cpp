@@ -182,7 +182,8 @@ QString maskingVariables(const QList<ProductProfile> & /*profiles*/)
 
 QString snapshotVariables(const QList<ProductProfile> &profiles, const QString &usualHome)
 {
-    const auto list = [&profiles](QLatin1StringView variable, const auto &pathsOf) -> QString {
+    const auto pathListAssignment = [&profiles](QLatin1StringView variable,
+                                                const auto &pathsOf) -> QString {
         QStringList paths;
         for (const ProductProfile &profile : profiles)
             paths.append(std::invoke(pathsOf, profile));
@@ -190,11 +191,12 @@ QString snapshotVariables(const QList<ProductProfile> &profiles, const QString &
         return variable + u'=' + shellQuoted(paths.join(u'\n')) + u'\n';
     };
     return u"snapshot_usual_home="_s + shellQuoted(usualHome) + u'\n' +
-           list("snapshot_configurations"_L1, &ProductProfile::configuration) +
-           list("snapshot_files"_L1, snapshotPaths) + list("snapshot_listed"_L1, listedPaths) +
-           list("snapshot_compared"_L1, comparedFilePatterns) +
-           list("snapshot_folders"_L1, pathsCopiedFromTemplateNode) +
-           list("snapshot_keystores"_L1, keystorePaths);
+           pathListAssignment("snapshot_configurations"_L1, &ProductProfile::configuration) +
+           pathListAssignment("snapshot_files"_L1, snapshotPaths) +
+           pathListAssignment("snapshot_listed"_L1, listedPaths) +
+           pathListAssignment("snapshot_compared"_L1, comparedFilePatterns) +
+           pathListAssignment("snapshot_folders"_L1, pathsCopiedFromTemplateNode) +
+           pathListAssignment("snapshot_keystores"_L1, keystorePaths);
 }
 
 } // namespace das

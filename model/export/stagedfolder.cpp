@@ -19,13 +19,14 @@ namespace das {
 
 namespace {
 
-/// Names each file with its hash as it was written, as sha256sum does: one that differs from it was
-/// edited by somebody. Bundles, which may be long, stand there without one, behind a #.
-const QString kRecord = u".das-setup-files"_s;
-/// Begins its line that says whose files these are.
-const QByteArray kOwner = "#plan ";
+/// The name of the record file. It lists each exported file with its hash, in the format of
+/// sha256sum, so that the next export can detect edits. Bundles can be large, so they are listed
+/// with a # instead of a hash.
+const QString kExportRecordFile = u".das-setup-files"_s;
+/// The prefix of the record line that identifies the plan that created the files.
+const QByteArray kPlanLinePrefix = "#plan ";
 
-/// The end of its line.
+/// Returns the part of a record line that follows the hash: two spaces, `name` and a line break.
 QByteArray recordedName(const QString &name)
 {
     return "  " + name.toUtf8() + '\n';
@@ -36,7 +37,7 @@ QByteArray recordLine(const QString &name, const QByteArray &bytes)
     return sha256Of(bytes).toLatin1() + recordedName(name);
 }
 
-QJsonObject ownerOf(const ClusterWork &work)
+QJsonObject planIdentity(const ClusterWork &work)
 {
     QJsonArray addresses;
     for (const NodePlan &node : work.plan.nodes)
@@ -49,24 +50,26 @@ QJsonObject ownerOf(const ClusterWork &work)
     return owner;
 }
 
-QByteArray recordIn(const QString &folder)
+QByteArray readExportRecord(const QString &folder)
 {
-    return readFile(folder + u'/' + kRecord).value_or(QByteArray());
+    return readFile(folder + u'/' + kExportRecordFile).value_or(QByteArray());
 }
 
-QJsonObject ownerIn(const QByteArray &record)
+QJsonObject recordedPlanIdentity(const QByteArray &record)
 {
-    const qsizetype at = record.indexOf(kOwner);
-    return at < 0 ? QJsonObject()
-                  : QJsonDocument::fromJson(record.sliced(at + kOwner.size()).split('\n').first())
-                        .object();
+    const qsizetype lineStart = record.indexOf(kPlanLinePrefix);
+    return lineStart < 0
+               ? QJsonObject()
+               : QJsonDocument::fromJson(
+                     record.sliced(lineStart + kPlanLinePrefix.size()).split('\n').first())
+                     .object();
 }
 
 /// Returns whether the plan `current` is the plan `recorded`, which wrote a folder earlier.
 ///
 /// A saved plan may have been moved, or saved only after the export, so its domain and addresses
 /// also identify it. That does not work for an unsaved plan: all of those start with one domain.
-bool areOnePlan(const QJsonObject &current, const QJsonObject &recorded)
+bool isSamePlan(const QJsonObject &current, const QJsonObject &recorded)
 {
     if (current.contains(u"draft"_s))
         return current[u"draft"_s] == recorded[u"draft"_s];
@@ -82,49 +85,56 @@ bool areOnePlan(const QJsonObject &current, const QJsonObject &recorded)
 class Placement {
 public:
     Placement(QString staged, QString replaced, QString folder)
-        : m_staged(std::move(staged)),
-          m_replaced(std::move(replaced)),
+        : m_stagedFolder(std::move(staged)),
+          m_replacedFolder(std::move(replaced)),
           m_folder(std::move(folder))
     {
     }
     ~Placement()
     {
-        if (m_kept)
+        if (m_isKept)
             return;
         for (const QString &name : m_placed)
             QFile::remove(m_folder + u'/' + name);
-        while (!m_saved.isEmpty()) {
-            const MovedFile moved = m_saved.takeLast();
+        while (!m_movedFiles.isEmpty()) {
+            const MovedFile moved = m_movedFiles.takeLast();
             QFile::rename(moved.currentPath, moved.originalPath);
         }
     }
     Q_DISABLE_COPY_MOVE(Placement)
 
-    /// What was there goes to `name` with kBackupCopySuffix if it is `edited`.
-    Result<> place(const QString &name, bool edited)
+    /// Moves the staged file `name` into the folder. If `keepsExisting` is true, an existing file
+    /// of that name is kept with kBackupCopySuffix.
+    Result<> place(const QString &name, bool keepsExisting)
     {
         const QString target = m_folder + u'/' + name;
         if (QFileInfo::exists(target)) {
-            if (Result<> saved =
-                    save(target, edited ? target + kBackupCopySuffix : m_replaced + u'/' + name);
-                !saved)
-                return saved;
+            if (Result<> movedAside =
+                    moveAside(target, keepsExisting ? target + kBackupCopySuffix
+                                                    : m_replacedFolder + u'/' + name);
+                !movedAside)
+                return movedAside;
         }
-        if (Result<> placed = renameFile(m_staged + u'/' + name, target); !placed)
+        if (Result<> placed = renameFile(m_stagedFolder + u'/' + name, target); !placed)
             return placed;
         m_placed.append(name);
         return {};
     }
-    /// Moves what is there out of the way, over what an earlier write moved there.
-    Result<> save(const QString &target, const QString &place)
+    /// Renames the file `target` to `destination`, replacing a copy that an earlier export left
+    /// there.
+    Result<> moveAside(const QString &target, const QString &destination)
     {
-        if (QFileInfo(place).isFile()) {
-            if (Result<> saved = save(place, m_replaced + place.sliced(m_folder.size())); !saved)
-                return saved;
+        if (QFileInfo(destination).isFile()) {
+            if (Result<> movedAside =
+                    moveAside(destination, m_replacedFolder + destination.sliced(m_folder.size()));
+                !movedAside)
+                return movedAside;
         }
-        return renameFile(target, place).map([&] { m_saved.append({place, target}); });
+        return renameFile(target, destination).map([&] {
+            m_movedFiles.append({destination, target});
+        });
     }
-    void keep() { m_kept = true; }
+    void keep() { m_isKept = true; }
 
 private:
     /// A file that was moved out of the way, and is moved back unless keep() is called.
@@ -133,22 +143,22 @@ private:
         QString originalPath;
     };
 
-    QString m_staged;
-    QString m_replaced;
+    QString m_stagedFolder;
+    QString m_replacedFolder;
     QString m_folder;
     QStringList m_placed;
-    QList<MovedFile> m_saved;
-    bool m_kept = false;
+    QList<MovedFile> m_movedFiles;
+    bool m_isKept = false;
 };
 
-/// Removes what runs that were killed have left there: it may hold passwords. One that has no
-/// folder "new" yet is just being made, or empty.
+/// Removes the staging folders of killed exports, because they may contain passwords. A staging
+/// folder without the subfolder "new" is skipped, because it is empty or still being created.
 void removeAbandoned(const QString &target)
 {
     for (const QString &name :
          QDir(target).entryList({u".das-setup-??????"_s}, QDir::Dirs | QDir::Hidden)) {
         QDir folder(target + u'/' + name);
-        if (const FolderLock hold(folder.path()); hold.isHeld() && folder.exists(u"new"_s))
+        if (const FolderLock lock(folder.path()); lock.isHeld() && folder.exists(u"new"_s))
             folder.removeRecursively();
     }
 }
@@ -157,66 +167,67 @@ void removeAbandoned(const QString &target)
 
 bool containsForeignFiles(const QString &folder, const ClusterWork &work, const QStringList &names)
 {
-    if (const QJsonObject recorded = ownerIn(recordIn(folder)); !recorded.isEmpty())
-        return !areOnePlan(ownerOf(work), recorded);
+    if (const QJsonObject recorded = recordedPlanIdentity(readExportRecord(folder));
+        !recorded.isEmpty())
+        return !isSamePlan(planIdentity(work), recorded);
     return std::ranges::any_of(
         names, [&folder](const QString &name) { return QFileInfo::exists(folder + u'/' + name); });
 }
 
 CreatedFolder::CreatedFolder(const QString &path)
 {
-    for (QString at = path; !QFileInfo::exists(at); at = QFileInfo(at).path())
-        m_made.append(at);
+    for (QString folder = path; !QFileInfo::exists(folder); folder = QFileInfo(folder).path())
+        m_createdPaths.append(folder);
     m_exists = QDir().mkpath(path);
 }
 
 CreatedFolder::~CreatedFolder()
 {
-    if (m_kept)
+    if (m_isKept)
         return;
-    for (const QString &folder : m_made) // the innermost first; one that is in use stays
+    for (const QString &folder : m_createdPaths) // Innermost first. A non-empty folder stays.
         QDir().rmdir(folder);
 }
 
 StagedFolder::StagedFolder(const QString &target, const ClusterWork &work, OtherPlanFiles otherPlan)
     : m_target(QDir::cleanPath(QFileInfo(target).absoluteFilePath())),
-      m_made(m_target),
-      m_hidden(m_target + u"/.das-setup-XXXXXX"_s),
-      m_hold(m_hidden.path())
+      m_createdTarget(m_target),
+      m_stagingFolder(m_target + u"/.das-setup-XXXXXX"_s),
+      m_stagingLock(m_stagingFolder.path())
 {
     removeAbandoned(m_target);
-    if (!m_made.exists() || !m_hidden.isValid() || !QDir().mkpath(newFolder()) ||
+    if (!m_createdTarget.exists() || !m_stagingFolder.isValid() || !QDir().mkpath(newFolder()) ||
         !QDir().mkpath(oldFolder()))
-        m_state = fail(
-            Text::tr("cannot be written to: %1; choose another folder")
-                .arg(m_made.exists() ? m_hidden.errorString() : Text::tr("it cannot be created")),
-            m_target);
-    const QJsonObject owner = ownerOf(work);
-    m_others = kOwner + QJsonDocument(owner).toJson(QJsonDocument::Compact) + '\n';
-    const QJsonObject other = ownerIn(recordIn(m_target));
-    if (!m_state || other.isEmpty() || areOnePlan(owner, other))
+        m_state = fail(Text::tr("cannot be written to: %1; choose another folder")
+                           .arg(m_createdTarget.exists() ? m_stagingFolder.errorString()
+                                                         : Text::tr("it cannot be created")),
+                       m_target);
+    const QJsonObject owner = planIdentity(work);
+    m_unhashedRecord = kPlanLinePrefix + QJsonDocument(owner).toJson(QJsonDocument::Compact) + '\n';
+    const QJsonObject recordedOwner = recordedPlanIdentity(readExportRecord(m_target));
+    if (!m_state || recordedOwner.isEmpty() || isSamePlan(owner, recordedOwner))
         return;
     m_replacesOtherPlan = otherPlan == OtherPlanFiles::Replace;
     if (m_replacesOtherPlan)
         return;
-    const QString file = other[u"file"_s].toString();
+    const QString file = recordedOwner[u"file"_s].toString();
     m_state = fail(Text::tr("contains the files of another plan, %1; choose another folder")
-                       .arg(file.isEmpty() ? other[u"domain"_s].toString() : file),
+                       .arg(file.isEmpty() ? recordedOwner[u"domain"_s].toString() : file),
                    m_target);
 }
 
 QString StagedFolder::stage(const QString &name)
 {
-    m_others += "#" + recordedName(name);
-    return newPath(name);
+    m_unhashedRecord += "#" + recordedName(name);
+    return addStagingPath(name);
 }
 
-QString StagedFolder::newPath(const QString &name)
+QString StagedFolder::addStagingPath(const QString &name)
 {
     m_names.append(name);
-    m_held.insert(name);
+    m_nameSet.insert(name);
     const QString path = newFolder() + u'/' + name;
-    QDir().mkpath(QFileInfo(path).path()); // where that fails, writing fails and says why
+    QDir().mkpath(QFileInfo(path).path()); // If this fails, writing the file reports the reason.
     return path;
 }
 
@@ -225,20 +236,20 @@ void StagedFolder::add(const QString &name, const QByteArray &bytes,
 {
     if (!m_state)
         return;
-    m_record += recordLine(name, bytes);
-    m_state = writeFile(newPath(name), bytes, permissions);
+    m_hashedRecord += recordLine(name, bytes);
+    m_state = writeFile(addStagingPath(name), bytes, permissions);
 }
 
-void StagedFolder::setAside(const QString &folder, const QString &pattern)
+void StagedFolder::markOutdated(const QString &folder, const QString &pattern)
 {
     for (const QString &name : QDir(m_target + u'/' + folder).entryList({pattern}, QDir::Files)) {
-        if (!holds(folder + name))
+        if (!isStaged(folder + name))
             m_outdated.append(folder + name);
     }
 }
 
-/// What stands where a file has to go is a file that may be replaced.
-Result<> StagedFolder::checkPlaces() const
+/// Fails if the path of a staged file or of its folder is taken by something of another type.
+Result<> StagedFolder::checkTargetPaths() const
 {
     for (const QString &name : subfolders()) {
         const QFileInfo info(m_target + u'/' + name);
@@ -258,17 +269,18 @@ Result<> StagedFolder::checkPlaces() const
 /// Returns whether the existing file `name` was edited, or was not created by this plan.
 bool StagedFolder::mustKeep(const QString &name, const QByteArray &olderRecord) const
 {
-    if (name == kRecord)
+    if (name == kExportRecordFile)
         return false;
-    if (!m_record.contains(recordedName(name))) // Bundles have no hash: they can be very large.
+    // Bundles have no hash, because they can be very large.
+    if (!m_hashedRecord.contains(recordedName(name)))
         return QFileInfo::exists(m_target + u'/' + name) &&
                !olderRecord.contains(recordedName(name));
-    const Result<QByteArray> there = readFile(m_target + u'/' + name);
-    const QByteArray line = recordLine(name, there.value_or(QByteArray()));
-    return there && !m_record.contains(line) && !olderRecord.contains(line);
+    const Result<QByteArray> existingBytes = readFile(m_target + u'/' + name);
+    const QByteArray line = recordLine(name, existingBytes.value_or(QByteArray()));
+    return existingBytes && !m_hashedRecord.contains(line) && !olderRecord.contains(line);
 }
 
-/// The folders of the staged files, outer ones first.
+/// Returns the folders of the staged files, with each parent before its children.
 QStringList StagedFolder::subfolders() const
 {
     QSet<QString> folders;
@@ -284,40 +296,41 @@ QStringList StagedFolder::subfolders() const
 Result<QStringList> StagedFolder::place()
 {
     if (m_state)
-        m_state = writeFile(newPath(kRecord), m_record + m_others, kPublicFileMode);
+        m_state = writeFile(addStagingPath(kExportRecordFile), m_hashedRecord + m_unhashedRecord,
+                            kPublicFileMode);
     if (!m_state)
         return tl::unexpected(m_state.error());
-    if (const Result<> free = checkPlaces(); !free)
-        return tl::unexpected(free.error());
-    const QByteArray older = recordIn(m_target);
-    std::list<CreatedFolder> made; // the inner ones go first
+    if (const Result<> pathCheck = checkTargetPaths(); !pathCheck)
+        return tl::unexpected(pathCheck.error());
+    const QByteArray olderRecord = readExportRecord(m_target);
+    std::list<CreatedFolder> createdFolders; // Inner folders come first, so they are removed first.
     for (const QString &folder : subfolders()) {
-        made.emplace_front(m_target + u'/' + folder);
+        createdFolders.emplace_front(m_target + u'/' + folder);
         QDir().mkpath(oldFolder() + u'/' + folder);
     }
     Placement placement(newFolder(), oldFolder(), m_target);
     QStringList paths;
     for (const QString &name : std::as_const(m_names)) {
-        const bool edited = mustKeep(name, m_replacesOtherPlan ? QByteArray() : older);
-        if (const Result<> placed = placement.place(name, edited); !placed)
+        const bool keepsExisting = mustKeep(name, m_replacesOtherPlan ? QByteArray() : olderRecord);
+        if (const Result<> placed = placement.place(name, keepsExisting); !placed)
             return tl::unexpected(placed.error());
         paths.append(m_target + u'/' + name);
-        if (edited)
+        if (keepsExisting)
             paths.append(paths.last() + kBackupCopySuffix);
     }
-    paths.removeLast(); // the record, which is for the next time only
+    paths.removeLast(); // The last path is the record file, which only the next export reads.
     for (const QString &name : std::as_const(m_outdated)) {
         const QString path = m_target + u'/' + name;
-        if (!older.contains(recordedName(name)))
-            continue; // somebody else's
+        if (!olderRecord.contains(recordedName(name)))
+            continue; // No earlier export created this file.
         paths.append(path + kBackupCopySuffix);
-        if (const Result<> saved = placement.save(path, paths.last()); !saved)
-            return tl::unexpected(saved.error());
+        if (const Result<> movedAside = placement.moveAside(path, paths.last()); !movedAside)
+            return tl::unexpected(movedAside.error());
     }
     placement.keep();
-    for (CreatedFolder &folder : made)
+    for (CreatedFolder &folder : createdFolders)
         folder.keep();
-    m_made.keep();
+    m_createdTarget.keep();
     return paths;
 }
 

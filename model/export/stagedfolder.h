@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Writes the files of an export all at once or not at all, without losing files that the user has
+/// edited. The export of bundles and the Ansible export use it.
+
 #include "support/posixfile.h"
 #include "support/result.h"
 #include "work/clusterwork.h"
@@ -26,7 +30,7 @@ enum class OtherPlanFiles : quint8 {
 /// record of the plan that created its contents.
 bool containsForeignFiles(const QString &folder, const ClusterWork &work, const QStringList &names);
 
-/// Makes a folder and those above it that are missing; removes them again unless kept.
+/// Creates a folder and its missing parents. The destructor removes them unless keep() was called.
 class CreatedFolder {
 public:
     explicit CreatedFolder(const QString &path);
@@ -34,60 +38,63 @@ public:
     Q_DISABLE_COPY_MOVE(CreatedFolder)
 
     bool exists() const { return m_exists; }
-    void keep() { m_kept = true; }
+    void keep() { m_isKept = true; }
 
 private:
-    QStringList m_made;
+    QStringList m_createdPaths;
     bool m_exists = false;
-    bool m_kept = false;
+    bool m_isKept = false;
 };
 
-/// Files that appear in a folder and in folders below it together, or not at all. They are written
-/// into a hidden folder inside it, which only its owner may enter; until place() nothing is seen,
-/// and without it nothing stays.
+/// Adds files to a target folder and its subfolders in one transaction. The files are first written
+/// to a private, hidden folder inside the target. They appear only when place() is called, and are
+/// otherwise deleted by the destructor.
 class StagedFolder {
 public:
-    /// The target is made if absent.
+    /// Creates `target` if it does not exist. Call check() to find out whether that succeeded.
     StagedFolder(const QString &target, const ClusterWork &work,
                  OtherPlanFiles otherPlan = OtherPlanFiles::Refuse);
 
-    /// Whether files can be staged, and all that add() was given are written.
+    /// Returns the first error that occurred while preparing the folder or in add().
     const Result<> &check() const { return m_state; }
     QString target() const { return m_target; }
     bool replacesOtherPlan() const { return m_replacesOtherPlan; }
-    bool holds(const QString &name) const { return m_held.contains(name); }
-    /// Where to write the file of that name, which may lie below folders.
+    bool isStaged(const QString &name) const { return m_nameSet.contains(name); }
+    /// Registers the file `name`, a path relative to the target, and returns the temporary path to
+    /// which the caller must write it.
     QString stage(const QString &name);
-    /// Writes a file there. After a failure, which check() and place() tell, nothing is written.
+    /// Stages a file with the given contents. After a failure, which check() and place() return,
+    /// further calls do nothing.
     void add(const QString &name, const QByteArray &bytes, QFileDevice::Permissions permissions);
-    /// Lets place() rename the files like `pattern` that an earlier write left there, and that are
-    /// not staged: nobody may take them for a part of this one. `folder` is "" or "cluster/".
-    void setAside(const QString &folder, const QString &pattern);
-    /// Moves every staged file to its place, over an older one; on failure the older ones are back.
-    /// One that was edited, or that this plan did not create, is kept beside it, with
-    /// kBackupCopySuffix, which those that are set aside get too. Returns the paths, in the order
-    /// in which they were staged, those of kept ones too.
+    /// Marks the files that match `pattern` and are not staged as outdated. If an earlier export
+    /// created them, place() renames them, so that nobody mistakes them for part of this export.
+    /// `folder` is "" or "cluster/".
+    void markOutdated(const QString &folder, const QString &pattern);
+    /// Moves all staged files into the target, replacing older files. On failure, the older files
+    /// are restored. A file that was edited, is outdated, or was not created by this plan is kept
+    /// with kBackupCopySuffix. Returns the paths of the new files in staging order, and of the kept
+    /// files.
     Result<QStringList> place();
 
 private:
-    QString newPath(const QString &name);
-    Result<> checkPlaces() const;
+    QString addStagingPath(const QString &name);
+    Result<> checkTargetPaths() const;
     bool mustKeep(const QString &name, const QByteArray &olderRecord) const;
     QStringList subfolders() const;
-    QString newFolder() const { return m_hidden.filePath(u"new"_s); }
-    QString oldFolder() const { return m_hidden.filePath(u"old"_s); }
+    QString newFolder() const { return m_stagingFolder.filePath(u"new"_s); }
+    QString oldFolder() const { return m_stagingFolder.filePath(u"old"_s); }
 
     QString m_target;
-    CreatedFolder m_made;
-    QTemporaryDir m_hidden; ///< inside the target, so that the last step only renames
-    FolderLock m_hold;      ///< of that one
+    CreatedFolder m_createdTarget;
+    QTemporaryDir m_stagingFolder; ///< It is inside the target, so that place() only renames.
+    FolderLock m_stagingLock;      ///< Shows other processes that the staging folder is in use.
     Result<> m_state;
     bool m_replacesOtherPlan = false;
     QStringList m_names;
-    QSet<QString> m_held; ///< the same, to look up
+    QSet<QString> m_nameSet; ///< The names of the staged files, for fast lookup.
     QStringList m_outdated;
-    QByteArray m_record; ///< a line for each file of add()
-    QByteArray m_others; ///< one for each of the others
+    QByteArray m_hashedRecord;   ///< A record line with a hash for each file from add().
+    QByteArray m_unhashedRecord; ///< The record lines for the plan and for files from stage().
 };
 
 } // namespace das

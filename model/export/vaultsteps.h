@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// Provides the commands and paragraphs about Secure Vault for the runbook and a bundle's README.
+
 #include "plan/clusterplan.h"
 #include "profile/productprofile.h"
 
@@ -7,18 +10,21 @@
 
 namespace das {
 
-/// The line of a shell that encrypts the passwords of the node whose home that is; ciphertool.sh
-/// takes the current folder for the home (facts: vault, ciphertool.sh).
+/// Returns the shell command that encrypts the passwords in the installation folder `home`, which
+/// must already be quoted. The command changes the directory first, because ciphertool.sh works on
+/// the current folder (facts: vault, ciphertool.sh).
 QString cipherToolCommand(const ProductProfile &profile, const QString &home);
 
-/// What cipherToolCommand() does to a node before its first start, as Markdown paragraphs; empty
-/// where the plan does without Secure Vault (facts: vault, ciphertool.sh).
+/// Returns Markdown paragraphs that explain cipherToolCommand(), or an empty string if the plan
+/// does not use Secure Vault (facts: vault, ciphertool.sh).
 QString vaultHint(const ProductProfile &profile, const ClusterPlan &plan);
 
-/// What each start needs then; empty without Secure Vault (facts: vault, start).
+/// Returns Markdown that explains how to provide the keystore password for each start, or an empty
+/// string if the plan does not use Secure Vault (facts: vault, start).
 QString vaultStartHint(const ProductProfile &profile, const ClusterPlan &plan);
 
-/// What Secure Vault means for the way back; empty without it.
+/// Returns the note that `node.sh undo` needs --force, or an empty string if the plan does not use
+/// Secure Vault.
 QString vaultRestoreHint(const ClusterPlan &plan);
 
 } // namespace das

@@ -14,8 +14,8 @@ namespace das {
 
 namespace {
 
-/// Another one once a byte of the file was written; empty if it cannot be told.
-QByteArray stampOf(const QString &path)
+/// Returns a value that changes whenever the file is modified, or an empty array if stat() fails.
+QByteArray modificationStamp(const QString &path)
 {
     struct stat status {};
     if (::stat(QFile::encodeName(path).constData(), &status) != 0)
@@ -43,17 +43,17 @@ Result<WholePack> openWholePack(const QString &source)
 {
     if (const Result<> usable = checkIsNoFolder(source); !usable)
         return tl::unexpected(usable.error());
-    return topFolderOf(source).map([&](const QString &folder) {
+    return findZipTopFolder(source).map([&](const QString &folder) {
         return WholePack{source, folder, QFileInfo(source).size()};
     });
 }
 
-Result<> checkUnchanged(const WholePack &pack, const QHash<QString, QByteArray> &read)
+Result<> checkPackUnchanged(const WholePack &pack, const QHash<QString, QByteArray> &originalFiles)
 {
     const Result<std::unique_ptr<PackSource>> source = openPack(pack.zip);
     if (!source)
         return tl::unexpected(source.error());
-    for (auto file = read.cbegin(); file != read.cend(); ++file) {
+    for (auto file = originalFiles.cbegin(); file != originalFiles.cend(); ++file) {
         const Result<std::optional<PackFile>> found = (*source)->read(file.key());
         if (!found)
             return tl::unexpected(found.error());
@@ -64,18 +64,18 @@ Result<> checkUnchanged(const WholePack &pack, const QHash<QString, QByteArray> 
     return {};
 }
 
-Result<> checkEntries(const WholePack &pack, const CancelCheck &isCancelled)
+Result<> checkPackIntegrity(const WholePack &pack, const CancelCheck &isCancelled)
 {
     const QDir cache(QStandardPaths::writableLocation(QStandardPaths::GenericCacheLocation) +
                      u"/das-setup"_s);
-    const QString known = cache.filePath(u"sound-pack"_s);
-    const QByteArray stamp = stampOf(pack.zip);
-    if (!stamp.isEmpty() && readRegularFile(known) == stamp)
+    const QString stampFile = cache.filePath(u"sound-pack"_s);
+    const QByteArray stamp = modificationStamp(pack.zip);
+    if (!stamp.isEmpty() && readRegularFile(stampFile) == stamp)
         return {};
     Result<> checked = checkZip(pack.zip, isCancelled);
-    if (checked && !isCancelled() &&
-        cache.mkpath(u"."_s)) // without it, the pack is only checked again
-        static_cast<void>(writeFile(known, stamp, kPublicFileMode));
+    // If the cache cannot be written, the pack is merely checked again the next time.
+    if (checked && !isCancelled() && cache.mkpath(u"."_s))
+        static_cast<void>(writeFile(stampFile, stamp, kPublicFileMode));
     return checked;
 }
 

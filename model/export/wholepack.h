@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// Opens and verifies the product pack for bundles that contain all of it (`bundle --full`).
+
 #include "support/longwork.h"
 #include "support/result.h"
 
@@ -7,23 +10,24 @@
 
 namespace das {
 
-/// A stock zip that whole packs are made from.
+/// The zip of a product pack that is copied into each bundle.
 struct WholePack {
     QString zip;
-    QString topFolder; ///< empty: the files stand at the top
+    QString topFolder; ///< The folder that contains all entries, or empty if there is none.
     qint64 size = 0;
 };
 
-/// Refuses a folder: there is nothing in it that could be copied compressed as it is.
+/// Fails if `source` is a folder. A whole pack needs a zip, whose compressed entries are copied.
 Result<> checkIsNoFolder(const QString &source);
 
 Result<WholePack> openWholePack(const QString &source);
 
-/// Whether the pack still holds these files, by path, as they were read.
-Result<> checkUnchanged(const WholePack &pack, const QHash<QString, QByteArray> &read);
+/// Fails if the pack no longer contains `originalFiles`, the contents by path that were read
+/// earlier.
+Result<> checkPackUnchanged(const WholePack &pack, const QHash<QString, QByteArray> &originalFiles);
 
-/// Whether no entry of the pack is damaged. That takes as long as unpacking it, so the pack that
-/// was last found sound is not read again while it stays as it is.
-Result<> checkEntries(const WholePack &pack, const CancelCheck &isCancelled);
+/// Fails if an entry of the pack is damaged. The check takes as long as unpacking, so it is skipped
+/// if the same unchanged zip was the last one to pass it.
+Result<> checkPackIntegrity(const WholePack &pack, const CancelCheck &isCancelled);
 
 } // namespace das

@@ -14,10 +14,10 @@ namespace das {
 
 namespace {
 
-constexpr qsizetype kCheckedPiece = 1024LL * 1024;
+constexpr qsizetype kZipCheckChunkBytes = 1024LL * 1024;
 
-/// libzip asks at every step whether to give up.
-int isUnwanted(zip_t * /*archive*/, void *isCancelled)
+/// The cancel callback of libzip. Returns 1 if the CancelCheck in `isCancelled` requests a stop.
+int zipCancelCallback(zip_t * /*archive*/, void *isCancelled)
 {
     return (*static_cast<const CancelCheck *>(isCancelled))() ? 1 : 0;
 }
@@ -44,7 +44,7 @@ private:
     zip_int64_t execute(zip_source_cmd_t command, void *data, zip_uint64_t length);
     zip_int64_t seek(QFile &file, void *arguments, zip_uint64_t length);
     /// Returns `result`. If it is negative, records the libzip error `code` and errno.
-    zip_int64_t checked(qint64 result, int code);
+    zip_int64_t recordErrorIfNegative(qint64 result, int code);
 
     QFile &m_original;
     QFile &m_copy;
@@ -62,7 +62,7 @@ Result<ZipArchive> CopyingSource::open()
     if (!archive)
         return fail(Text::tr("cannot be read: %1").arg(zipErrorText(&m_error)),
                     m_original.fileName());
-    static_cast<void>(source.release()); // the archive owns it now
+    static_cast<void>(source.release()); // The archive now owns the source.
     return archive;
 }
 
@@ -78,14 +78,15 @@ zip_int64_t CopyingSource::execute(zip_source_cmd_t command, void *data, zip_uin
         return sizeof(zip_stat_t);
     }
     case ZIP_SOURCE_READ:
-        return checked(m_original.read(static_cast<char *>(data), qint64(length)), ZIP_ER_READ);
+        return recordErrorIfNegative(m_original.read(static_cast<char *>(data), qint64(length)),
+                                     ZIP_ER_READ);
     case ZIP_SOURCE_SEEK:
         return seek(m_original, data, length);
     case ZIP_SOURCE_TELL:
         return m_original.pos();
     case ZIP_SOURCE_WRITE: {
         const qint64 written = m_copy.write(static_cast<const char *>(data), qint64(length));
-        return checked(std::cmp_equal(written, length) ? written : -1, ZIP_ER_WRITE);
+        return recordErrorIfNegative(std::cmp_equal(written, length) ? written : -1, ZIP_ER_WRITE);
     }
     case ZIP_SOURCE_SEEK_WRITE:
         return seek(m_copy, data, length);
@@ -93,7 +94,7 @@ zip_int64_t CopyingSource::execute(zip_source_cmd_t command, void *data, zip_uin
         return m_copy.pos();
     case ZIP_SOURCE_ERROR:
         return zip_error_to_data(&m_error, data, length);
-    default: // the owner of the files opens, closes and removes them
+    default: // The caller opens, closes and removes the files.
         return 0;
     }
 }
@@ -102,10 +103,10 @@ zip_int64_t CopyingSource::seek(QFile &file, void *arguments, zip_uint64_t lengt
 {
     const zip_int64_t offset = zip_source_seek_compute_offset(
         zip_uint64_t(file.pos()), zip_uint64_t(file.size()), arguments, length, &m_error);
-    return offset < 0 ? offset : checked(file.seek(offset) ? 0 : -1, ZIP_ER_SEEK);
+    return offset < 0 ? offset : recordErrorIfNegative(file.seek(offset) ? 0 : -1, ZIP_ER_SEEK);
 }
 
-zip_int64_t CopyingSource::checked(qint64 result, int code)
+zip_int64_t CopyingSource::recordErrorIfNegative(qint64 result, int code)
 {
     if (result < 0)
         zip_error_set(&m_error, code, errno);
@@ -126,15 +127,15 @@ Result<> writeChangedCopy(QFile &original, QFile &copy, const QList<BundleFile> 
         return tl::unexpected(index.error());
     for (const BundleFile &file : files) {
         const auto found = index->entries.constFind(file.path);
-        Result<> put = found == index->entries.constEnd()
-                           ? addToZip(archive, index->root + file.path, file)
-                           : replaceInZip(archive, *found, file);
-        if (!put)
-            return put;
+        Result<> stored = found == index->entries.constEnd()
+                              ? addToZip(archive, index->root + file.path, file)
+                              : replaceInZip(archive, *found, file);
+        if (!stored)
+            return stored;
     }
-    zip_register_cancel_callback_with_state(archive, isUnwanted, nullptr, &isCancelled);
-    if (zip_close(archive) == 0) {            // this is what writes
-        static_cast<void>(opened->release()); // closing it freed it
+    zip_register_cancel_callback_with_state(archive, zipCancelCallback, nullptr, &isCancelled);
+    if (zip_close(archive) == 0) {            // libzip writes the copy only now.
+        static_cast<void>(opened->release()); // zip_close() has freed the archive.
         return {};
     }
     zip_error_t *error = zip_get_error(archive);
@@ -154,7 +155,7 @@ Result<> writeChangedCopy(QFile &original, QFile &copy, const QList<BundleFile> 
 
 } // namespace
 
-Result<QString> topFolderOf(const QString &zip)
+Result<QString> findZipTopFolder(const QString &zip)
 {
     const Result<ZipArchive> archive = openZip(zip);
     if (!archive)
@@ -170,14 +171,15 @@ Result<> checkZip(const QString &zip, const CancelCheck &isCancelled)
     if (!opened)
         return tl::unexpected(opened.error());
     zip_t *archive = opened->get();
-    QByteArray piece(kCheckedPiece, Qt::Uninitialized);
+    QByteArray buffer(kZipCheckChunkBytes, Qt::Uninitialized);
     const zip_int64_t count = zip_get_num_entries(archive, 0);
     for (zip_uint64_t index = 0; std::cmp_less(index, count); ++index) {
         const ZipFile file(zip_fopen_index(archive, index, 0));
-        zip_int64_t got = file ? 1 : -1;
-        while (got > 0 && !isCancelled())
-            got = zip_fread(file.get(), piece.data(), kCheckedPiece); // compares at the end
-        if (got < 0)
+        zip_int64_t bytesRead = file ? 1 : -1;
+        // libzip verifies the checksum when it reaches the end of the entry.
+        while (bytesRead > 0 && !isCancelled())
+            bytesRead = zip_fread(file.get(), buffer.data(), kZipCheckChunkBytes);
+        if (bytesRead < 0)
             return fail(Text::tr("\"%1\" is damaged: %2; download the pack again")
                             .arg(QString::fromUtf8(zip_get_name(archive, index, 0)),
                                  zipErrorText(file ? zip_file_get_error(file.get())

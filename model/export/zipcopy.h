@@ -5,11 +5,12 @@
 
 namespace das {
 
-/// The folder that holds all of the pack's zip; empty: the files stand at the top.
-Result<QString> topFolderOf(const QString &zip);
+/// Returns the folder that contains all entries of the pack's zip, or an empty string if the files
+/// are at the top. Fails if the zip cannot be read.
+Result<QString> findZipTopFolder(const QString &zip);
 
-/// Reads every entry and compares its checksum; what copyZip() takes over would bring its damage
-/// along.
+/// Reads every entry of the zip, and fails if a checksum is wrong. copyZip() would copy a damaged
+/// entry without noticing.
 Result<> checkZip(const QString &zip, const CancelCheck &isCancelled);
 
 /// Copies the pack's zip to `path`, a new file that only its owner may read. Each of `files`

@@ -5,18 +5,20 @@
 
 namespace das {
 
-/// What libzip compresses a replaced entry with, whatever it is told.
-inline constexpr zip_uint32_t kBestLevel = 9;
+/// The highest deflate level. libzip always uses it for a replaced entry, whatever level is set.
+inline constexpr zip_uint32_t kBestCompressionLevel = 9;
 
-/// Puts a new file into a zip, deflated and with a fixed date, so that the same input gives the
-/// same bytes. libzip reads `file`, or `compressed` in its place, when the archive is closed.
+/// Adds a deflated entry with a fixed date, so that the same input always gives the same zip. If
+/// `compressed` is set, it provides the data instead of `file`. libzip reads the data only when the
+/// archive is closed, so it must remain valid until then.
 Result<> addToZip(zip_t *archive, const QString &name, const BundleFile &file,
-                  zip_uint32_t level = kBestLevel, ZipSource compressed = nullptr);
+                  zip_uint32_t level = kBestCompressionLevel, ZipSource compressed = nullptr);
 
-/// Gives an entry the bytes of `file`; its name, attributes and date stay.
+/// Replaces the contents of an entry with those of `file`. The entry keeps its name and date. It
+/// also keeps its permissions, unless `file` is private.
 Result<> replaceInZip(zip_t *archive, zip_uint64_t index, const BundleFile &file);
 
-/// What libzip could not do with the file at `path`.
-tl::unexpected<Error> failInZip(zip_error_t *error, const QString &path = {});
+/// Converts a libzip error into a failure that names the file at `path`.
+tl::unexpected<Error> zipFailure(zip_error_t *error, const QString &path = {});
 
 } // namespace das

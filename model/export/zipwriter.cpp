@@ -8,24 +8,25 @@ namespace das {
 
 namespace {
 
-constexpr zip_uint32_t kLevel = 3; // the best takes up to four times as long for 10 % less
+/// The highest level would take up to four times as long, and save only 10 % of the size.
+constexpr zip_uint32_t kFastCompressionLevel = 3;
 
-Result<QByteArray> bytesOf(zip_source_t *target)
+Result<QByteArray> readZipSource(zip_source_t *target)
 {
     zip_stat_t status;
     zip_stat_init(&status);
     if (zip_source_stat(target, &status) != 0 || zip_source_open(target) != 0)
-        return failInZip(zip_source_error(target));
+        return zipFailure(zip_source_error(target));
     QByteArray bytes(static_cast<qsizetype>(status.size), Qt::Uninitialized);
-    const zip_int64_t got = zip_source_read(target, bytes.data(), status.size);
+    const zip_int64_t bytesRead = zip_source_read(target, bytes.data(), status.size);
     zip_source_close(target);
-    if (got != static_cast<zip_int64_t>(status.size))
-        return failInZip(zip_source_error(target));
+    if (bytesRead != static_cast<zip_int64_t>(status.size))
+        return zipFailure(zip_source_error(target));
     return bytes;
 }
 
-/// Nothing where there are no bytes.
-Result<ZipArchive> reopened(const QByteArray &bytes, zip_error_t *error)
+/// Opens the zip in `bytes` for reading. Returns a null archive if `bytes` is empty.
+Result<ZipArchive> openZipFromBytes(const QByteArray &bytes, zip_error_t *error)
 {
     if (bytes.isEmpty())
         return ZipArchive();
@@ -33,52 +34,55 @@ Result<ZipArchive> reopened(const QByteArray &bytes, zip_error_t *error)
                                               static_cast<zip_uint64_t>(bytes.size()), 0, error));
     ZipArchive archive(source ? zip_open_from_source(source.get(), ZIP_RDONLY, error) : nullptr);
     if (!archive)
-        return failInZip(error);
-    static_cast<void>(source.release()); // the archive owns it now
+        return zipFailure(error);
+    static_cast<void>(source.release()); // The archive now owns the source.
     return archive;
 }
 
-/// The compressed bytes of the same file in `last`, which is open as `from`; nullptr if it has
-/// none, and for an empty file, which libzip 1.10 and later copy in another form than they write.
-ZipSource compressedIn(const Zip &last, zip_t *from, const BundleFile &file, zip_t *archive)
+/// Returns the compressed data of `file` from `previous`, which is open as `previousArchive`, or
+/// nullptr if `previous` has no identical file. Also returns nullptr for an empty file, because
+/// libzip 1.10 and later would copy it in a different form than they write it.
+ZipSource reusableCompressedSource(const Zip &previous, zip_t *previousArchive,
+                                   const BundleFile &file, zip_t *archive)
 {
-    const auto found = std::ranges::find(last.files, file.path, &BundleFile::path);
-    if (file.bytes.isEmpty() || found == last.files.end() || found->bytes != file.bytes)
+    const auto found = std::ranges::find(previous.files, file.path, &BundleFile::path);
+    if (file.bytes.isEmpty() || found == previous.files.end() || found->bytes != file.bytes)
         return nullptr;
-    const auto index = static_cast<zip_uint64_t>(found - last.files.begin());
+    const auto index = static_cast<zip_uint64_t>(found - previous.files.begin());
 #pragma GCC diagnostic push
-#pragma GCC diagnostic ignored "-Wdeprecated-declarations" // another name from libzip 1.10 on
-    return ZipSource(zip_source_zip(archive, from, index, 0, 0, -1));
+#pragma GCC diagnostic ignored "-Wdeprecated-declarations" // libzip 1.10 renamed the function.
+    return ZipSource(zip_source_zip(archive, previousArchive, index, 0, 0, -1));
 #pragma GCC diagnostic pop
 }
 
 } // namespace
 
-Result<Zip> zipOf(const QList<BundleFile> &files, const Zip &last)
+Result<Zip> zipOf(const QList<BundleFile> &files, const Zip &previous)
 {
     zip_error_t error;
     zip_error_init(&error);
-    const Result<ZipArchive> from =
-        reopened(last.bytes, &error); // read until the new one is closed
-    if (!from)
-        return tl::unexpected(from.error());
+    // libzip reads from the previous archive until the new one is closed.
+    const Result<ZipArchive> previousArchive = openZipFromBytes(previous.bytes, &error);
+    if (!previousArchive)
+        return tl::unexpected(previousArchive.error());
     const ZipSource target(zip_source_buffer_create(nullptr, 0, 0, &error));
     if (!target)
-        return failInZip(&error);
+        return zipFailure(&error);
     ZipArchive archive(zip_open_from_source(target.get(), ZIP_TRUNCATE, &error));
     if (!archive)
-        return failInZip(&error);
-    zip_source_keep(target.get()); // one reference for the archive, one for reading it back
+        return zipFailure(&error);
+    zip_source_keep(target.get()); // The source must outlive the archive, to be read back.
     for (const BundleFile &file : files) {
-        if (const Result<> added = addToZip(archive.get(), file.path, file, kLevel,
-                                            compressedIn(last, from->get(), file, archive.get()));
+        if (const Result<> added = addToZip(
+                archive.get(), file.path, file, kFastCompressionLevel,
+                reusableCompressedSource(previous, previousArchive->get(), file, archive.get()));
             !added)
             return tl::unexpected(added.error());
     }
     if (zip_close(archive.get()) != 0)
-        return failInZip(zip_get_error(archive.get()));
-    static_cast<void>(archive.release()); // closing it freed it
-    return bytesOf(target.get()).map([&files](const QByteArray &bytes) {
+        return zipFailure(zip_get_error(archive.get()));
+    static_cast<void>(archive.release()); // zip_close() has freed the archive.
+    return readZipSource(target.get()).map([&files](const QByteArray &bytes) {
         return Zip{files, bytes};
     });
 }

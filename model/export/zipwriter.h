@@ -4,14 +4,15 @@
 
 namespace das {
 
-/// A zip, and the files in it.
+/// A zip archive in memory, together with the files from which it was created.
 struct Zip {
     QList<BundleFile> files;
     QByteArray bytes;
 };
 
-/// A zip of the files in the given order: the same bytes for the same input, Unix modes kept. What
-/// `last` holds too is not compressed again.
-Result<Zip> zipOf(const QList<BundleFile> &files, const Zip &last = {});
+/// Creates a zip of `files` in the given order, with their Unix modes. The same input always gives
+/// the same bytes. Files that `previous` also contains are copied from it without compressing them
+/// again.
+Result<Zip> zipOf(const QList<BundleFile> &files, const Zip &previous = {});
 
 } // namespace das
