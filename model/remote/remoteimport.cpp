@@ -23,7 +23,7 @@ constexpr int kMaxMemberHosts = 100;
 /// A host name from a node's configuration is passed to ssh only if it has this form.
 const QString kHostPattern = u"[A-Za-z0-9][A-Za-z0-9._-]*"_s;
 
-QRegularExpressionMatch partsOfAddress(const QString &text)
+QRegularExpressionMatch matchSshAddress(const QString &text)
 {
     static const QRegularExpression address(
         u"\\A(\\w[\\w.@\\\\-]*)@(%1)(?::(/.*))?\\z"_s.arg(kHostPattern));
@@ -31,14 +31,14 @@ QRegularExpressionMatch partsOfAddress(const QString &text)
 }
 
 /// The clustering settings in the axis2.xml of a snapshot.
-struct ClusterPlace {
+struct ClusterMembership {
     QString domain;
     QString host;
     QString port;
     QStringList members;
 };
 
-ClusterPlace membershipOf(const Snapshot &snapshot)
+ClusterMembership membershipOf(const Snapshot &snapshot)
 {
     const Result<RecognisedPack> recognised = recognisePack(snapshot, {});
     const ProductProfile *profile = !recognised ? nullptr
@@ -46,7 +46,7 @@ ClusterPlace membershipOf(const Snapshot &snapshot)
                                         ? recognised->profile
                                         : profileById(recognised->candidateProductIds.value(0));
     if (profile == nullptr)
-        return {}; // the import will say why
+        return {}; // The import reports the unknown product later.
     PackFiles files(snapshot, *profile);
     const Home home = readHome(files, *profile);
     QStringList members = home.isClustered ? home.names.members.keys() : QStringList();
@@ -56,19 +56,20 @@ ClusterPlace membershipOf(const Snapshot &snapshot)
             members};
 }
 
-/// Leaves out the servers of other clusters on that host. A member may have a wrong address.
-void keepMembers(QList<Snapshot> &servers, const QString &host, const QStringList &ports)
+/// Removes the snapshots of servers that do not use one of the cluster `ports`. Also removes those
+/// with another address than `host`, unless none has it: a member's address may be misconfigured.
+void keepClusterMembers(QList<Snapshot> &servers, const QString &host, const QStringList &ports)
 {
-    const auto isElsewhere = [&host](const Snapshot &server) {
+    const auto hasOtherAddress = [&host](const Snapshot &server) {
         return membershipOf(server).host != host;
     };
     servers.removeIf(
         [&ports](const Snapshot &server) { return !ports.contains(membershipOf(server).port); });
-    if (!std::ranges::all_of(servers, isElsewhere))
-        servers.removeIf(isElsewhere);
+    if (!std::ranges::all_of(servers, hasOtherAddress))
+        servers.removeIf(hasOtherAddress);
 }
 
-Issue memberNotRead(const QString &host, const QString &reason)
+Issue unreachableMemberIssue(const QString &host, const QString &reason)
 {
     return {.id = u"import.member.unreachable"_s,
             .severity = Severity::Warning,
@@ -91,17 +92,17 @@ bool awaitsAnswer(const RemoteResult &result)
 
 bool isSshAddress(const QString &text)
 {
-    return partsOfAddress(text).hasMatch();
+    return matchSshAddress(text).hasMatch();
 }
 
 RemoteImport::RemoteImport(const QStringList &addresses, SshAccess access)
     : m_access(std::move(access))
 {
     for (const QString &address : addresses) {
-        const QRegularExpressionMatch parts = partsOfAddress(address);
-        m_waiting.append({parts.captured(1), parts.captured(2), parts.captured(3)});
+        const QRegularExpressionMatch parts = matchSshAddress(address);
+        m_pendingHosts.append({parts.captured(1), parts.captured(2), parts.captured(3)});
     }
-    m_user = m_waiting.value(0).user;
+    m_user = m_pendingHosts.value(0).user;
 }
 
 Result<> RemoteImport::run(const CancelCheck &isCancelled)
@@ -112,18 +113,18 @@ Result<> RemoteImport::run(const CancelCheck &isCancelled)
     const QList<RemoteResult> results = takeSnapshots(isCancelled);
     if (isCancelled())
         return fail(Text::tr("stopped; nothing was changed"));
-    const QList<Host> hosts = std::exchange(m_waiting, {});
+    const QList<Host> hosts = std::exchange(m_pendingHosts, {});
     for (qsizetype i = 0; i < hosts.size(); ++i) {
         const Host &host = hosts[i];
         if (m_question != Question::None && awaitsAnswer(results[i])) {
-            m_waiting.append(host);
+            m_pendingHosts.append(host);
             continue;
         }
         Result<> added = addSnapshots(host, results[i]);
         if (!added && host.ports.isEmpty())
             return added;
         if (!added)
-            m_issues.append(memberNotRead(host.name, added.error().message));
+            m_issues.append(unreachableMemberIssue(host.name, added.error().message));
     }
     if (m_question == Question::None)
         findMembers();
@@ -142,7 +143,7 @@ void RemoteImport::setPassword(const QString &password)
 
 void RemoteImport::decline()
 {
-    m_waiting.removeIf([this](const Host &host) {
+    m_pendingHosts.removeIf([this](const Host &host) {
         return std::ranges::any_of(m_subjects, [&host](const QString &subject) {
             return subject.section(u' ', 0, 0) == host.name;
         });
@@ -155,7 +156,7 @@ Result<ImportedCluster> RemoteImport::import(const QString &folder, const QStrin
 {
     if (m_snapshots.isEmpty())
         return fail(Text::tr("no node was imported"));
-    QDir().mkpath(folder); // where that fails, writing fails and says why
+    QDir().mkpath(folder); // If this fails, writeFile() reports the reason.
     QStringList files;
     for (const Snapshot &snapshot : m_snapshots) {
         files.append(
@@ -179,12 +180,12 @@ Result<ImportedCluster> RemoteImport::import(const QString &folder, const QStrin
 
 QList<RemoteResult> RemoteImport::takeSnapshots(const CancelCheck &isCancelled)
 {
-    if (m_waiting.isEmpty())
+    if (m_pendingHosts.isEmpty())
         return {};
     const QByteArray script =
         "wants_comparison=yes\n" + snapshotScript(builtInProfiles(), m_snapshots.value(0).home);
     QList<RemoteCommand> commands;
-    for (const Host &host : std::as_const(m_waiting)) {
+    for (const Host &host : std::as_const(m_pendingHosts)) {
         commands.append({.host = host.name,
                          .script = script,
                          .arguments = host.home.isEmpty() ? QStringList() : QStringList(host.home),
@@ -223,19 +224,20 @@ Result<> RemoteImport::addSnapshots(const Host &host, const RemoteResult &result
     if (result->exitCode != 0)
         return fail(lastErrorLine(result->errors).remove(u"snapshot.sh: "_s).remove(u"node.sh: "_s),
                     host.name);
-    Result<QList<Snapshot>> found = readSnapshots(result->output, host.name);
-    if (!found)
-        return tl::unexpected(found.error());
+    Result<QList<Snapshot>> hostSnapshots = readSnapshots(result->output, host.name);
+    if (!hostSnapshots)
+        return tl::unexpected(hostSnapshots.error());
     if (!host.ports.isEmpty())
-        keepMembers(*found, host.name, host.ports);
+        keepClusterMembers(*hostSnapshots, host.name, host.ports);
     QStringList domains;
     QStringList addresses;
-    for (const Snapshot &snapshot : std::as_const(*found)) {
-        const ClusterPlace membership = membershipOf(snapshot);
+    for (const Snapshot &snapshot : std::as_const(*hostSnapshots)) {
+        const ClusterMembership membership = membershipOf(snapshot);
         if (!domains.contains(membership.domain))
             domains.append(membership.domain);
         addresses.append(u"%1@%2:%3"_s.arg(host.user, host.name, snapshot.home));
-        m_seen << membership.host + u':' + membership.port << host.name + u':' + membership.port;
+        m_knownMembers << membership.host + u':' + membership.port
+                       << host.name + u':' + membership.port;
         if (std::ranges::find(m_snapshots, snapshot.bytes, &Snapshot::bytes) == m_snapshots.end())
             m_snapshots.append(snapshot);
     }
@@ -256,9 +258,9 @@ void RemoteImport::findMembers()
     for (const Snapshot &snapshot : std::as_const(m_snapshots)) {
         for (const QString &member : membershipOf(snapshot).members) {
             const QRegularExpressionMatch parts = endpoint.match(member);
-            if (!parts.hasMatch() || m_seen.contains(member))
+            if (!parts.hasMatch() || m_knownMembers.contains(member))
                 continue;
-            m_seen.insert(member);
+            m_knownMembers.insert(member);
             if (!names.contains(parts.captured(1))) {
                 if (m_memberHostCount == kMaxMemberHosts) {
                     skipped.append(parts.captured(1));
@@ -266,13 +268,13 @@ void RemoteImport::findMembers()
                 }
                 ++m_memberHostCount;
                 names.append(parts.captured(1));
-                m_waiting.append({m_user, names.last()});
+                m_pendingHosts.append({m_user, names.last()});
             }
-            m_waiting[names.indexOf(parts.captured(1))].ports.append(parts.captured(2));
+            m_pendingHosts[names.indexOf(parts.captured(1))].ports.append(parts.captured(2));
         }
     }
     if (!skipped.isEmpty())
-        m_issues.append(memberNotRead(
+        m_issues.append(unreachableMemberIssue(
             joinNamesUpTo(skipped, 1),
             Text::tr("An import signs in to at most %1 members").arg(kMaxMemberHosts)));
     if (!names.isEmpty())

@@ -57,8 +57,8 @@ private:
 
     SshAccess m_access;
     QStringList m_trustedKeys; ///< The subjects of the host key questions that were accepted.
-    QList<Host> m_waiting;
-    QSet<QString> m_seen; ///< The members that were already found, as "HOST:PORT".
+    QList<Host> m_pendingHosts;
+    QSet<QString> m_knownMembers; ///< The members that were already found, as "HOST:PORT".
     int m_memberHostCount = 0;
     QString m_user;
     QList<Snapshot> m_snapshots;

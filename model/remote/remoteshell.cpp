@@ -83,8 +83,8 @@ QByteArray remoteFunctionFor(RemoteCommand::Privilege privilege)
     return "das_as_user";
 }
 
-/// The braces make the shell read all of its input before it runs anything, so input that was cut
-/// short has no effect.
+/// Returns the standard input for the remote shell. Its braces make the shell read all input before
+/// it runs anything, so input that was cut short has no effect.
 QByteArray remoteShellInput(const RemoteCommand &command, const RemoteShellOptions &options)
 {
     QByteArray input = "{\ndas_marker=" + options.marker;
@@ -114,9 +114,9 @@ std::optional<QByteArray> takeAfterLast(QByteArray &bytes, const QByteArray &lab
     const qsizetype position = bytes.lastIndexOf(label);
     if (position < 0)
         return std::nullopt;
-    QByteArray rest = bytes.sliced(position + label.size());
+    QByteArray textAfterLabel = bytes.sliced(position + label.size());
     bytes.truncate(position);
-    return rest;
+    return textAfterLabel;
 }
 
 } // namespace

@@ -19,26 +19,27 @@ namespace das {
 
 namespace {
 
-const QString kTemplate = u"das-setup-XXXXXX"_s;
-const QString kMark = u"of-a-run"_s; ///< This file is created once the folder is locked.
+const QString kRunFolderTemplate = u"das-setup-XXXXXX"_s;
+const QString kLockedMarkerFile =
+    u"of-a-run"_s; ///< This file is created once the folder is locked.
 
-bool isOwn(int folder)
+bool isOwnedByCurrentUser(int folder)
 {
     struct stat status {};
     return ::fstat(folder, &status) == 0 && status.st_uid == ::geteuid();
 }
 
-void removeAbandoned()
+void removeAbandonedRunFolders()
 {
-    const QDir all = QDir::temp();
+    const QDir tempFolder = QDir::temp();
     for (const QString &name :
-         all.entryList({QString(kTemplate).replace(u'X', u'?')}, QDir::Dirs)) {
-        const QString path = all.filePath(name);
-        if (!QFile::exists(path + u'/' + kMark))
+         tempFolder.entryList({QString(kRunFolderTemplate).replace(u'X', u'?')}, QDir::Dirs)) {
+        const QString path = tempFolder.filePath(name);
+        if (!QFile::exists(path + u'/' + kLockedMarkerFile))
             continue;
         const int folder =
             ::open(QFile::encodeName(path).constData(), O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
-        if (folder >= 0 && isOwn(folder) && ::flock(folder, LOCK_EX | LOCK_NB) == 0)
+        if (folder >= 0 && isOwnedByCurrentUser(folder) && ::flock(folder, LOCK_EX | LOCK_NB) == 0)
             QDir(path).removeRecursively();
         ::close(folder);
     }
@@ -46,34 +47,36 @@ void removeAbandoned()
 
 } // namespace
 
-RunFolder::RunFolder() : m_folder(QDir::temp().filePath(kTemplate))
+RunFolder::RunFolder() : m_folder(QDir::temp().filePath(kRunFolderTemplate))
 {
-    removeAbandoned();
+    removeAbandonedRunFolders();
     startWatchdog();
     m_state = lockAndMark();
 }
 
-/// A failure is ignored, because the next RunFolder also removes an abandoned folder.
+/// Starts the process that removes the folder if this program is killed. A failure is ignored,
+/// because the next RunFolder also removes an abandoned folder.
 void RunFolder::startWatchdog()
 {
-    std::array<int, 2> ends{};
-    if (!m_folder.isValid() || ::pipe2(ends.data(), O_CLOEXEC) != 0)
+    std::array<int, 2> pipeEnds{};
+    if (!m_folder.isValid() || ::pipe2(pipeEnds.data(), O_CLOEXEC) != 0)
         return;
     m_watchdog = spawnInNewSession({u"/bin/sh"_s, u"-c"_s, uR"(read x; rm -rf -- "$0")"_s, path()},
-                                   QProcess::systemEnvironment(), {.input = ends[0]});
-    ::close(ends[0]);
-    m_watchdogPipe = ends[1];
+                                   QProcess::systemEnvironment(), {.input = pipeEnds[0]});
+    ::close(pipeEnds[0]);
+    m_watchdogPipe = pipeEnds[1];
 }
 
 Result<> RunFolder::lockAndMark()
 {
     if (!m_folder.isValid())
         return fail(m_folder.errorString(), QDir::tempPath());
-    // Ansible inherits it, and ends its step when this process is killed.
+    // Child processes such as Ansible inherit this descriptor, so the folder stays locked for as
+    // long as they run, even if this process is killed.
     m_lock = ::open(QFile::encodeName(path()).constData(), O_RDONLY);
     if (m_lock < 0 || ::flock(m_lock, LOCK_EX | LOCK_NB) != 0)
         return fail(qt_error_string(), path());
-    return writeFile(filePath(kMark), {}, kPrivateFileMode);
+    return writeFile(filePath(kLockedMarkerFile), {}, kPrivateFileMode);
 }
 
 RunFolder::~RunFolder()

@@ -51,14 +51,16 @@ void closeStream(int &descriptor)
 /// Connects two descriptors. Unlike a pipe, a socket can be written without the risk of SIGPIPE.
 bool openStream(int &parentEnd, int &childEnd)
 {
-    std::array<int, 2> ends{-1, -1};
-    const bool isOpen = ::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) == 0;
-    parentEnd = ends[0];
-    childEnd = ends[1];
+    std::array<int, 2> socketEnds{-1, -1};
+    const bool isOpen =
+        ::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, socketEnds.data()) == 0;
+    parentEnd = socketEnds[0];
+    childEnd = socketEnds[1];
     return isOpen;
 }
 
-/// Appends one chunk to `bytes`, and closes the stream at its end. Returns false if there was none.
+/// Appends one chunk to `bytes`, and closes the stream at its end. Returns false if no data was
+/// read.
 bool readChunk(int &descriptor, QByteArray &bytes)
 {
     if (descriptor < 0)
@@ -149,10 +151,10 @@ private:
     {
         if (!m_isReady || m_streams.input < 0)
             return;
-        const QByteArrayView rest = QByteArrayView(m_call.input).sliced(m_writtenBytes);
-        const ssize_t count =
-            ::send(m_streams.input, rest.data(), size_t(rest.size()), MSG_DONTWAIT | MSG_NOSIGNAL);
-        if (count == rest.size() || (count < 0 && errno != EAGAIN && errno != EINTR))
+        const QByteArrayView unwrittenInput = QByteArrayView(m_call.input).sliced(m_writtenBytes);
+        const ssize_t count = ::send(m_streams.input, unwrittenInput.data(),
+                                     size_t(unwrittenInput.size()), MSG_DONTWAIT | MSG_NOSIGNAL);
+        if (count == unwrittenInput.size() || (count < 0 && errno != EAGAIN && errno != EINTR))
             closeStream(m_streams.input);
         else if (count > 0)
             m_writtenBytes += count;
@@ -163,8 +165,8 @@ private:
     bool collectExitCode(bool isAtEnd)
     {
         int status = -1;
-        const pid_t ended = ::waitpid(m_pid, &status, isAtEnd ? 0 : WNOHANG);
-        if (ended == 0 || (ended < 0 && errno == EINTR))
+        const pid_t endedPid = ::waitpid(m_pid, &status, isAtEnd ? 0 : WNOHANG);
+        if (endedPid == 0 || (endedPid < 0 && errno == EINTR))
             return false;
         m_pid = -1;
         while (readStreams() && m_exit.output.size() <= kMaxFileSizeBytes &&
@@ -236,14 +238,14 @@ QList<SshExit> runSshCalls(const QList<SshCall> &calls, const CancelCheck &isCan
 {
     QList<SshExit> exits(calls.size());
     std::list<SshProcess> running;
-    qsizetype next = 0;
-    while ((next < calls.size() || !running.empty()) && !(isCancelled && isCancelled())) {
+    qsizetype nextCallIndex = 0;
+    while ((nextCallIndex < calls.size() || !running.empty()) && !(isCancelled && isCancelled())) {
         std::vector<pollfd> requests;
         for (const SshProcess &process : running)
             process.addPollRequests(requests);
-        if (next < calls.size() && running.size() < kMaxParallelCalls) {
-            running.emplace_back(calls[next], exits[next]);
-            ++next;
+        if (nextCallIndex < calls.size() && running.size() < kMaxParallelCalls) {
+            running.emplace_back(calls[nextCallIndex], exits[nextCallIndex]);
+            ++nextCallIndex;
         } else {
             ::poll(requests.data(), requests.size(), kCancelCheckIntervalMs);
         }

@@ -53,20 +53,21 @@ esac
 /// ssh needs 17 for a temporary suffix.
 bool isUsableControlPath(const QString &path)
 {
-    static const QRegularExpression usable(uR"(\A[A-Za-z0-9_./-]{1,86}\z)"_s);
-    return usable.match(path).hasMatch();
+    static const QRegularExpression usablePathPattern(uR"(\A[A-Za-z0-9_./-]{1,86}\z)"_s);
+    return usablePathPattern.match(path).hasMatch();
 }
 
 QString identityFileOption(QString path)
 {
-    static const QRegularExpression special(uR"([\s'"\\#])"_s);
+    static const QRegularExpression specialCharacter(uR"([\s'"\\#])"_s);
     path.replace(u'%', "%%"_L1);
-    if (path.contains(special))
+    if (path.contains(specialCharacter))
         path = u'"' + path.replace(u'\\', uR"(\\)"_s).replace(u'"', uR"(\")"_s) + u'"';
     return u"-oIdentityFile="_s + path;
 }
 
-/// Ansible appends options that turn password authentication off. These options precede them.
+/// Returns the ssh options for password authentication. They must precede the options that Ansible
+/// appends, which turn it off.
 QStringList passwordOptions(bool hasPassword)
 {
     if (!hasPassword)
@@ -77,8 +78,8 @@ QStringList passwordOptions(bool hasPassword)
             "keyboard-interactive"_s};
 }
 
-/// With ControlPersist, ssh discards the error output of a jump host and reports only that the
-/// connection was closed.
+/// Returns whether `errors` may hide the real error of a jump host. With ControlPersist, ssh
+/// discards that error and reports only that the connection was closed.
 bool mayHideJumpHostError(const QString &errors)
 {
     return errors.contains("_exchange_identification"_L1) ||

@@ -99,7 +99,7 @@ public:
 private:
     struct Job;
 
-    /// What the session has learned about one user on one host.
+    /// The sign-in state of one user on one host.
     struct Login {
         QString controlPath; ///< The socket of the shared connection, or empty if there is none.
         bool usesSudo = false;
