@@ -1,4 +1,4 @@
-# Backups and the transaction that switches files. These functions run as the owner of the installation folder.
+# These functions manage the backups, and replace files in one transaction. They run as the owner of the installation folder.
 #
 # das-setup-backup/ has a folder TIME-N for each change of the files. model/apply/ uses the same layout:
 #     list          a line "BEFORE AFTER PATH" for each file, with SHA-256 hashes, or - for a file that does not exist
@@ -19,7 +19,7 @@ copy_file() { # SOURCE TARGET
 }
 
 # Succeeds if $1 is a symbolic link to this installation folder or to a folder in it.
-is_our_link() {
+is_link_into_home() {
     [ -h "$1" ] || return 1
     case $(CDPATH='' cd -- "$1" 2>/dev/null && pwd -P)/ in
     "$home"/*) ;;
@@ -30,7 +30,7 @@ is_our_link() {
 # Creates a symbolic link and the folders above it. "ln -s" alone would create it inside a folder that is in its place.
 make_link() { # LINK TARGET
     if [ -e "$1" ] || [ -h "$1" ]; then
-        complain "$1 exists, but is not a symbolic link to $2: remove it first"
+        print_error "$1 exists, but is not a symbolic link to $2: remove it first"
         return 1
     fi
     (umask 022 && mkdir -p -- "$(dirname -- "$1")" && ln -s -- "$2" "$1")
@@ -41,10 +41,10 @@ switch_links() { # RECORD
     [ -f "$backup/$1" ] || return 0
     while IFS= read -r link; do
         IFS= read -r link_target || link_target=$server_home # Earlier versions recorded no target.
-        [ "$by_root" = 0 ] || [ -w "$(existing_parent "$link")" ] || continue
+        [ "$is_run_by_root" = 0 ] || [ -w "$(existing_parent "$link")" ] || continue
         case $1-$side in
-        link-written | unlink-files) is_our_link "$link" || make_link "$link" "$link_target" || return 1 ;;
-        *) ! is_our_link "$link" || rm -f -- "$link" 2>/dev/null || complain "$link was not removed: permission denied for $(id -un)" ;;
+        link-written | unlink-files) is_link_into_home "$link" || make_link "$link" "$link_target" || return 1 ;;
+        *) ! is_link_into_home "$link" || rm -f -- "$link" 2>/dev/null || print_error "$link was not removed: permission denied for $(id -un)" ;;
         esac
     done <"$backup/$1"
 }
@@ -52,22 +52,22 @@ switch_links() { # RECORD
 # Locks the files against other processes, including das-setup, until this shell ends. The holder has a file PROCESS@HOST in
 # das-setup-backup/lock.
 lock_files() {
-    linked=$(find "$backups" -type l 2>/dev/null | head -n 1)
-    if [ -n "$linked" ]; then
-        refuse "nothing was changed: $linked must not be a symbolic link: remove it"
+    first_link=$(find "$backups" -type l 2>/dev/null | head -n 1)
+    if [ -n "$first_link" ]; then
+        refuse "nothing was changed: $first_link must not be a symbolic link: remove it"
     fi
     lock=$backups/lock
     holder=$$@$(uname -n)
     umask 077
     trap unlock_files EXIT
-    trap 'complain "stopped: nothing was changed in $home"; exit 3' HUP INT TERM
+    trap 'print_error "stopped: nothing was changed in $home"; exit 3' HUP INT TERM
     [ -d "$backups" ] || mkdir -- "$backups" 2>/dev/null
     if ! mkdir -- "$lock" 2>/dev/null; then
-        other=$(ls -- "$lock" 2>/dev/null)
-        if is_holder_alive "$other"; then
-            refuse "process ${other%@*} on ${other#*@} is deploying to $home: try again later. If that process has ended, remove $lock"
+        current_holder=$(ls -- "$lock" 2>/dev/null)
+        if is_holder_alive "$current_holder"; then
+            refuse "process ${current_holder%@*} on ${current_holder#*@} is deploying to $home: try again later. If that process has ended, remove $lock"
         fi
-        rm -f -- "$lock/$other" 2>/dev/null
+        rm -f -- "$lock/$current_holder" 2>/dev/null
         rmdir -- "$lock" 2>/dev/null
         mkdir -- "$lock" 2>/dev/null
     fi
@@ -99,30 +99,30 @@ flush_to_disk() {
     sync -f "$home" 2>/dev/null || sync
 }
 
-# Sets `applied` to the names of the backups that were not restored, oldest first, and `backup` to the path of the last of them.
-# Sets `newest` to the last name of all backups, or to - if there is none.
+# Sets `applied_backups` to the names of the backups that were not restored, oldest first, and `backup` to the path of the last of them.
+# Sets `newest_name` to the last name of all backups, or to - if there is none.
 find_backups() {
-    applied='' newest=-
+    applied_backups='' newest_name=-
     for backup in "$backups" "$backups"/*Z-*; do
         [ -d "$backup" ] || continue
         if [ ! -r "$backup" ] || [ ! -x "$backup" ]; then
             refuse "$backup cannot be read. To correct its owner, run: chown -R $owner '$backups'"
         fi
         [ "$backup" != "$backups" ] || continue
-        newest=${backup##*/}
-        if [ -e "$backup/list" ] && [ "$newest" = "${newest%.restored}" ]; then
+        newest_name=${backup##*/}
+        if [ -e "$backup/list" ] && [ "$newest_name" = "${newest_name%.restored}" ]; then
             if [ ! -s "$backup/list" ] && [ -n "$(ls -- "$backup/files" 2>/dev/null)" ]; then
                 refuse "$backup is damaged: its list is empty"
             fi
-            applied="$applied $newest"
+            applied_backups="$applied_backups $newest_name"
         fi
     done
-    backup=$backups/${applied##* }
+    backup=$backups/${applied_backups##* }
 }
 
 # Prints a backup name that sorts after all others, even if the clock was set back.
 new_backup_name() {
-    time=$(date -u +%Y%m%dT%H%M%SZ) number=101 last=${newest%.restored}
+    time=$(date -u +%Y%m%dT%H%M%SZ) number=101 last=${newest_name%.restored}
     if [ "$last" != - ] && [ "$(printf '%s\n' "$time" "${last%-*}" | sort | tail -n 1)" = "${last%-*}" ]; then
         time=${last%-*} number=$((${last##*-} + 1))
     fi
@@ -130,28 +130,28 @@ new_backup_name() {
 }
 
 # Runs COMMAND BEFORE AFTER PATH for each file of $backup.
-each_listed() { # COMMAND
+each_backup_file() { # COMMAND
     while IFS= read -r line; do
-        rest=${line#* }
-        "$1" "${line%% *}" "${rest%% *}" "${rest#* }" </dev/null || return 1
+        remaining_fields=${line#* }
+        "$1" "${line%% *}" "${remaining_fields%% *}" "${remaining_fields#* }" </dev/null || return 1
     done <"$backup/list"
 }
 
 # Sets `original` to the file that holds PATH as it was before the first deployment, or as somebody edited it between two. Sets
 # `current_hash`, and sets `is_deployed` to 1 if a deployment since then wrote the current content.
 find_original() { # PATH
-    wanted=$1 original='' last_written='' is_deployed=0
+    wanted_path=$1 original='' last_written='' is_deployed=0
     find_hash "$home/$1"
     current_hash=$hash
-    for name in $applied; do
+    for name in $applied_backups; do
         backup=$backups/$name
-        each_listed follow_revision
+        each_backup_file track_original_in_backup
     done
     original=${original:-$home/$1}
 }
 
-follow_revision() { # BEFORE AFTER PATH
-    [ "$3" = "$wanted" ] || return 0
+track_original_in_backup() { # BEFORE AFTER PATH
+    [ "$3" = "$wanted_path" ] || return 0
     if [ "$1" != "$last_written" ]; then
         original=$backup/files/$3
         is_deployed=0
@@ -165,7 +165,7 @@ follow_revision() { # BEFORE AFTER PATH
 switch_files() { # SIDE
     side=$1
     trap '' HUP INT TERM # The switch takes only a moment, and must not be interrupted.
-    each_listed unstage_file && each_listed stage_file && flush_to_disk && each_listed place_file || return 1
+    each_backup_file unstage_file && each_backup_file stage_file && flush_to_disk && each_backup_file place_file || return 1
     switch_links link && switch_links unlink || return 1
     if [ "$side" = files ] && [ -f "$backup/folders" ]; then
         sort -r "$backup/folders" | while IFS= read -r folder; do
@@ -195,7 +195,7 @@ stage_file() { # BEFORE AFTER PATH
     if [ "$is_pending" = 1 ] && [ "$2" != - ]; then
         make_folder "${staged%/*}" && copy_file "$backup/$side/$3" "$staged" || return 1
         if ! has_hash "$staged" "$2"; then
-            complain "$backup/$side/$3 is damaged"
+            print_error "$backup/$side/$3 is damaged"
             return 1
         fi
     fi
@@ -221,7 +221,7 @@ find_if_pending() { # CURRENT NEXT PATH
     "$2") is_pending=0 ;;
     "$1") is_pending=1 ;;
     *)
-        complain "$home/$3 was edited while this command was running"
+        print_error "$home/$3 was edited while this command was running"
         is_pending=0
         [ "$side" = files ]
         ;;
@@ -239,7 +239,7 @@ restore_backup() {
     echo back >"$backup/open" && switch_files files && mv -- "$backup" "$backup.restored" && flush_to_disk
 }
 
-fail_half_way() {
-    complain "failed: not all files were restored. Fix the cause, then run \"node.sh undo\". The backup is $backup"
+fail_incomplete_restore() {
+    print_error "failed: not all files were restored. Fix the cause, then run \"node.sh undo\". The backup is $backup"
     exit 3
 }

@@ -43,7 +43,7 @@ check_space() { # FOLDER
     fi
 }
 
-# Runs as the user who will create the installation folder.
+# Checks whether a missing installation folder can be created. The function runs as the user who would create it.
 check_missing_home() {
     [ -d "$home" ] && parent_folder=$home || parent_folder=$(existing_parent "$home")
     if [ -z "$is_for_deployment" ]; then
@@ -155,14 +155,14 @@ check_reverse_lookup() { # ADDRESS NAMES
 }
 
 check_names() {
-    correct_count=0 unknown_count=0 first_unknown='' first_address=''
+    correct_count=0 unresolved_count=0 first_unresolved='' first_address=''
     while read -r expected names; do
         for name in $names; do
             found=$(resolve "$name")
             if [ "$found" = "$expected" ] || { [ -z "$found" ] && [ -n "$manages_hosts" ]; }; then
                 correct_count=$((correct_count + 1))
             elif [ -z "$found" ]; then
-                unknown_count=$((unknown_count + 1)) first_unknown=${first_unknown:-$name}
+                unresolved_count=$((unresolved_count + 1)) first_unresolved=${first_unresolved:-$name}
                 first_address=${first_address:-$expected}
             else
                 failed "$name resolves to $found on this host, but is $expected in the plan: correct /etc/hosts"
@@ -173,11 +173,11 @@ check_names() {
 $hosts_lines
 LINES
     names_advice='add the lines of das-setup/hosts to /etc/hosts' # Only a node bundle has that file.
-    [ -z "$porcelain" ] || names_advice="add each name to DNS or /etc/hosts, for example with the line \"$first_address $first_unknown\""
-    case $unknown_count in
+    [ -z "$porcelain" ] || names_advice="add each name to DNS or /etc/hosts, for example with the line \"$first_address $first_unresolved\""
+    case $unresolved_count in
     0) ;;
-    1) failed "$first_unknown does not resolve: $names_advice" ;;
-    *) failed "$unknown_count names, such as $first_unknown, do not resolve: $names_advice" ;;
+    1) failed "$first_unresolved does not resolve: $names_advice" ;;
+    *) failed "$unresolved_count names, such as $first_unresolved, do not resolve: $names_advice" ;;
     esac
     [ "$correct_count" = 0 ] || passed "$correct_count names resolve to their addresses"
 }
@@ -188,17 +188,17 @@ check_ports() {
     server=$(server_process)
     if [ -n "$server" ]; then
         passed "the server is running, as process $server"
-        [ -r "/proc/$server/fd" ] || return # Another user runs it.
+        [ -r "/proc/$server/fd" ] || return # The server belongs to another user, so its sockets cannot be listed.
         # shellcheck disable=SC2012 # Not every find has -lname.
         own_sockets=$(ls -l "/proc/$server/fd" 2>/dev/null | sed -n 's/.*socket:\[\([0-9]*\)]$/\1/p')
     fi
-    taken=$({ say "$own_sockets"; cat /proc/net/tcp /proc/net/tcp6; } 2>/dev/null |
+    used_ports=$({ say "$own_sockets"; cat /proc/net/tcp /proc/net/tcp6; } 2>/dev/null |
         awk 'NF == 1 { own[$1] } $4 == "0A" && !($10 in own) { sub(".*:", "", $2); printf " %s ", $2 }')
     each_port check_port
 }
 
 check_port() { # PORT PURPOSE
-    case $taken in
+    case $used_ports in
     *" $(printf %04X "$1") "*) failed "port $1 is in use by another program: $2 needs it" ;;
     esac
 }
@@ -206,7 +206,7 @@ check_port() { # PORT PURPOSE
 # A peer passes if it refuses the connection, because other nodes may not run yet and not every Hadoop host serves data.
 check_connection() { # service|peer HOST PORT PURPOSE
     target=$(address_of "$2")
-    case $first_unknown:$target in
+    case $first_unresolved:$target in
     ?*:) return ;; # check_names has reported the names that do not resolve.
     esac
     answer=$(connect "$target" "$3")
@@ -223,7 +223,7 @@ check_connection() { # service|peer HOST PORT PURPOSE
 start_service_check() { check_connection service "$@" & }
 start_peer_check() { check_connection peer "$@" & }
 
-# Runs as the server's user, whose permissions and limits count.
+# Runs the checks that depend on the permissions and limits of the server's user. The caller must have switched to that user.
 check_as_server_user() {
     check_java
     [ -n "$is_missing" ] || check_present_home
@@ -231,7 +231,7 @@ check_as_server_user() {
     check_subversion
     check_memory
     check_limits
-    first_unknown=
+    first_unresolved=
     if command -v getent >/dev/null; then
         check_address
         check_own_name
@@ -247,7 +247,7 @@ check_as_server_user() {
     } | sort -u
 }
 
-# HBase rejects servers whose clock differs by 30 seconds. The time of the connection is allowed for on top of that.
+# HBase rejects servers whose clock differs by 30 seconds. The upper limit adds 60 seconds for the delay of the SSH connection.
 check_clock() {
     [ -n "$controller_time" ] || return 0
     offset=$(($(date +%s) - controller_time))
@@ -295,7 +295,7 @@ print_checks() {
     fi || failed "the checks could not be run as $account"
 }
 
-# Prints the results, and sets `failure_count`.
+# Prints the results of all host checks, and sets `failure_count`.
 check_host() {
     results=$(print_checks)
     failure_count=$(say "$results" | grep -c '^failed[ =]')

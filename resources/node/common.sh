@@ -1,12 +1,12 @@
-# Functions that all commands use.
+# This part of node.sh contains the functions that all commands use.
 
 newline='
 '
-# The options, and the other variables that a function gets when it runs in a new process.
-shared_variables='porcelain only_checks skips_host_check is_forced file_action wants_service keeps_folder acquires_lock needs_restart
+# These variables, including the options, are exported when a function runs in a new process.
+shared_variables='porcelain is_check_only skips_host_check is_forced file_action wants_service keeps_folder acquires_lock needs_restart
 shows_members is_for_deployment wanted_owner java_home timeout needed_megabytes controller_time hosts_file pack run_id job_id run_by
 replaced_run seen_backup deployment undo_target start_goal index_id previous_start awaited_members records log_cursor log_texts
-home backups server_home log_file owner account by_root is_missing file_table manages_hosts stopped_server
+home backups server_home log_file owner account is_run_by_root is_missing file_table manages_hosts stopped_server
 earlier_home planned_home next_home'
 
 trap '' PIPE # The reader of the output can disappear at any time.
@@ -32,7 +32,7 @@ call_as_owner() { # FUNCTION [ARGUMENT...]
     if [ -z "$become" ]; then
         ("$@")
     else
-        (by_root=1 && run_in_new_shell "$become" "$@")
+        (is_run_by_root=1 && run_in_new_shell "$become" "$@")
     fi
 }
 
@@ -63,7 +63,7 @@ has_hash() { # FILE HASH
 
 # Sets `parent` to the folder that contains PATH. Unlike dirname, this function starts no process.
 find_parent() { # PATH
-    parent=${1%"${1##*[!/]}"} # Without the slashes at the end.
+    parent=${1%"${1##*[!/]}"} # Removes the slashes at the end of the path.
     case $parent in
     */*) parent=${parent%/*} && parent=${parent%"${parent##*[!/]}"} && parent=${parent:-/} ;;
     '') parent=/ ;;
@@ -102,7 +102,7 @@ is_home_empty() {
 
 # Finds the installation folder that the command names, and its owner. Sets `is_missing` if no product is unpacked there yet.
 locate_folder() {
-    by_root=0 is_missing=1 become=''
+    is_run_by_root=0 is_missing=1 become=''
     if [ ! -d "$folder_argument" ]; then
         [ -x "$(existing_parent "$folder_argument")" ] || refuse "$folder_argument cannot be opened: run this as its owner or as root"
         set_home "${folder_argument%/}"
@@ -119,7 +119,7 @@ locate_folder() {
     fi
 }
 
-# Like locate_folder, but continues in another folder if the node is in that one. move.sh explains this.
+# Calls locate_folder, and then switches to the node's current installation folder if that is a different one. See move.sh.
 locate_home() {
     locate_folder
     enter_current_home

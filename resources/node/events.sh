@@ -20,7 +20,7 @@ require_firewall() {
     fi
 }
 
-# The first two lines make the text replace an earlier rule in one step.
+# Prints the nftables script that closes the event ports. Its first two lines make it replace an earlier rule atomically.
 print_nft_rule() { # VERDICT
     [ "$1" = drop ] && verdict=drop || verdict='reject with tcp reset'
     cat <<RULE
@@ -58,9 +58,9 @@ remove_rule() {
 
 guard_rule() { # VERDICT PROCESS
     trap '' HUP INT
-    trap 'is_wanted=' TERM
-    is_wanted=1 ticks=0
-    while [ -n "$is_wanted" ] && read -r process_state <"/proc/$2/stat"; do
+    trap 'keeps_rule=' TERM
+    keeps_rule=1 ticks=0
+    while [ -n "$keeps_rule" ] && read -r process_state <"/proc/$2/stat"; do
         case ${process_state##*) } in
         Z*) break ;;
         esac
@@ -95,9 +95,9 @@ print_role_in_pair() {
 # the active receiver is gone, so this command makes its clients wait until then. It gives up before they do, which is after 30 s.
 run_standby() {
     require_firewall
-    [ -z "$only_checks" ] || return 0
+    [ -z "$is_check_only" ] || return 0
     find_home
-    require_run
+    require_deployment_lock
     [ "$(call_as_owner print_role_in_pair)" = Passive ] || return 0
     mark_log_end
     close_event_ports drop
@@ -108,37 +108,37 @@ run_standby() {
     open_event_ports
 }
 
-# Prints the number of files that define event stores or can contain some.
+# Prints the number of deployed artifacts that match PATTERN, which has the form FOLDER/GLOB.
 count_artifacts() { # PATTERN
     as_owner find "$server_home/repository/deployment/server/${1%/*}" -name "${1#*/}" 2>/dev/null | grep -c ''
 }
 
-# Succeeds if the lines of the log in `signs` show that the server has dealt with all its event stores, and that Thrift's start delay
+# Succeeds if the lines of the log in `log_matches` show that the server has dealt with all its event stores, and that Thrift's start delay
 # is over (facts: event processing, start delay).
 is_storing_events() {
-    begun_count=$(say "$signs" | grep -c '^Deploying')
-    ended_count=$(say "$signs" | grep -c -E '^(Deployed|Unable|Error)')
+    begun_count=$(say "$log_matches" | grep -c '^Deploying')
+    ended_count=$(say "$log_matches" | grep -c -E '^(Deployed|Unable|Error)')
     [ "$begun_count" -ge "$store_count" ] && [ "$ended_count" -ge "$begun_count" ] &&
-        { [ -z "$has_start_delay" ] || say "$signs" | grep -q '^Thrift'; }
+        { [ -z "$has_start_delay" ] || say "$log_matches" | grep -q '^Thrift'; }
 }
 
 # Waits until a receiver that has started also stores events. It deploys its event stores one by one after its start, including those
-# in applications, whose number is unknown. So the log must also stay without news for a moment (facts: logs, lost events).
+# in applications, whose number is unknown. So the log must also show no progress for 3 seconds (facts: logs, lost events).
 wait_until_events_are_stored() {
     [ -n "$event_ports" ] && [ "$start_goal" != cluster ] || return 0
     store_count=$(count_artifacts 'eventsink/*.xml')
     has_start_delay=$(as_owner grep -s -E '^[[:space:]]*<config name="waitingTimeInMilliSeconds">[1-9]' "$home/$configuration/data-bridge/data-bridge-config.xml")
     [ -z "$has_start_delay" ] || print_new_log | grep -q -a 'Thrift port : ' || has_start_delay=
     [ "$store_count$(count_artifacts 'carbonapps/*.car')$has_start_delay" != 00 ] || return 0
-    last_signs='' last_progress=$(date +%s)
+    previous_matches='' last_progress=$(date +%s)
     while sleep 1; do
-        signs=$(print_new_log | grep -a -E -o '(Deploying|Deployed successfully) analytics event store|Unable to deploy the event store|Error while deploying file|Thrift receiver started')
+        log_matches=$(print_new_log | grep -a -E -o '(Deploying|Deployed successfully) analytics event store|Unable to deploy the event store|Error while deploying file|Thrift receiver started')
         now=$(date +%s)
-        [ "$signs" = "$last_signs" ] || last_signs=$signs last_progress=$now
+        [ "$log_matches" = "$previous_matches" ] || previous_matches=$log_matches last_progress=$now
         if is_storing_events; then
             [ $((now - last_progress)) -lt 3 ] || return 0
         elif [ $((now - last_progress)) -gt $((timeout < 180 ? timeout : 180)) ] || [ -z "$(server_process)" ]; then
-            complain "the server has started, but its log does not show that it stores events: check its event stores, then deploy again"
+            print_error "the server has started, but its log does not show that it stores events: check its event stores, then deploy again"
             return 1
         fi
     done

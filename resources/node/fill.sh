@@ -2,7 +2,7 @@
 # functions fill the placeholders in, and give the files their final hashes in `file_table`.
 
 refuse_outdated_snapshot() { # PATH
-    complain "$home/$1 has changed since the snapshot. Send a new snapshot to the person who created this bundle: sh $0 snapshot $home >$node.snapshot"
+    print_error "$home/$1 has changed since the snapshot. Send a new snapshot to the person who created this bundle: sh $0 snapshot $home >$node.snapshot"
     refuse "nothing was changed in $home"
 }
 
@@ -31,12 +31,12 @@ fill_file() { # MODE BEFORE AFTER PATH
         refuse "$template is missing, damaged or lacks its passwords: unzip the bundle again"
     elif [ "$2" = - ] || [ "${4%.jar}" != "$4" ]; then
         filled_table="$filled_table$*$newline"
-        hold_file "$template"
+        append_to_bundle_buffer "$template"
         return
     elif [ "${4%.jks}" != "$4" ]; then
         matches_snapshot "$2" "$4" || [ "$current_hash" = "$3" ] || refuse_outdated_snapshot "$4"
         filled_table="$filled_table$1 $current_hash $3 $4$newline"
-        hold_file "$template"
+        append_to_bundle_buffer "$template"
         return
     elif matches_snapshot "$2" "$4"; then
         content=$(with_secrets fill "$4" "$template" && echo .) || refuse "$home/$4: its passwords cannot be filled in"

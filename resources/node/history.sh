@@ -1,4 +1,4 @@
-# The deployment lock and the history. This script only stores the history; DAS Setup decides what follows from it.
+# These functions manage the deployment lock and the history. This script only stores the history, and DAS Setup interprets it.
 #
 # das-setup-backup/deployment-lock/RUN exists while the run with that random ID may change the node. It names who started the run.
 # das-setup-backup/history is a log of key=value lines that only grows. Each entry starts with "own=". Fields are separated by tabs:
@@ -15,12 +15,12 @@
 #     restart=yes|no   whether that server must restart to use these files
 #     from=FOLDER      the installation folder from which the node has moved here, if this is the backup of a move
 
-# Sets `value` to the value of KEY in the deployment record of a backup, or to an empty string.
+# Sets `record_value` to the value of KEY in the deployment record of a backup, or to an empty string.
 read_record() { # BACKUP KEY
-    value=
+    record_value=
     [ -f "$1/deployment" ] || return 0
     while IFS= read -r record_line; do
-        [ "${record_line%%=*}" != "$2" ] || value=${record_line#*=}
+        [ "${record_line%%=*}" != "$2" ] || record_value=${record_line#*=}
     done <"$1/deployment"
 }
 
@@ -33,7 +33,7 @@ print_record() {
 current_start_command() {
     find_backups
     read_record "$backup" start
-    say "${value:-${previous_start:-$start_command}}"
+    say "${record_value:-${previous_start:-$start_command}}"
 }
 
 append_history() { # LINES
@@ -42,12 +42,12 @@ append_history() { # LINES
 
 # Refuses to continue unless the run holds the deployment lock, and nobody else has changed the files since the run inspected them.
 # With --acquire, it takes the lock if that is free, or if it belongs to the run that --take-over names.
-verify_run() {
+verify_deployment_lock() {
     umask 077
     run_lock=$backups/deployment-lock
     find_backups
-    read_record "$backups/$newest" run
-    if [ -n "$seen_backup" ] && [ "${newest%.restored}" != "${seen_backup%.restored}" ] && [ "$value" != "$run_id" ]; then
+    read_record "$backups/$newest_name" run
+    if [ -n "$seen_backup" ] && [ "${newest_name%.restored}" != "${seen_backup%.restored}" ] && [ "$record_value" != "$run_id" ]; then
         refuse "somebody else has deployed to $home in the meantime: deploy again to review the new state"
     fi
     [ ! -e "$run_lock/$run_id" ] || return 0
@@ -72,15 +72,15 @@ acquire_lock() {
     fi && say "$run_by" >"$run_lock/$run_id"
 }
 
-require_run() {
-    [ -z "$run_id" ] || call_as_owner verify_run || exit
+require_deployment_lock() {
+    [ -z "$run_id" ] || call_as_owner verify_deployment_lock || exit
 }
 
 release_lock() {
     umask 077
     run_lock=$backups/deployment-lock
     if [ "$1" = 1 ]; then
-        verify_run
+        verify_deployment_lock
         append_history "$records${deployment:+finished=$deployment}"
         flush_to_disk
     fi
@@ -90,7 +90,7 @@ release_lock() {
 
 run_lock() {
     locate_home
-    [ -n "$is_missing" ] || require_run
+    [ -n "$is_missing" ] || require_deployment_lock
 }
 
 run_unlock() {

@@ -1,4 +1,4 @@
-# Name resolution, and the block of the cluster in the hosts file.
+# These functions resolve host names, and maintain the cluster's block of lines in the hosts file.
 
 own_name_mark='# the name of this host'
 
@@ -63,7 +63,7 @@ write_hosts_block() { # LINES
     hosts_status=$?
     rm -f -- "$hosts_copy"
     [ "$hosts_status" = 0 ] && report changed yes && return
-    complain "$hosts_file cannot be written: make it writable, or add the names to DNS"
+    print_error "$hosts_file cannot be written: make it writable, or add the names to DNS"
     return 1
 }
 

@@ -14,9 +14,9 @@ FILES
 # from a snapshot reverts nothing.
 each_target() { # COMMAND
     target_command=$1
-    each_file pass_bundle_file || return 1
+    each_file run_on_bundle_file || return 1
     [ "$from_snapshot" = 0 ] || return 0
-    deployed_paths=$(for name in $applied; do cut -d ' ' -f 3- "$backups/$name/list"; done | sort -u)
+    deployed_paths=$(for name in $applied_backups; do cut -d ' ' -f 3- "$backups/$name/list"; done | sort -u)
     while IFS= read -r path; do
         if [ -n "$path" ] && each_file is_other_path; then
             find_original "$path"
@@ -31,7 +31,7 @@ $deployed_paths
 PATHS
 }
 
-pass_bundle_file() { # MODE BEFORE AFTER PATH
+run_on_bundle_file() { # MODE BEFORE AFTER PATH
     "$target_command" "$@" "$backups/new/bundle/$3"
 }
 
@@ -41,19 +41,20 @@ is_other_path() { # MODE BEFORE AFTER PATH
 
 # Succeeds if the file PATH differs from the bundle's only in its passwords.
 differs_only_in_passwords() { # PATH
-    wanted=$1 is_alike=0
+    wanted_path=$1 is_same_without_passwords=0
     each_with_passwords compare_without_passwords
-    [ "$is_alike" = 1 ]
+    [ "$is_same_without_passwords" = 1 ]
 }
 
 compare_without_passwords() { # PATH LINES SHA256
-    [ "$1" = "$wanted" ] || return 0
+    [ "$1" = "$wanted_path" ] || return 0
     blanking=$(for line in $2; do printf '%s\n' "${line}s/^\\([[:blank:]]*<[A-Za-z]*assword>\\)[^<]*</\\1</"; done)
-    [ "$(sed "$blanking" <"$home/$1" | hash_of_input)" != "$3" ] || is_alike=1
+    [ "$(sed "$blanking" <"$home/$1" | hash_of_input)" != "$3" ] || is_same_without_passwords=1
 }
 
-# The group keeps its read permission if the server may depend on it: if root owns the file, or if only that group could read it.
-close_to_others() { # FILE
+# Makes a file with a password private. The group keeps its read permission if the server may depend on it, that is, if root owns
+# the file or if only that group could read it.
+restrict_permissions() { # FILE
     if [ -n "$(find -H "$1" -prune \( -user 0 ! -group 0 -o ! -perm -004 \))" ]; then
         chmod g-wx,o= -- "$1"
     else
@@ -62,22 +63,22 @@ close_to_others() { # FILE
 }
 
 # A file that was unzipped into the installation folder can be readable by others although it contains a password.
-close_unzipped_file() { # MODE BEFORE AFTER PATH
+restrict_unzipped_file() { # MODE BEFORE AFTER PATH
     case $1 in
-    *00) ! has_hash "$home/$4" "$3" || close_to_others "$home/$4" ;;
+    *00) ! has_hash "$home/$4" "$3" || restrict_permissions "$home/$4" ;;
     esac
 }
 
-object() {
-    complain "$*"
+reject_installation() {
+    print_error "$*"
     is_refused=1
 }
 
 # Sets `outside_link` to the first symbolic link in PATH that leads out of the installation folder or to nothing. Fails if there is none.
 find_link_to_outside() { # PATH
-    outside_link=$home below=$1/
-    while [ -n "$below" ]; do
-        outside_link=$outside_link/${below%%/*} below=${below#*/}
+    outside_link=$home remaining_path=$1/
+    while [ -n "$remaining_path" ]; do
+        outside_link=$outside_link/${remaining_path%%/*} remaining_path=${remaining_path#*/}
         [ -h "$outside_link" ] || continue
         case $(readlink -f -- "$outside_link")/ in
         "$home"/*) [ -e "$outside_link" ] || return 0 ;;
@@ -90,35 +91,35 @@ find_link_to_outside() { # PATH
 verify_target() { # MODE BEFORE AFTER PATH
     if find_link_to_outside "$4"; then
         [ "$outside_link" = "${reported_link:-}" ] ||
-            object "$outside_link is a symbolic link that leads out of the installation folder: replace it with its target"
+            reject_installation "$outside_link is a symbolic link that leads out of the installation folder: replace it with its target"
         reported_link=$outside_link
         return
     elif [ -e "$home/$4" ] && [ ! -f "$home/$4" ]; then
-        object "$home/$4 is not a regular file: replace it with a regular file"
+        reject_installation "$home/$4 is not a regular file: replace it with a regular file"
         return
     elif [ -e "$home/$4" ] && [ ! -r "$home/$4" ]; then
-        object "$account may not read $home/$4: make that user the owner of the file"
+        reject_installation "$account may not read $home/$4: make that user the owner of the file"
         return
     fi
     find_original "$4"
     [ "$current_hash" != "$3" ] || return 0
-    pending="$pending  $4$newline"
+    pending_changes="$pending_changes  $4$newline"
     folder=$home/$4
     until [ -d "$folder" ]; do
         folder=${folder%/*}
     done
     if [ ! -w "$folder" ]; then
-        [ "$is_refused" = 1 ] || object "$(explain_unwritable "$folder")"
+        [ "$is_refused" = 1 ] || reject_installation "$(explain_unwritable "$folder")"
     elif [ "$current_hash" = "$2" ]; then
         return
     elif [ "$is_deployed" = 1 ] && has_hash "$original" "$2"; then
         return # The last deployment started from the same original.
     elif [ "$current_hash" = - ]; then
-        object "$home/$4 is missing: copy it from the product pack"
+        reject_installation "$home/$4 is missing: copy it from the product pack"
     elif { [ -z "$last_written" ] || [ "$is_deployed" = 1 ]; } && differs_only_in_passwords "$4"; then
         return # A password that somebody entered after a deployment is not replaced.
     else
-        object "$home/$4 is neither the original file nor this bundle's: it was edited"
+        reject_installation "$home/$4 is neither the original file nor this bundle's: it was edited"
         is_edited=1
     fi
 }
@@ -126,12 +127,12 @@ verify_target() { # MODE BEFORE AFTER PATH
 verify_link() { # LINK KIND
     inspect_link "$@"
     case $link_state in
-    blocked) object "$link_advice" ;;
-    missing) pending="$pending  $1 (symbolic link)$newline" ;;
+    blocked) reject_installation "$link_advice" ;;
+    missing) pending_changes="$pending_changes  $1 (symbolic link)$newline" ;;
     esac
 }
 
-# Root creates its links after the files are written, so it checks beforehand that it can.
+# Verifies a symbolic link that only root can create. Root creates it after the files are written, when a failure would be too late.
 verify_link_of_root() { # LINK KIND
     as_owner test -w "$(existing_parent "$1")" || verify_link "$@"
 }
@@ -141,16 +142,16 @@ make_missing_link() { # LINK KIND
     [ "$link_state" != missing ] || make_link "$1" "$link_target"
 }
 
-hold_file() { # FILE
+append_to_bundle_buffer() { # FILE
     { wc -c <"$1" && cat -- "$1"; } >&4
 }
 
-hold_bundle_file() { # MODE BEFORE AFTER PATH
+buffer_bundle_file() { # MODE BEFORE AFTER PATH
     find_hash "$bundle/$4"
     case $3 in
-    @*) object "$bundle/$4 still lacks its passwords, which only the Ansible playbook fills in" ;;
-    "$hash") hold_file "$bundle/$4" ;;
-    *) object "$bundle/$4 is missing or damaged: unzip the bundle again" ;;
+    @*) reject_installation "$bundle/$4 still lacks its passwords, which only the Ansible playbook fills in" ;;
+    "$hash") append_to_bundle_buffer "$bundle/$4" ;;
+    *) reject_installation "$bundle/$4 is missing or damaged: unzip the bundle again" ;;
     esac
 }
 
@@ -158,10 +159,10 @@ hold_bundle_file() { # MODE BEFORE AFTER PATH
 # folder can read them from there, a job can outlive the bundle, and no password remains if the host loses power.
 open_bundle() {
     bundle=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd -P) || exit 3
-    file_table=$bundle_files is_refused=0 pending=''
-    # shellcheck disable=SC2094 # The file is read later.
-    held=$(mktemp) && exec 3<"$held" 4>"$held" && rm -f -- "$held" || exit 3
-    if [ "$from_snapshot" = 1 ]; then fill_bundle; else each_file hold_bundle_file; fi || exit 3
+    file_table=$bundle_files is_refused=0 pending_changes=''
+    # shellcheck disable=SC2094 # The temporary file is written first and read later.
+    bundle_buffer=$(mktemp) && exec 3<"$bundle_buffer" 4>"$bundle_buffer" && rm -f -- "$bundle_buffer" || exit 3
+    if [ "$from_snapshot" = 1 ]; then fill_bundle; else each_file buffer_bundle_file; fi || exit 3
     exec 4>&-
     [ -z "$become" ] || each_link verify_link_of_root
     [ "$is_refused" = 0 ] || refuse "nothing was changed in $home"
@@ -169,7 +170,7 @@ open_bundle() {
 
 # Copies the next file from file descriptor 3 into the new backup, with its hash as its name.
 receive_file() { # MODE BEFORE AFTER PATH
-    received=$new/bundle/$3
+    received=$new_backup/bundle/$3
     read -r size <&3 && : >"$received" || return 1
     [ "$size" = 0 ] || dd bs="$size" count=1 <&3 2>/dev/null >"$received"
 }
@@ -178,10 +179,10 @@ receive_file() { # MODE BEFORE AFTER PATH
 prepare_link() { # LINK KIND
     inspect_link "$@"
     [ "$link_state" = missing ] || return 0
-    printf '%s\n' "$1" "$link_target" >>"$new/link" || return 1
+    printf '%s\n' "$1" "$link_target" >>"$new_backup/link" || return 1
     folder=$(dirname -- "$1")
     until [ "$folder" = "$link_parent" ]; do
-        printf '%s\n' "$folder" >>"$new/folders" || return 1
+        printf '%s\n' "$folder" >>"$new_backup/folders" || return 1
         folder=$(dirname -- "$folder")
     done
 }
@@ -189,8 +190,8 @@ prepare_link() { # LINK KIND
 prepare_file() { # MODE BEFORE AFTER PATH SOURCE
     find_original "$4"
     [ "$current_hash" != "$3" ] || return 0
-    saved=$new/files/$4
-    written=$new/written/$4
+    saved=$new_backup/files/$4
+    written=$new_backup/written/$4
     [ -d "${saved%/*}" ] || mkdir -p -- "${saved%/*}" "${written%/*}" || return 1
     if [ "$current_hash" != - ]; then
         copy_file "$home/$4" "$saved" && has_hash "$saved" "$current_hash" || return 1
@@ -199,9 +200,9 @@ prepare_file() { # MODE BEFORE AFTER PATH SOURCE
     folder=$4
     while [ "$folder" != "${folder%/*}" ]; do
         folder=${folder%/*}
-        [ -d "$home/$folder" ] || printf '%s\n' "$folder" >>"$new/folders" || return 1
+        [ -d "$home/$folder" ] || printf '%s\n' "$folder" >>"$new_backup/folders" || return 1
     done
-    printf '%s %s %s\n' "$current_hash" "$3" "$4" >>"$new/list"
+    printf '%s %s %s\n' "$current_hash" "$3" "$4" >>"$new_backup/list"
 }
 
 # The copy gets the owner and mode of the original file, or the owner of bin/version.txt if the file is new. A file with a password is
@@ -210,7 +211,7 @@ write_copy() { # MODE COPY SOURCE
     if [ -f "$original" ]; then
         copy_file "$original" "$2" || return 1
         case $1 in
-        *00) close_to_others "$2" || return 1 ;;
+        *00) restrict_permissions "$2" || return 1 ;;
         esac
     else
         cp -p -- "$home/bin/version.txt" "$2" && chmod "$1" "$2" || return 1
@@ -224,34 +225,34 @@ write_copy() { # MODE COPY SOURCE
 
 # Prepares the backup in das-setup-backup/new, which has no effect until it is renamed.
 prepare_backup() {
-    new=$backups/new
-    rm -rf -- "$new"
-    mkdir -- "$new" "$new/bundle" && touch -- "$new/open" "$new/list" "$new/folders" && print_record >"$new/deployment" &&
-        each_file receive_file && each_link prepare_link && each_target prepare_file && rm -rf -- "$new/bundle" && flush_to_disk
+    new_backup=$backups/new
+    rm -rf -- "$new_backup"
+    mkdir -- "$new_backup" "$new_backup/bundle" && touch -- "$new_backup/open" "$new_backup/list" "$new_backup/folders" && print_record >"$new_backup/deployment" &&
+        each_file receive_file && each_link prepare_link && each_target prepare_file && rm -rf -- "$new_backup/bundle" && flush_to_disk
 }
 
-# Sets `pending` to a list of the changes, or refuses if the bundle does not fit the installation folder.
+# Sets `pending_changes` to a list of the changes, or refuses if the bundle does not fit the installation folder.
 find_pending() {
-    is_refused=0 is_edited=0 pending=''
-    [ "$(current_start_command)" = "$start_command" ] || pending="  the start command$newline"
+    is_refused=0 is_edited=0 pending_changes=''
+    [ "$(current_start_command)" = "$start_command" ] || pending_changes="  the start command$newline"
     if [ -n "$planned_home" ]; then
         [ -n "$bundle_files" ] || refuse "a bundle with the whole product cannot update $home: create bundles without it"
-        pending="$pending  the installation folder: $planned_home gets the settings, node ID, index and applications of $home$newline"
+        pending_changes="$pending_changes  the installation folder: $planned_home gets the settings, node ID, index and applications of $home$newline"
     fi
     find_backups
     each_target verify_target
     each_link verify_link
     if [ "$is_edited" = 1 ]; then
-        complain "to get a bundle that keeps these edits, send a snapshot to the person who created this bundle: sh das-setup/node.sh snapshot $home >$node.snapshot"
+        print_error "to get a bundle that keeps these edits, send a snapshot to the person who created this bundle: sh das-setup/node.sh snapshot $home >$node.snapshot"
     fi
     [ "$is_refused" = 0 ] || refuse "nothing was changed in $home"
 }
 
-# Exits with 1 if there is something to install.
+# Lists the changes that an installation would make. Exits with 1 if there are any, and otherwise with 0.
 list_pending() {
     find_pending
-    [ -n "$pending" ] || { note "$node: $home is up to date" && exit 0; }
-    [ -n "$porcelain" ] || printf '%s: %s is not up to date. The bundle changes:\n%s' "$node" "$home" "$pending"
+    [ -n "$pending_changes" ] || { note "$node: $home is up to date" && exit 0; }
+    [ -n "$porcelain" ] || printf '%s: %s is not up to date. The bundle changes:\n%s' "$node" "$home" "$pending_changes"
     exit 1
 }
 
@@ -270,28 +271,28 @@ write_files() {
     find_backups
     if [ -e "$backup/open" ]; then
         note "Restoring the files after an interrupted deployment."
-        restore_backup || fail_half_way
+        restore_backup || fail_incomplete_restore
     fi
     find_pending
-    [ "$from_snapshot" = 1 ] || each_file close_unzipped_file || exit 3
-    if [ -z "$pending" ]; then
-        [ -z "$applied" ] || keep_script_copy # The script itself may have changed, or its last run was killed.
+    [ "$from_snapshot" = 1 ] || each_file restrict_unzipped_file || exit 3
+    if [ -z "$pending_changes" ]; then
+        [ -z "$applied_backups" ] || keep_script_copy # The script itself may have changed, or its last run was killed.
         note "$node: $home is up to date"
         exit 0
     fi
-    prepare_backup || { complain "failed; nothing was changed in $home" && exit 3; }
+    prepare_backup || { print_error "failed; nothing was changed in $home" && exit 3; }
     backup=$backups/$(new_backup_name)
-    mv -- "$new" "$backup" || exit 3
+    mv -- "$new_backup" "$backup" || exit 3
     if ! switch_files written || ! rm -f -- "$backup/open"; then
-        switch_files files || fail_half_way
-        mv -- "$backup" "$new" # unlock_files deletes it.
-        complain "failed; all files of $home were restored"
+        switch_files files || fail_incomplete_restore
+        mv -- "$backup" "$new_backup" # unlock_files deletes the unused backup.
+        print_error "failed; all files of $home were restored"
         exit 3
     fi
     keep_script_copy
     flush_to_disk
     report changed yes
-    [ -n "$porcelain" ] || say "$node: installed in $home:$newline${pending}Backup: $backup. To restore it, run as $account: sh $copy undo"
+    [ -n "$porcelain" ] || say "$node: installed in $home:$newline${pending_changes}Backup: $backup. To restore it, run as $account: sh $copy undo"
 }
 
 install_files() {
@@ -304,7 +305,7 @@ move_and_install() {
     move_node install || return 3
     install_files && return
     install_status=$?
-    [ -z "$has_moved" ] || { switch_homes && complain "$node stays in $home"; }
+    [ -z "$has_moved" ] || { switch_homes && print_error "$node stays in $home"; }
     return "$install_status"
 }
 
@@ -338,11 +339,11 @@ review_with_administrator() {
 run_install() {
     locate_home
     was_missing=$is_missing
-    [ -z "$is_missing" ] || [ -z "$only_checks" ] || [ -z "$is_for_deployment$pack" ] || exit 1
-    if [ -n "$is_missing" ]; then unpack_home; elif [ -z "$only_checks" ]; then require_run; fi
+    [ -z "$is_missing" ] || [ -z "$is_check_only" ] || [ -z "$is_for_deployment$pack" ] || exit 1
+    if [ -n "$is_missing" ]; then unpack_home; elif [ -z "$is_check_only" ]; then require_deployment_lock; fi
     [ -z "$was_missing" ] || trap remove_unpacked_home EXIT
     open_bundle
-    if [ -n "$only_checks" ]; then
+    if [ -n "$is_check_only" ]; then
         call_as_owner list_pending
         exit
     fi

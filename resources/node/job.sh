@@ -5,25 +5,25 @@
 # connection waits for that job instead of starting another one. The last line of the output is "ended=CODE":
 #     0  all steps are done    1  the server runs again as before    2  nothing was changed    3  a step has failed
 
-start_signs='Starting WSO2 Carbon|Cluster initialization completed|WSO2 Carbon started in [0-9]+ sec'
+start_log_pattern='Starting WSO2 Carbon|Cluster initialization completed|WSO2 Carbon started in [0-9]+ sec'
 # A server that logs one of these errors keeps running, and may even log that it has started.
-fatal_signs='Cannot start User Manager Core bundle|Error in activating analytics data service|Failed to start component \[Connector\[[^]]*\]|LifeCycleException while starting tomcat connector'
-# A start waits for the leader of a group between the first of these lines and any of the others.
-leader_signs='Checking for leader of the Group : __ANALYTICS|My Analytics Node ID|Indexing Initialized|Data [Pp]urging'
-task_signs='Waiting for [0-9]+ .* task executor nodes|All task servers activated'
+fatal_log_pattern='Cannot start User Manager Core bundle|Error in activating analytics data service|Failed to start component \[Connector\[[^]]*\]|LifeCycleException while starting tomcat connector'
+# A starting server waits for the leader of a cluster group from the first of these log lines until it logs any of the others.
+leader_log_pattern='Checking for leader of the Group : __ANALYTICS|My Analytics Node ID|Indexing Initialized|Data [Pp]urging'
+task_log_pattern='Waiting for [0-9]+ .* task executor nodes|All task servers activated'
 
-# Prints what the server has logged since the byte offset `mark`.
+# Prints what the server has logged since the byte offset `log_offset`.
 print_new_log() {
     size=$(as_owner wc -c "$log_file" 2>/dev/null)
     size=${size%% *}
-    [ "${size:-0}" -ge "$mark" ] || mark=0 # The log was rotated at midnight.
-    as_owner tail -c "+$((mark + 1))" "$log_file" 2>/dev/null
+    [ "${size:-0}" -ge "$log_offset" ] || log_offset=0 # The log was rotated at midnight.
+    as_owner tail -c "+$((log_offset + 1))" "$log_file" 2>/dev/null
 }
 
 mark_log_end() {
-    mark=$(as_owner wc -c "$log_file" 2>/dev/null)
-    mark=${mark%% *}
-    mark=${mark:-0}
+    log_offset=$(as_owner wc -c "$log_file" 2>/dev/null)
+    log_offset=${log_offset%% *}
+    log_offset=${log_offset:-0}
 }
 
 show_log_end() {
@@ -38,7 +38,7 @@ stop_server() {
     deadline=$(($(date +%s) + timeout))
     while [ -n "$(server_process)" ]; do
         if [ "$(date +%s)" -gt "$deadline" ]; then
-            complain "the server was told to stop, but has not ended within $timeout s. It may still end later: check it, then try again"
+            print_error "the server was told to stop, but has not ended within $timeout s. It may still end later: check it, then try again"
             return 1
         fi
         sleep 1
@@ -47,7 +47,7 @@ stop_server() {
 
 # The launcher's output goes through a nameless file, because a pipe would stay open for as long as the server runs.
 launch() { # COMMAND
-    # shellcheck disable=SC2094 # The file is read later.
+    # shellcheck disable=SC2094 # The temporary file is written first and read later.
     launcher_output=$(mktemp) && exec 5<"$launcher_output" 6>"$launcher_output" && rm -f -- "$launcher_output" || return 1
     (
         # shellcheck disable=SC2086 # The list must be split into names.
@@ -60,7 +60,7 @@ launch() { # COMMAND
             cd -- "$launch_in" && su "$launch_as" -s /bin/sh -c "$1" # Unlike setpriv, su applies the user's limits.
         fi
     ) </dev/null >&6 2>&6 3<&- 5<&- 6>&- && return
-    complain "\"$1\" has failed: $(tr '\n' ' ' <&5)"
+    print_error "\"$1\" has failed: $(tr '\n' ' ' <&5)"
     return 1
 }
 
@@ -68,8 +68,8 @@ start_server() {
     current_command=${temporary_command:-$(call_as_owner current_start_command)}
     if [ -n "$(server_process)" ]; then
         # shellcheck disable=SC2016 # The text is for awk.
-        mark=$(as_owner awk '/Starting WSO2 Carbon/ { at = sum + 0 } { sum += length($0) + 1 } END { print at }' "$log_file" 2>/dev/null)
-        [ -n "$mark" ] || return 0 # The server has been running since before the log was rotated.
+        log_offset=$(as_owner awk '/Starting WSO2 Carbon/ { at = sum + 0 } { sum += length($0) + 1 } END { print at }' "$log_file" 2>/dev/null)
+        [ -n "$log_offset" ] || return 0 # The server has been running since before the log was rotated.
     else
         mark_log_end
         as_owner rm -f -- "$server_home/wso2carbon.pid" # The launcher starts nothing while any process has the number in this file.
@@ -83,14 +83,14 @@ start_server() {
 # another start raises it (facts: clustering, lost count).
 is_waiting_for_task_servers() {
     [ "$was_stopped" = 1 ] || return 1
-    print_new_log | grep -a -E -o "$task_signs" | tail -n 1 | grep -q '^Waiting' || last_progress=$now
+    print_new_log | grep -a -E -o "$task_log_pattern" | tail -n 1 | grep -q '^Waiting' || last_progress=$now
     [ $((now - last_progress)) -gt 30 ]
 }
 
 # Succeeds if the start has waited two minutes for the leader of a group. The cluster has then lost a flag that only a stop of all
 # nodes brings back, whatever files this node has (facts: clustering, lost leader flag).
 is_waiting_for_leader() {
-    case $signs in
+    case $log_matches in
     *urging* | *"Indexing Initialized"*) leader_found_at=$now ;;
     *__ANALYTICS) ;;
     *) leader_found_at=$now ;;
@@ -100,25 +100,25 @@ is_waiting_for_leader() {
 
 watch_start() {
     begin=$(date +%s)
-    last_progress=$begin leader_found_at=$begin was_seen=0
+    last_progress=$begin leader_found_at=$begin was_server_seen=0
     [ "$start_goal" = cluster ] && goal='Cluster initialization completed' || goal='WSO2 Carbon started in'
     while sleep 1; do
-        signs=$(print_new_log | grep -a -E -o "$start_signs|$fatal_signs|$leader_signs") # Read the log first, or a server could start in between.
+        log_matches=$(print_new_log | grep -a -E -o "$start_log_pattern|$fatal_log_pattern|$leader_log_pattern") # Read the log first, or a server could start in between.
         server=$(server_process)
-        fatal_error=$(say "$signs" | grep -E "$fatal_signs" | sed -n 1p)
+        fatal_error=$(say "$log_matches" | grep -E "$fatal_log_pattern" | sed -n 1p)
         now=$(date +%s)
         if [ -n "$fatal_error" ]; then
-            complain "the server has logged \"$fatal_error\"" && return 1
+            print_error "the server has logged \"$fatal_error\"" && return 1
         elif [ -n "$server" ]; then
-            was_seen=1
-        elif [ "$was_seen" = 1 ] || [ -n "$signs" ]; then
-            complain "the server has ended; the last lines of its log show why" && return 1
+            was_server_seen=1
+        elif [ "$was_server_seen" = 1 ] || [ -n "$log_matches" ]; then
+            print_error "the server has ended; the last lines of its log show why" && return 1
         elif [ $((now - begin)) -gt 60 ]; then
-            complain "the server is still not running after 60 s. To see why, run this in $home without \"start\": $current_command" && return 1
+            print_error "the server is still not running after 60 s. To see why, run this in $home without \"start\": $current_command" && return 1
         fi
-        case $signs in
+        case $log_matches in
         *"$goal"* | *"started in"*)
-            report started_in "$(say "$signs" | sed -n 's/.*started in \([0-9]*\) sec/\1/p' | tail -n 1)"
+            report started_in "$(say "$log_matches" | sed -n 's/.*started in \([0-9]*\) sec/\1/p' | tail -n 1)"
             return 0
             ;;
         esac
@@ -128,9 +128,9 @@ watch_start() {
             return
         elif is_waiting_for_leader; then
             is_cluster_stuck=1
-            complain "the start is stuck, but not because of this node's files: stop all nodes, then start them" && return 1
+            print_error "the start is stuck, but not because of this node's files: stop all nodes, then start them" && return 1
         elif [ $((now - begin)) -gt "$timeout" ]; then
-            complain "the server has not logged \"$goal\" within $timeout s; the last lines of its log show why" && return 1
+            print_error "the server has not logged \"$goal\" within $timeout s; the last lines of its log show why" && return 1
         fi
     done
 }
@@ -147,32 +147,32 @@ release_shards() {
 }
 
 # Deletes the reserve file, so that the previous files and the result can be written even on a full disk.
-free_reserve() {
+delete_reserve_file() {
     as_owner rm -f -- "$reserve"
 }
 
 # Ends a job that has failed. A server that the job has stopped gets its previous files and starts again, unless
 # the files are not the cause.
-recover() {
-    free_reserve
+recover_from_failure() {
+    delete_reserve_file
     [ "$was_stopped" = 1 ] && [ "$is_cluster_stuck" = 0 ] && stop_server || exit 3
     if [ -n "$has_moved" ]; then
-        switch_homes || { complain "$node could not return to $next_home: run \"node.sh undo\"" && exit 3; }
+        switch_homes || { print_error "$node could not return to $next_home: run \"node.sh undo\"" && exit 3; }
     elif [ -n "$backup_before" ]; then
         undo_target=$backup_before
-        undo_files >/dev/null || { complain "the previous files could not be restored: run \"node.sh undo\"" && exit 3; }
+        undo_files >/dev/null || { print_error "the previous files could not be restored: run \"node.sh undo\"" && exit 3; }
     fi
     [ -z "$wants_service" ] || ensure_service
     find_java
-    (require_startable) && start_server >/dev/null || exit 3 # The command "stop" has not checked this.
+    (require_startable) && start_server >/dev/null || exit 3 # The command "stop" does not call require_startable.
     wait_until_events_are_stored
     exit 1
 }
 
 print_last_applied() {
     find_backups
-    applied=${applied:--}
-    say "${applied##* }"
+    applied_backups=${applied_backups:--}
+    say "${applied_backups##* }"
 }
 
 # Removes what a deployment has added to the host besides the files.
@@ -190,7 +190,7 @@ remove_from_host() {
 end_job() {
     code=$?
     open_event_ports
-    free_reserve
+    delete_reserve_file
     say "ended=$code"
 }
 
@@ -215,14 +215,14 @@ PROCESS
             ;;
         install)
             backup_before=$(call_as_owner print_last_applied)
-            { move_node install && install_files && update_hosts_file; } || recover
+            { move_node install && install_files && update_hosts_file; } || recover_from_failure
             ;;
-        undo) { move_node undo && undo_files; } || recover ;;
-        hosts) update_hosts_file || recover ;;
-        service) [ -z "$wants_service" ] || ensure_service || recover ;;
+        undo) { move_node undo && undo_files; } || recover_from_failure ;;
+        hosts) update_hosts_file || recover_from_failure ;;
+        service) [ -z "$wants_service" ] || ensure_service || recover_from_failure ;;
         start)
-            start_server || { show_log_end && recover; }
-            [ -z "$mark" ] || wait_until_events_are_stored || { show_log_end && exit 3; }
+            start_server || { show_log_end && recover_from_failure; }
+            [ -z "$log_offset" ] || wait_until_events_are_stored || { show_log_end && exit 3; }
             ;;
         esac
     done
@@ -273,7 +273,7 @@ print_job_result() {
     case ${job_output##*"$newline"} in
     ended=[0-3]) return "${job_output##*=}" ;;
     esac
-    complain "the job on this host was killed before it had finished. The files are either all old or all new: try again"
+    print_error "the job on this host was killed before it had finished. The files are either all old or all new: try again"
     return 3
 }
 
@@ -308,7 +308,7 @@ prepare_file_action() {
 run_job() { # STEP...
     if [ -z "$job_id" ] || [ "$(as_owner cat -- "$backups/job/id" 2>/dev/null)" != "$job_id" ]; then
         wait_for_job
-        require_run
+        require_deployment_lock
         prepare_file_action
         call_as_owner create_job_folder || exit
         [ -z "$next_home" ] || call_as_owner share_job_folder || exit

@@ -9,7 +9,7 @@ inspect_link() { # LINK KIND
     [ "$2" = home ] || link_target=$server_home
     link_parent=$(existing_parent "$1")
     link_state=blocked
-    # shellcheck disable=SC3013 # every current shell has -ef
+    # shellcheck disable=SC3013 # Every current shell has -ef.
     if [ -h "$1" ] && { [ "$1" -ef "$link_target" ] || [ "$(readlink -- "$1")" = "$link_target" ]; }; then
         link_state=ready
     elif [ "$2" = home ] && [ -r "$1/bin/version.txt" ]; then
@@ -24,7 +24,7 @@ inspect_link() { # LINK KIND
     else
         find_parent "$1"
         link_advice="Spark needs the symbolic link $1: run as root first: mkdir -p '$parent' && ln -s '$link_target' '$1'"
-        if [ -w "$link_parent" ] || [ "$by_root" = 1 ]; then
+        if [ -w "$link_parent" ] || [ "$is_run_by_root" = 1 ]; then
             link_state=missing
         fi
     fi

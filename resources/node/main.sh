@@ -99,7 +99,7 @@ read_options() {
         case $1 in
         -h | --help) print_help && exit 0 ;;
         --porcelain) porcelain=1 ;;
-        --check) only_checks=1 ;;
+        --check) is_check_only=1 ;;
         --yes) is_confirmed=1 ;;
         --no-host-check) skips_host_check=1 ;;
         --close-event-ports) closes_event_ports=${event_ports:+1} ;;

@@ -9,14 +9,14 @@
 #     replaced/PATH     a file that a move has replaced or removed
 #     update-notes.txt  the differences that the administrator should review
 
-# Finding the folder that the node is in. model/home/previoushome.cpp follows the same rules.
+# The following functions find the node's current installation folder. model/home/previoushome.cpp follows the same rules.
 
-use_signs="$log ${analytics_folder:-.}/wso2carbon.pid $index_id_files das-setup-backup/pack-files das-setup-backup/received-files"
+usage_marker_files="$log ${analytics_folder:-.}/wso2carbon.pid $index_id_files das-setup-backup/pack-files das-setup-backup/received-files"
 
 # Succeeds if FOLDER is or was the folder of a node, and so is more than an unpacked pack.
-is_used() { # FOLDER
-    for sign in $use_signs; do
-        [ ! -e "$1/$sign" ] || return 0
+was_used_by_node() { # FOLDER
+    for marker_file in $usage_marker_files; do
+        [ ! -e "$1/$marker_file" ] || return 0
     done
     return 1
 }
@@ -25,7 +25,8 @@ has_same_owner() { # FOLDER
     [ "$(stat -L -c %u -- "$1" 2>/dev/null)" = "$owner" ]
 }
 
-# Sets `last_home` to the folder in which the moves from $home end. The owner can forge them, so they never lead to another user.
+# Follows the moved-to files from $home, and sets `last_home` to the final folder. The owner can forge these files, so a folder of
+# another user is never followed.
 follow_moves() {
     last_home=$home visited=$newline$home$newline
     while [ -f "$last_home/das-setup-backup/moved-to" ]; do
@@ -33,7 +34,7 @@ follow_moves() {
         case $visited in
         *"$newline$successor$newline"*) break ;;
         esac
-        { [ "$successor" != "${successor#/}" ] && has_same_owner "$successor" && is_used "$successor"; } || break
+        { [ "$successor" != "${successor#/}" ] && has_same_owner "$successor" && was_used_by_node "$successor"; } || break
         last_home=$successor visited=$visited$successor$newline
     done
 }
@@ -49,7 +50,7 @@ has_identity_of_node() {
 print_predecessor() ( # FOLDER
     porcelain=''
     # shellcheck disable=SC3013 # Every current shell has -ef.
-    [ -n "$1" ] && [ ! "$1" -ef "$home" ] && { [ "$1" = "$snapshot_home" ] || is_used "$1"; } || exit
+    [ -n "$1" ] && [ ! "$1" -ef "$home" ] && { [ "$1" = "$snapshot_home" ] || was_used_by_node "$1"; } || exit
     home=$(CDPATH='' cd -- "$1" && pwd -P) && find_owner || exit
     found_version=$(as_owner head -n 1 -- "$home/bin/version.txt") && check_version && has_identity_of_node || exit
     follow_moves && set_home "$last_home"
@@ -83,19 +84,19 @@ find_predecessor() {
     fi
 }
 
-# A trial installation in another folder than the plan's must leave the node alone.
-is_meant_for_node() {
+# Succeeds if the node may move to $home. A trial installation in a folder that the plan does not name must not move the node.
+is_node_target_folder() {
     [ -n "$cluster_port" ] || return 1
     # shellcheck disable=SC3013 # Every current shell has -ef.
     [ -n "$earlier_home" ] || [ -z "$plan_home" ] || [ "$home" = "${plan_home%/}" ] || [ "$home" -ef "$plan_home" ]
 }
 
-# Continues in the folder that the node is in, if that is not $home.
+# If the node is currently installed in another folder than $home, sets `home` to that folder and `planned_home` to the requested one.
 enter_current_home() {
     planned_home='' last_home=$home last_account=${account:-}
-    if [ -z "$is_missing" ] && { is_used "$home" || [ -f "$backups/moved-to" ]; }; then
+    if [ -z "$is_missing" ] && { was_used_by_node "$home" || [ -f "$backups/moved-to" ]; }; then
         follow_moves
-    elif is_meant_for_node; then
+    elif is_node_target_folder; then
         find_predecessor
     fi
     [ "$last_home" != "$home" ] || return 0
@@ -103,13 +104,13 @@ enter_current_home() {
     set_home "$last_home"
     find_owner
     [ "$account" = "$last_account" ] || refuse "$home has changed its owner: try again"
-    [ -n "$porcelain" ] || complain "$node is in $home, and not in $planned_home"
+    [ -n "$porcelain" ] || print_error "$node is in $home, and not in $planned_home"
 }
 
-# Preparing a move from $home to $next_home, while the server may still run.
+# The following functions prepare a move from $home to $next_home. The server may still be running.
 
-verify_link_can_follow() { # LINK KIND
-    ! is_our_link "$1" || [ -w "$(existing_parent "$1")" ] || refuse "the symbolic link $1 must lead to $next_home: run this as root"
+verify_link_is_writable() { # LINK KIND
+    ! is_link_into_home "$1" || [ -w "$(existing_parent "$1")" ] || refuse "the symbolic link $1 must lead to $next_home: run this as root"
 }
 
 is_unit_for_home() {
@@ -125,7 +126,7 @@ verify_move() {
     case $next_home/ in "$home"/*) refuse "$next_home is inside $home: choose a folder next to it" ;; esac
     [ -d "$next_home" ] && next_parent=$next_home || next_parent=$(existing_parent "$next_home")
     [ -w "$next_parent" ] || refuse "$(explain_unwritable "$next_parent")"
-    each_link verify_link_can_follow
+    each_link verify_link_is_writable
     [ "$user" = 0 ] || ! is_unit_for_home || refuse "the service $service must start the server in $next_home: run this as root"
     other_service=$(plan_home='' && find_other_service)
     [ -z "$other_service" ] || refuse "$other_service would start the server in $home at boot: disable it, or change it to $next_home"
@@ -151,10 +152,10 @@ prepare_move() {
 # Prints the folder that the node was in before the backups after `undo_target`, if it has moved since.
 print_home_before_undo() {
     find_backups
-    for name in $applied; do
+    for name in $applied_backups; do
         read_record "$backups/$name" from
-        if [ -n "$value" ] && is_after_undo_target "$name"; then
-            [ "$value" = "$home" ] || say "$value"
+        if [ -n "$record_value" ] && is_after_undo_target "$name"; then
+            [ "$record_value" = "$home" ] || say "$record_value"
             return
         fi
     done
@@ -173,7 +174,7 @@ require_stopped_for_move() { # OPTION
     [ -z "$(server_process)" ] || refuse "the server runs in $home: stop it first, or use \"node.sh restart $1\""
 }
 
-# Copying. These functions run as the owner of both folders, while the server is stopped.
+# The following functions copy the node's files. They run as the owner of both folders, while the server is stopped.
 
 # Prints "CHECKSUM SIZE PATH" for each file, "link 0 PATH" for each symbolic link and "folder MODE PATH" for each folder in PATHS.
 list_files() ( # FOLDER PATHS
@@ -193,21 +194,21 @@ add_update_note() { # PATH TEXT
     is_listed "$1: $2" "$next_backups/update-notes.txt" || printf '%s: %s\n' "$1" "$2" >>"$next_backups/update-notes.txt"
 }
 
-# Takes PATH out of the next folder. Its first version is kept.
-set_aside() { # PATH
+# Removes PATH from the next installation folder. The first version that is removed is kept in das-setup-backup/replaced.
+move_to_replaced_folder() { # PATH
     [ -e "$next_home/$1" ] || [ -h "$next_home/$1" ] || return 0
     replaced=$next_backups/replaced/$1
     if [ -e "$replaced" ]; then rm -rf -- "${next_home:?}/$1"; else mkdir -p -- "${replaced%/*}" && mv -- "$next_home/$1" "$replaced"; fi &&
         find "$replaced" -type l -exec rm -f -- {} + # lock_files accepts no link among the backups.
 }
 
-carry_file() { # PATH
+copy_to_next_home() { # PATH
     find_parent "$next_home/$1"
-    set_aside "$1" && make_folder "$parent" && cp -a -- "$home/$1" "$next_home/$1"
+    move_to_replaced_folder "$1" && make_folder "$parent" && cp -a -- "$home/$1" "$next_home/$1"
 }
 
-# The node's version of a setting always wins. A difference needs no review if deployments have caused all of it.
-carry_setting() { # PATH
+# Copies a configuration file of the node over the new pack's version. Adds an update note, unless only deployments made them differ.
+copy_setting() { # PATH
     if is_listed "$1" "$next_backups/pack-files"; then
         find_original "$1"
         find_hash "$original"
@@ -217,7 +218,7 @@ carry_setting() { # PATH
         return 0
     fi
     ! grep -q -s -F -e "$home/" -- "$home/$1" || add_update_note "$1" "This file refers to $home. Correct the path before you delete that folder."
-    carry_file "$1"
+    copy_to_next_home "$1"
 }
 
 # Succeeds if PATH is a jar, and the next folder's pack has the same jar in another version.
@@ -227,12 +228,12 @@ has_other_version() { # PATH
         grep -q -x -F -e "${1%/*}/${jar_name%%[-_][0-9]*}"
 }
 
-# The pack's version of an application or a jar always wins, because that is what an update corrects.
-carry_addition() { # PATH
+# Copies an application or a jar, unless the new pack has its own version, which may contain the fixes of the update.
+copy_addition() { # PATH
     if is_listed "$1" "$next_backups/pack-files" || has_other_version "$1"; then
         add_update_note "$1" "The pack's version is used. If you had changed this file, compare it with the one in $home."
     elif ! is_listed "$1" "$backups/pack-files"; then
-        printf '%s\n' "$1" >>"$next_backups/received-files" && carry_file "$1"
+        printf '%s\n' "$1" >>"$next_backups/received-files" && copy_to_next_home "$1"
     fi
 }
 
@@ -244,9 +245,9 @@ each_different_file() { # COMMAND PATHS
         application=${different_path#*/webapps/}
         # shellcheck disable=SC3013 # Every current shell has -ef.
         if [ "$home/$different_path" -ef "$next_home/$different_path" ]; then
-            continue # Both folders share it through a link.
+            continue # Both folders share this file through a link.
         elif [ -f "$home/${different_path%"$application"}${application%%/*}.war" ]; then
-            continue # The server has unpacked it from that archive.
+            continue # The server has unpacked this file from the .war archive.
         elif [ "$kind" = folder ]; then
             make_folder "$next_home/$different_path" && chmod "$folder_mode" "$next_home/$different_path" || return 1
         else
@@ -258,7 +259,7 @@ each_different_file() { # COMMAND PATHS
 # A node that returns to a folder must not find the applications there that were deleted in the meantime.
 drop_deleted_additions() {
     cat -- "$backups/received-files" "$next_backups/received-files" 2>/dev/null | while IFS= read -r path; do
-        [ -e "$home/$path" ] || [ -h "$home/$path" ] || set_aside "$path" || exit
+        [ -e "$home/$path" ] || [ -h "$home/$path" ] || move_to_replaced_folder "$path" || exit
     done
 }
 
@@ -272,7 +273,7 @@ note_patches() {
 }
 
 # Copies the index with its queue, the embedded databases and the event processor's state. A folder can be a mount point.
-carry_data() {
+copy_data() {
     for data in "$server_home"/repository/data* "$server_home/cep_persistence"; do
         copy=$next_home${data#"$home"}
         # shellcheck disable=SC3013 # Every current shell has -ef.
@@ -284,7 +285,7 @@ carry_data() {
     done
 }
 
-carry_backups() {
+copy_backups() {
     rm -rf -- "$next_backups"/*Z-*
     for entry in "$backups"/*Z-* "$backups/history" "$backups/cluster.json"; do
         [ ! -e "$entry" ] || cp -a -- "$entry" "$next_backups/" || return 1
@@ -324,9 +325,9 @@ fill_next_home() { # install|undo
     [ ! -e "$backup/open" ] || refuse "a deployment to $home was interrupted: run \"node.sh undo\" first"
     rm -rf -- "$backups/new" "$backups/moved-to" && mkdir -- "$backups/new" && touch -- "$backups/received-files" &&
         write_moved_to "$next_home" "$home" || return 1
-    is_used "$next_home" || list_pack_files || return 1
-    copy_modes_of_folders && each_different_file carry_setting "$setting_paths" &&
-        drop_deleted_additions && each_different_file carry_addition "$addition_paths" && note_patches && carry_data && carry_backups || return 1
+    was_used_by_node "$next_home" || list_pack_files || return 1
+    copy_modes_of_folders && each_different_file copy_setting "$setting_paths" &&
+        drop_deleted_additions && each_different_file copy_addition "$addition_paths" && note_patches && copy_data && copy_backups || return 1
     [ "$1" = undo ] || add_backup_of_move || return 1
     (home=$next_home && flush_to_disk)
     [ "$1" = undo ] || [ ! -s "$next_backups/update-notes.txt" ] || if [ -n "$porcelain" ]; then
@@ -336,17 +337,17 @@ fill_next_home() { # install|undo
     fi
 }
 
-# Switching.
+# The following functions switch the symbolic links, the systemd unit and the moved-to files to the next folder.
 
-follow_with_link() { # LINK KIND
-    is_our_link "$1" || return 0
+retarget_link() { # LINK KIND
+    is_link_into_home "$1" || return 0
     link_target=$next_home
     [ "$2" = home ] || link_target=$next_home${server_home#"$home"}
     if as_owner test -w "$(existing_parent "$1")"; then as_owner ln -s -f -n -- "$link_target" "$1"; else ln -s -f -n -- "$link_target" "$1"; fi
 }
 
 # Changes only the path of the launcher, so that the unit keeps its Java and its options.
-follow_with_unit() (
+retarget_unit() (
     is_unit_for_home || exit 0
     umask 022
     while IFS= read -r line; do
@@ -357,8 +358,8 @@ follow_with_unit() (
     done <"$unit" >"$unit.new" && mv -- "$unit.new" "$unit" && systemctl daemon-reload
 )
 
-# The node is in the next folder as soon as that folder has no moved-to. The deployment lock goes along.
-hand_over() {
+# Moves the deployment lock to the next folder. That folder becomes the node's current one when its file moved-to is deleted.
+mark_next_home_current() {
     umask 077
     rm -rf -- "$next_home/das-setup-backup/deployment-lock"
     [ ! -d "$backups/deployment-lock" ] || cp -a -- "$backups/deployment-lock" "$next_home/das-setup-backup/" || return 1
@@ -373,12 +374,12 @@ swap_homes() {
     next_home=$left_home
 }
 
-# Makes the next folder the node's, without copying. Afterwards `next_home` is the folder that it has left, so a second call returns.
+# Switches the node to the next folder without copying files. `next_home` then names the previous folder, so a second call switches back.
 switch_homes() {
-    if each_link follow_with_link && follow_with_unit && call_as_owner hand_over; then
+    if each_link retarget_link && retarget_unit && call_as_owner mark_next_home_current; then
         swap_homes
     else
-        (swap_homes && each_link follow_with_link && follow_with_unit)
+        (swap_homes && each_link retarget_link && retarget_unit)
         return 1
     fi
 }
@@ -388,7 +389,7 @@ move_node() { # install|undo
     has_moved=''
     [ -n "$next_home" ] || return 0
     if ! move_errors=$(call_as_owner fill_next_home "$1" 2>&1) || ! switch_homes; then
-        complain "$node could not move to $next_home, and stays in $home. $(say "$move_errors" | sed -n '1s/^error=//; 1p')"
+        print_error "$node could not move to $next_home, and stays in $home. $(say "$move_errors" | sed -n '1s/^error=//; 1p')"
         return 1
     fi
     has_moved=1

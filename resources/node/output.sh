@@ -1,11 +1,11 @@
-# Messages. With --porcelain, every message is a key=value line on the standard output. Programs use the keys and the exit code,
-# and only display the sentences.
+# These functions print the messages of node.sh. With --porcelain, every message is a key=value line on the standard output.
+# Programs use the keys and the exit code, and only display the sentences.
 
 say() {
     printf '%s\n' "$*" 2>/dev/null || :
 }
 
-# Prints a value for programs. People do not see it.
+# Prints a KEY=VALUE line for programs if --porcelain was given, and otherwise nothing.
 report() { # KEY VALUE
     [ -z "${porcelain:-}" ] || say "$1=$2"
 }
@@ -14,7 +14,7 @@ note() {
     say "${porcelain:+note=}$*"
 }
 
-complain() {
+print_error() {
     if [ -n "${porcelain:-}" ]; then
         say "error=$*"
     else
@@ -23,6 +23,6 @@ complain() {
 }
 
 refuse() {
-    complain "$*"
+    print_error "$*"
     exit 2
 }

@@ -51,7 +51,7 @@ extract_pack() { # CREATED-FOLDERS
 unpack_home() {
     [ -n "$pack" ] || refuse "$folder_argument: bin/version.txt is missing: unpack the product pack there"
     create_home
-    require_run
+    require_deployment_lock
     if ! pack_errors=$(call_as_owner extract_pack "$created_folders" 4<"$pack" 2>&1); then
         remove_unpacked_home
         refuse "the product pack could not be unpacked in $home: $(say "$pack_errors" | sed -n 1p)"
@@ -79,7 +79,7 @@ remove_unpacked_home() {
         created_folders=$(as_owner sed 1d "$backups/unpacked")
         call_as_owner delete_unchanged_pack && kept_folder='' || kept_folder=$home.$removal_time
     elif as_owner test -f "$backups/unpacked.json"; then # Version 1.0 has unpacked the folder.
-        created_folders=$home kept_folder=$home.$removal_time recorded=''
+        created_folders=$home kept_folder=$home.$removal_time recorded_paths=''
         each_link remove_recorded_link # That version did not record the links that root created, and they would lead nowhere.
     else
         return 0

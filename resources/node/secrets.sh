@@ -3,7 +3,7 @@
 # A value leaves the node only if its place is listed in `masking_rules` (see model/export/snapshotscript.cpp) and its shape
 # is harmless. All other text is replaced by placeholders of the form __kept_TAG_NUMBER__, and line breaks are preserved.
 # Masking a masked file must give the same placeholders again, because `with_secrets again` compares the two.
-# shellcheck disable=SC2016 # these are awk programs
+# shellcheck disable=SC2016 # The quoted texts are awk programs.
 masking_values_program='
 function emit(text) { output[++output_count] = text }
 
@@ -139,7 +139,7 @@ function mask_url(text,    start, size, credentials) {
     return start mask_address(text)
 }
 
-# Masks whatever does not belong in the value of an allowed place.
+# Keeps a value that the masking rules allow, but masks any part of it that could be a credential.
 function mask_allowed(text,    before, after, plain) {
     if (!match(text, /[^ \t\r\n](.*[^ \t\r\n])?/))
         return text
@@ -269,7 +269,7 @@ function emit_element(at, size,    tag, name) {
 function emit_xml(text,    at, part, size) {
     part_count = split(text, parts, "<")
     depth = 0
-    size = substr(text, 1, 3) == "\357\273\277" ? 3 : 0 # The byte order mark.
+    size = substr(text, 1, 3) == "\357\273\277" ? 3 : 0 # These bytes are the UTF-8 byte order mark.
     emit(substr(text, 1, size) mask(substr(parts[1], size + 1)))
     for (at = 2; at <= part_count; at++) {
         part = parts[at]

@@ -27,11 +27,11 @@ find_java() {
     [ -z "$java_home" ] || return 0
     login_shell=$(command -v bash || echo /bin/sh) # The user's own shell may be nologin.
     # shellcheck disable=SC2016 # The login shell expands the text.
-    question='echo; echo "${JAVA_HOME:-$(readlink -f "$(command -v java)")}"'
+    java_query='echo; echo "${JAVA_HOME:-$(readlink -f "$(command -v java)")}"'
     if [ "$user" = 0 ]; then
-        java_home=$(su - "$account" -s "$login_shell" -c "$question" 2>/dev/null </dev/null | tail -n 1)
+        java_home=$(su - "$account" -s "$login_shell" -c "$java_query" 2>/dev/null </dev/null | tail -n 1)
     else
-        java_home=$("$login_shell" -l -c "$question" 2>/dev/null </dev/null | tail -n 1)
+        java_home=$("$login_shell" -l -c "$java_query" 2>/dev/null </dev/null | tail -n 1)
     fi
     java_home=${java_home%/bin/java}
     [ ! -x "${java_home%/jre}/bin/java" ] || java_home=${java_home%/jre}

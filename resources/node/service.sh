@@ -92,7 +92,7 @@ can_manage_service() {
 ensure_service() {
     can_manage_service || return 0
     find_java
-    is_unit_current || write_unit || { complain "the service $service could not be installed" && return 1; }
+    is_unit_current || write_unit || { print_error "the service $service could not be installed" && return 1; }
     uses_service=1
 }
 
@@ -107,7 +107,7 @@ require_java_for_unit() {
 }
 
 require_root_for_unit() {
-    [ -z "$only_checks" ] || exit 1
+    [ -z "$is_check_only" ] || exit 1
     [ "$user" = 0 ] || refuse "only root may do this: run it with sudo"
     if [ -n "$become" ] && [ -f "$0" ] && as_owner test -w "$0"; then
         refuse "$account can change $0, so root must not run it: unzip the bundle as root, and run the script from there"

@@ -9,25 +9,25 @@ snapshot_servers() {
     done
 }
 
-snapshot_deny() {
-    complain "$(id -un) may not read $1: run this as its owner, or with sudo"
+snapshot_exit_denied() {
+    print_error "$(id -un) may not read $1: run this as its owner, or with sudo"
     exit 4
 }
 
 # Sets `home` to $1 and `configuration` to its configuration folder. Fails if $1 contains no analytics server.
-snapshot_enter() {
+snapshot_select_home() {
     home=$1
     become=
     folder=$1
     until [ -e "$folder" ]; do
         folder=$(dirname -- "$folder")
     done
-    [ -x "$folder" ] || snapshot_deny "$folder"
+    [ -x "$folder" ] || snapshot_exit_denied "$folder"
     [ -d "$home" ] || return 1
     [ "$user" != 0 ] || find_owner
     for configuration in $snapshot_configurations; do
-        sign=$(snapshot_paths "$configuration/analytics/analytics-config.xml") || snapshot_deny "$home/$configuration"
-        [ -z "$sign" ] || return 0
+        marker_file=$(snapshot_paths "$configuration/analytics/analytics-config.xml") || snapshot_exit_denied "$home/$configuration"
+        [ -z "$marker_file" ] || return 0
     done
     return 1
 }
@@ -35,12 +35,12 @@ snapshot_enter() {
 # Prints the files in the installation folder that match the patterns in $1 or are in a matching folder.
 # Fails if a folder is unreadable.
 snapshot_paths() {
-    # shellcheck disable=SC2016 # the inner shell expands these
-    as_owner sh -c 'cd -- "$0" && for one in $1; do
-        there=./$one
-        until [ -e "$there" ]; do there=${there%/*}; done
-        [ ! -d "$there" ] || { [ -r "$there" ] && [ -x "$there" ]; } || exit 1
-        [ ! -e "$one" ] || find -H "$one" -type f -o -type l || exit 1
+    # shellcheck disable=SC2016 # The inner shell expands the variables.
+    as_owner sh -c 'cd -- "$0" && for path_pattern in $1; do
+        existing_path=./$path_pattern
+        until [ -e "$existing_path" ]; do existing_path=${existing_path%/*}; done
+        [ ! -d "$existing_path" ] || { [ -r "$existing_path" ] && [ -x "$existing_path" ]; } || exit 1
+        [ ! -e "$path_pattern" ] || find -H "$path_pattern" -type f -o -type l || exit 1
     done' "$home" "$1"
 }
 
@@ -71,7 +71,7 @@ snapshot_print_digests() { # PATH
 # Prints one file of the snapshot. The file is masked unless --with-secrets was given.
 snapshot_print_file() { # PATH
     as_owner test -f "$home/$1" || return 0
-    as_owner test -r "$home/$1" || snapshot_deny "$home/$1"
+    as_owner test -r "$home/$1" || snapshot_exit_denied "$home/$1"
     if [ "$secrets" = sent ]; then
         size=$(as_owner wc -c "$home/$1")
         printf 'file %s %s\n' "${size%% *}" "$1"
@@ -90,7 +90,7 @@ snapshot_list_applications() {
     */analytics/conf) server=${configuration%conf} ;;
     *) server= ;;
     esac
-    # shellcheck disable=SC2016 # the inner shell expands these
+    # shellcheck disable=SC2016 # The inner shell expands the variables.
     as_owner sh -c 'cd -- "$0" || exit
         for kind in "$1"/*/; do
             case $kind in
@@ -123,12 +123,12 @@ snapshot_print_comparable_files() {
 snapshot_print() {
     patterns=$snapshot_files
     [ "$secrets" = kept ] || patterns="$patterns $snapshot_folders"
-    { names=$(snapshot_paths "$snapshot_listed") && sent=$(snapshot_paths "$patterns $(snapshot_aliased_files)"); } || snapshot_deny "a folder in $home"
+    { names=$(snapshot_paths "$snapshot_listed") && sent_paths=$(snapshot_paths "$patterns $(snapshot_aliased_files)"); } || snapshot_exit_denied "a folder in $home"
     applications=$(snapshot_list_applications)
-    [ "$secrets" = kept ] || sent=$(printf '%s\n' "$sent" && printf '%s\n' "$applications" | cut -d ' ' -f 2- | grep -v -E '/server/(web|jaggery)apps/')
+    [ "$secrets" = kept ] || sent_paths=$(printf '%s\n' "$sent_paths" && printf '%s\n' "$applications" | cut -d ' ' -f 2- | grep -v -E '/server/(web|jaggery)apps/')
     printf 'das-setup-snapshot 1\nhost %s\nhome %s\nsecrets %s\n' "$(uname -n)" "$home" "$secrets"
     snapshot_servers | while read -r process folder; do
-        # shellcheck disable=SC3013 # all current shells support -ef
+        # shellcheck disable=SC3013 # Every current shell has -ef.
         [ "$folder" -ef "$home" ] || continue
         # A server in a container can have the same path for another folder.
         # shellcheck disable=SC3013
@@ -139,7 +139,7 @@ snapshot_print() {
     printf '%s\n' "$names" | sed -n 's/^./name &/p'
     echo "applications listed"
     printf '%s\n' "$applications" | sed -n 's/^./application &/p'
-    printf '%s\n' "$sent" | sort -u | grep -v '/patch0000/\|patches/\.' | while IFS= read -r path; do
+    printf '%s\n' "$sent_paths" | sort -u | grep -v '/patch0000/\|patches/\.' | while IFS= read -r path; do
         snapshot_print_file "$path" </dev/null || exit
     done || exit
     [ "$secrets" = sent ] || snapshot_paths "$snapshot_keystores" | while IFS= read -r path; do
@@ -166,8 +166,8 @@ run_snapshot() {
     *) homes=$PWD/${1%/} ;;
     esac
     found=0
-    while IFS= read -r one; do
-        if [ -n "$one" ] && snapshot_enter "$one"; then
+    while IFS= read -r candidate_home; do
+        if [ -n "$candidate_home" ] && snapshot_select_home "$candidate_home"; then
             snapshot_print </dev/null
             found=1
         fi
@@ -176,13 +176,13 @@ $homes
 HOMES
     if [ "$found" = 1 ]; then
         return 0
-    elif [ -n "$snapshot_usual_home" ] && snapshot_enter "$snapshot_usual_home"; then
+    elif [ -n "$snapshot_usual_home" ] && snapshot_select_home "$snapshot_usual_home"; then
         snapshot_print </dev/null
     elif [ $# = 0 ]; then
-        complain "no analytics server is running: enter its installation folder"
+        print_error "no analytics server is running: enter its installation folder"
         exit 5
     else
-        complain "$1 does not contain an analytics server: enter the folder that contains bin"
+        print_error "$1 does not contain an analytics server: enter the folder that contains bin"
         exit 5
     fi
 }

@@ -61,7 +61,7 @@ wait_for_members() {
 
 # Prints "file=HASH  PATH" for the files that a plan can change, and for those that a deployment has changed.
 print_file_hashes() {
-    paths=$({ say "$status_files" && for name in $applied; do cut -d ' ' -f 3- "$backups/$name/list"; done; } | sort -u)
+    paths=$({ say "$status_files" && for name in $applied_backups; do cut -d ' ' -f 3- "$backups/$name/list"; done; } | sort -u)
     set --
     while IFS= read -r path; do
         if [ -f "$home/$path" ]; then set -- "$@" "$path"; elif [ -n "$path" ]; then report missing_file "$path"; fi
@@ -93,14 +93,14 @@ print_lines_of() { # KEY FILE
 print_folder_state() {
     find_backups
     report server "$(server_instance)"
-    report newest_backup "$newest"
-    for name in $applied; do
+    report newest_backup "$newest_name"
+    for name in $applied_backups; do
         report backup "$name"
         print_lines_of backup_file "$backups/$name/list"
         print_lines_of backup_record "$backups/$name/deployment"
         [ ! -e "$backups/$name/open" ] || report backup_is_interrupted yes
     done
-    [ -z "$applied" ] || ! changes_only_passwords || report backup_changes_password yes
+    [ -z "$applied_backups" ] || ! changes_only_passwords || report backup_changes_password yes
     print_lines_of history "$backups/history"
     print_lines_of legacy_history "$backups/cluster.json"
     print_file_hashes
@@ -146,10 +146,10 @@ print_summary() {
     server=$(server_process)
     if [ -n "$server" ]; then say "$node is running, as process $server."; else say "$node is stopped."; fi
     find_backups
-    if [ -z "$applied" ]; then say "There is no backup in $home."; else say "The last backup is $backup."; fi
-    for listed in $applied; do
+    if [ -z "$applied_backups" ]; then say "There is no backup in $home."; else say "The last backup is $backup."; fi
+    for listed in $applied_backups; do
         backup=$backups/$listed
-        each_listed print_if_edited
+        each_backup_file print_if_edited
     done | sort -u
     [ -n "$server" ]
 }

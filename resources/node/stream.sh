@@ -50,7 +50,7 @@ install_stream() {
         if ! reason=$({ mkdir -p -- "$artifacts/${path%/*}" && print_stream_file "$path" >"$partial" &&
             mv -- "$partial" "$artifacts/$path"; } 2>&1); then
             rm -f -- "$partial"
-            complain "$artifacts/$path could not be written: ${reason##*: }"
+            print_error "$artifacts/$path could not be written: ${reason##*: }"
             return 3
         fi
     done
@@ -62,7 +62,7 @@ remove_stream() { # FOLDER, or nothing for all files
         [ -z "$1" ] || [ "${path%/*}" = "$1" ] || continue
         file=$server_home/repository/deployment/server/$path
         if ! reason=$(rm -f -- "$file" 2>&1); then
-            complain "$file could not be deleted: ${reason##*: }"
+            print_error "$file could not be deleted: ${reason##*: }"
             exit_code=3
         fi
     done

@@ -4,12 +4,12 @@
 find_undo_target() {
     find_backups
     read_record "$backup" id
-    last_id=$value target=- below=-
-    for name in $applied; do
+    last_id=$record_value target=- previous_name=-
+    for name in $applied_backups; do
         read_record "$backups/$name" id
         if [ -z "$last_id" ]; then
-            target=$below below=$name
-        elif [ "$value" != "$last_id" ]; then
+            target=$previous_name previous_name=$name
+        elif [ "$record_value" != "$last_id" ]; then
             target=$name
         fi
     done
@@ -22,12 +22,12 @@ is_after_undo_target() { # NAME
 
 has_backup_to_restore() {
     find_backups
-    is_after_undo_target "${applied##* }"
+    is_after_undo_target "${applied_backups##* }"
 }
 
 has_no_backup() {
     find_backups
-    [ -z "$applied" ]
+    [ -z "$applied_backups" ]
 }
 
 verify_unedited() { # BEFORE AFTER PATH
@@ -35,7 +35,7 @@ verify_unedited() { # BEFORE AFTER PATH
     case $hash in
     "$1" | "$2") ;;
     *)
-        complain "$home/$3 was edited since the deployment"
+        print_error "$home/$3 was edited since the deployment"
         is_edited=1
         ;;
     esac
@@ -43,13 +43,13 @@ verify_unedited() { # BEFORE AFTER PATH
 
 refuse_edited_files() {
     is_edited=0
-    each_listed verify_unedited
+    each_backup_file verify_unedited
     if [ "$is_edited" = 1 ] && [ -z "$is_forced" ]; then
         refuse "nothing was changed in $home; --force restores the files and keeps a backup of the edited ones"
     fi
 }
 
-# Exits with 1 if there is something to restore.
+# Reports whether a backup can be restored. Exits with 1 if so, and otherwise with 0.
 list_restorable() {
     has_backup_to_restore || { note "$node: no backup to restore in $home" && exit 0; }
     refuse_edited_files
@@ -57,7 +57,7 @@ list_restorable() {
     exit 1
 }
 
-# Records the current content as the written one. That keeps an edited file, and lets a failed restore be reversed.
+# Saves the current content of PATH in the backup's folder "written". This keeps an edited file, and lets a failed restore be reversed.
 keep_current_file() { # BEFORE AFTER PATH
     find_hash "$home/$3"
     current_hash=$hash
@@ -81,15 +81,15 @@ restore_last_backup() {
     has_backup_to_restore || return 0
     refuse_edited_files
     [ -e "$backup/open" ] && was_interrupted=1 || was_interrupted=0
-    if ! : >"$backup/list.tmp" || ! each_listed keep_current_file || ! flush_to_disk || ! mv -f -- "$backup/list.tmp" "$backup/list"; then
-        complain "failed; nothing was changed in $home"
+    if ! : >"$backup/list.tmp" || ! each_backup_file keep_current_file || ! flush_to_disk || ! mv -f -- "$backup/list.tmp" "$backup/list"; then
+        print_error "failed; nothing was changed in $home"
         exit 3
     fi
     if ! restore_backup; then
         if [ "$was_interrupted" = 1 ] || ! switch_files written || ! rm -f -- "$backup/open"; then
-            fail_half_way
+            fail_incomplete_restore
         fi
-        complain "failed; all files of $home were restored"
+        print_error "failed; all files of $home were restored"
         exit 3
     fi
     report changed yes
@@ -111,16 +111,16 @@ print_recorded_paths() {
 # The owner can forge the record and replace folders of the path, so root enters the folder first and uses only relative names.
 remove_recorded_link() ( # PATH
     folder=$(dirname -- "$1")
-    CDPATH='' cd -P -- "$folder" 2>/dev/null && is_our_link "./${1##*/}" && rm -f -- "./${1##*/}" || exit 0
-    while say "$recorded" | grep -q -x -F -e "$folder" && cd -P .. && rmdir -- "./${folder##*/}" 2>/dev/null; do
+    CDPATH='' cd -P -- "$folder" 2>/dev/null && is_link_into_home "./${1##*/}" && rm -f -- "./${1##*/}" || exit 0
+    while say "$recorded_paths" | grep -q -x -F -e "$folder" && cd -P .. && rmdir -- "./${folder##*/}" 2>/dev/null; do
         folder=$(dirname -- "$folder")
     done
 )
 
 undo_files() {
-    while recorded=$(call_as_owner print_recorded_paths); do
+    while recorded_paths=$(call_as_owner print_recorded_paths); do
         call_as_owner restore_last_backup || return
-        [ -z "$become" ] || say "$recorded" | grep '^/' | while IFS= read -r path; do
+        [ -z "$become" ] || say "$recorded_paths" | grep '^/' | while IFS= read -r path; do
             remove_recorded_link "$path"
         done
     done
@@ -141,9 +141,9 @@ run_undo() {
     locate_home
     [ -z "$is_missing" ] || [ -z "$is_for_deployment" ] || exit 0
     find_home
-    [ -n "$only_checks" ] || require_run
+    [ -n "$is_check_only" ] || require_deployment_lock
     prepare_undo || { say "$undo_preview" && exit 0; }
-    [ -z "$only_checks" ] || { say "$undo_preview" && exit 1; }
+    [ -z "$is_check_only" ] || { say "$undo_preview" && exit 1; }
     [ -z "$next_home" ] || require_stopped_for_move --undo
     trap : HUP INT TERM # The process that restores the files reports how it has ended.
     move_node undo || exit 3
