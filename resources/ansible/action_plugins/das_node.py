@@ -121,10 +121,10 @@ def step_archive(step, arguments):
 def write_pack_as_tar(path, output):
     """Converts the product pack to a tar archive without its top folder."""
     with zipfile.ZipFile(os.path.expanduser(path)) as pack:
-        tops = [name[:-len('bin/version.txt')] for name in pack.namelist() if ('/' + name).endswith('/bin/version.txt')]
-        if not tops:
+        top_folders = [name[:-len('bin/version.txt')] for name in pack.namelist() if ('/' + name).endswith('/bin/version.txt')]
+        if not top_folders:
             raise AnsibleError('choose a product pack: bin/version.txt is missing in %s' % path)
-        top = min(tops, key=len)
+        top = min(top_folders, key=len)
         for member in pack.infolist():
             if not member.filename.startswith(top) or member.filename == top:
                 continue
@@ -149,11 +149,11 @@ class ChunkedUpload:
         self.run_command, self.path, self.offset, self.chunk = run_command, shlex.quote(path), 0, bytearray()
 
     def write(self, data):
-        room = CHUNK_MEGABYTES * MEGABYTE - len(self.chunk)
-        self.chunk += data[:room]
-        if len(data) >= room:
+        free_bytes = CHUNK_MEGABYTES * MEGABYTE - len(self.chunk)
+        self.chunk += data[:free_bytes]
+        if len(data) >= free_bytes:
             self.flush()
-            self.chunk += data[room:]
+            self.chunk += data[free_bytes:]
 
     def flush(self):
         if self.chunk:
@@ -225,7 +225,10 @@ class ActionModule(ActionBase):
             raise
 
     def run_archive(self, step, archive, pack):
-        """Ansible requests a terminal only for a command without input, so that case needs a second connection."""
+        """Sends the archive to the host, and runs its step.sh.
+
+        Ansible requests a terminal only for a command without input. If sudo needs one, the archive is uploaded separately first.
+        """
         command = 'p=%s; %s' % (shlex.quote(pack), RUN_STEP)
         become = self._connection.become
         prompts_on_terminal = become and (become.require_tty or become.name != 'sudo' and become.get_option('become_pass'))

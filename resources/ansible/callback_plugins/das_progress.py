@@ -14,7 +14,7 @@ import gc
 import json
 import sys
 
-# Ansible forks for each host. The forks need not load what is loaded here.
+# Ansible forks a process for each host. Importing these modules here saves each fork from importing them again.
 import tarfile  # noqa: F401
 import zipfile  # noqa: F401
 import ansible.plugins.action  # noqa: F401
