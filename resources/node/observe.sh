@@ -94,12 +94,13 @@ print_ended_executors() {
 # Prints the alias and the location of the server's key, each on a line, as carbon.xml names them outside of comments.
 print_keystore_settings() {
     [ -f "$home/$configuration/carbon.xml" ] || return 0 # Reading a named pipe would block forever.
-    awk 'BEGIN { RS = "<"; FS = ">" }
+    # The size limit keeps a damaged file from stalling the command, because mawk is very slow on huge records.
+    head -c 1048576 "$home/$configuration/carbon.xml" 2>/dev/null | awk 'BEGIN { RS = "<"; FS = ">" }
         /^!--/ { is_comment = 1 }
         is_comment { is_comment = !/-->/; next }
         $1 == "KeyStore" { is_inside = 1 }
         is_inside { gsub(/^[ \t\r\n]+|[ \t\r\n]+$/, "", $2); values[$1] = $2 }
-        $1 == "/KeyStore" { print values["KeyAlias"]; print values["Location"]; exit }' "$home/$configuration/carbon.xml" 2>/dev/null
+        $1 == "/KeyStore" { print values["KeyAlias"]; print values["Location"]; exit }'
 }
 
 print_server_certificate() {
