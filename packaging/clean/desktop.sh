@@ -16,7 +16,7 @@ for program in das-setup das-setup-wizard; do
 done
 bash /mnt/completion.bash
 
-Xvfb "$DISPLAY" -screen 0 1280x900x24 >/dev/null 2>&1 &
+Xvfb "$DISPLAY" -screen 0 1280x900x24 -noreset >/dev/null 2>&1 &
 timeout 20 sh -c 'until xprop -root >/dev/null 2>&1; do sleep 0.1; done'
 
 # expect_window TITLE COMMAND...: runs COMMAND, waits for a wizard window with that title, checks it and closes it.
