@@ -97,6 +97,9 @@ add_custom_target(das_quick_tests)
 add_custom_target(das_unit_tests)
 add_custom_target(das_thread_tests)
 
+add_library(das_english OBJECT support/english.cpp)
+target_link_libraries(das_english PRIVATE das_support das_options)
+
 # das_add_test(FOLDER/tst_x [LIBRARY...] [LABELS label...]) builds FOLDER/tst_x.cpp and registers it with CTest.
 # Without a LIBRARY argument, the test links everything except the wizard.
 function(das_add_test path)
@@ -108,7 +111,7 @@ function(das_add_test path)
     qt_generate_moc(${path}.cpp ${name}.moc) # This builds faster than AUTOMOC, which compiles an extra file for each test.
     add_executable(${name} ${path}.cpp ${name}.moc)
     target_include_directories(${name} PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
-    target_link_libraries(${name} PRIVATE ${arg_UNPARSED_ARGUMENTS} das_testbase das_testdatafolder das_options)
+    target_link_libraries(${name} PRIVATE ${arg_UNPARSED_ARGUMENTS} das_testbase das_testdatafolder das_english das_options)
     if("gui" IN_LIST arg_LABELS)
         target_precompile_headers(${name} REUSE_FROM das_guitestsupport)
     else()
@@ -149,11 +152,8 @@ set_target_properties(das_guitestsupport PROPERTIES AUTOMOC ON)
 target_precompile_headers(das_guitestsupport PRIVATE ${DAS_TEST_HEADERS}
                           <QApplication> <QCheckBox> <QComboBox> <QLabel> <QLineEdit> <QPushButton> <QTableView> support/simulateduser.h)
 
-add_library(das_english OBJECT support/english.cpp)
-target_link_libraries(das_english PRIVATE das_support das_options)
-
 function(das_add_gui_test path)
-    das_add_test(${path} das_guitestsupport das_english ${ARGN})
+    das_add_test(${path} das_guitestsupport ${ARGN})
 endfunction()
 
 # CTest does not run this test, because it needs real hosts. The scripts in realcluster/ create the hosts and start it.
@@ -328,20 +328,20 @@ das_add_test(servers/tst_hdfsprobe das_testservers LABELS server)
 das_add_test(servers/tst_mysqlprobe das_testservers LABELS server)
 das_add_test(servers/tst_createtables das_testservers LABELS server)
 das_add_test(servers/tst_databasewrites das_testservers LABELS server)
-das_add_test(servers/tst_databaseswindow das_guitestsupport das_english das_testservers LABELS gui server)
+das_add_test(servers/tst_databaseswindow das_guitestsupport das_testservers LABELS gui server)
 das_add_test(servers/tst_mysqlsession das_probe LABELS server threads)
 das_add_test(servers/tst_postgresprobe das_testservers LABELS server)
 das_add_test(servers/tst_probecommand das_testservers LABELS server)
 das_add_test(servers/tst_probefaults das_probe LABELS server threads)
 das_add_test(servers/tst_sshsession das_testservers LABELS server)
-das_add_test(servers/tst_remoteimport das_guitestsupport das_english das_testservers LABELS gui server slow)
+das_add_test(servers/tst_remoteimport das_guitestsupport das_testservers LABELS gui server slow)
 das_add_test(servers/tst_rollingupdate das_testservers LABELS server slow)
 das_add_test(servers/tst_sandbox das_testcli LABELS cli server)
-das_add_test(servers/tst_sandboxwindow das_guitestsupport das_english LABELS gui server)
+das_add_test(servers/tst_sandboxwindow das_guitestsupport LABELS gui server)
 das_add_test(servers/tst_eventports das_testservers LABELS server slow)
 das_add_test(servers/tst_service das_testservers LABELS server slow)
-das_add_test(servers/tst_clusterpage das_guitestsupport das_english das_testservers LABELS gui server)
-das_add_test(servers/tst_windowrollout das_guitestsupport das_english das_testservers LABELS gui server slow)
+das_add_test(servers/tst_clusterpage das_guitestsupport das_testservers LABELS gui server)
+das_add_test(servers/tst_windowrollout das_guitestsupport das_testservers LABELS gui server slow)
 das_add_test(servers/tst_svnprobe das_testservers LABELS server)
 das_add_test(servers/tst_zookeeperprobe das_testservers LABELS server)
 

@@ -104,7 +104,7 @@ QString formatPassedChecks(const QList<ProbeReport> &passed)
     targets.removeDuplicates();
     titles.removeDuplicates();
     const QString targetText = targets.size() > kMaxListedTargets
-                                   ? Text::tr("%1 targets").arg(targets.size())
+                                   ? Text::tr("%n targets", nullptr, int(targets.size()))
                                    : targets.join(u',');
     return u"%1  %2  %3  %4"_s.arg(probeStatusName(ProbeStatus::Passed), passed.first().probe,
                                    targetText, titles.join(u", "_s));

@@ -26,16 +26,6 @@ QString patternTitle(Pattern pattern)
     return Text::tr("custom");
 }
 
-/// Appends a text such as "1 node" or "7 nodes", unless `count` is 0.
-void appendCount(QStringList &parts, qsizetype count, const QString &singular,
-                 const QString &plural)
-{
-    if (count == 1)
-        parts.append(singular);
-    else if (count > 1)
-        parts.append(plural.arg(QString::number(count)));
-}
-
 } // namespace
 
 SvgTitle svgTitle(const QString &planName, const ClusterPlan &plan, const ProductProfile *profile,
@@ -43,10 +33,14 @@ SvgTitle svgTitle(const QString &planName, const ClusterPlan &plan, const Produc
 {
     QStringList parts{profile == nullptr ? plan.product : profile->title,
                       patternTitle(plan.pattern)};
-    appendCount(parts, plan.nodes.size(), Text::tr("1 node"), Text::tr("%1 nodes"));
-    appendCount(parts, state.errors, Text::tr("1 error"), Text::tr("%1 errors"));
-    appendCount(parts, state.warnings, Text::tr("1 warning"), Text::tr("%1 warnings"));
-    appendCount(parts, state.hints, Text::tr("1 hint"), Text::tr("%1 hints"));
+    if (!plan.nodes.isEmpty())
+        parts.append(Text::tr("%n nodes", nullptr, int(plan.nodes.size())));
+    if (state.errors > 0)
+        parts.append(Text::tr("%n errors", nullptr, state.errors));
+    if (state.warnings > 0)
+        parts.append(Text::tr("%n warnings", nullptr, state.warnings));
+    if (state.hints > 0)
+        parts.append(Text::tr("%n hints", nullptr, state.hints));
     parts.removeAll(QString());
     return {planName, parts.join(", "_L1)};
 }

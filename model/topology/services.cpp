@@ -50,9 +50,7 @@ TopologyService databaseService(const ClusterPlan &plan, const QString &boxId,
     const QString name = product.isEmpty() ? serverTitle(plan, plan.connection()) : product;
     TopologyService service = newService(boxId, u"connections"_s, u"database"_s, name, state);
     service.host = plan.connection().host;
-    const int databases = databaseCount(plan);
-    service.detail = databases == 1 ? Text::tr("1 database")
-                                    : Text::tr("%1 databases").arg(QString::number(databases));
+    service.detail = Text::tr("%n databases", nullptr, databaseCount(plan));
     service.link = linkLabel(u"JDBC"_s, plan.connection().port);
     return service;
 }

@@ -206,12 +206,12 @@ void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)
     }
     if (failureSummaries.isEmpty() && ranOutOfTime)
         return run.skipRemainingChecks(Text::tr("The time was up"));
-    run.report(
-        u"region-servers"_s, failureSummaries.isEmpty() ? ProbeStatus::Passed : ProbeStatus::Failed,
-        !failureSummaries.isEmpty() ? abbreviateList(failureSummaries)
-        : servers.size() == 1       ? Text::tr("1 region server is running")
-                                    : Text::tr("%1 region servers are running").arg(servers.size()),
-        hint, {{u"regionServers"_s, servers.size()}});
+    run.report(u"region-servers"_s,
+               failureSummaries.isEmpty() ? ProbeStatus::Passed : ProbeStatus::Failed,
+               failureSummaries.isEmpty()
+                   ? Text::tr("%n region servers are running", nullptr, int(servers.size()))
+                   : abbreviateList(failureSummaries),
+               hint, {{u"regionServers"_s, servers.size()}});
 }
 
 void testHBase(ProbeRun &run, const EventStorePlan &store)
