@@ -208,9 +208,9 @@ class Bench:
 
     def window(self, typing):
         def changes():
-            return self.measure(typing, self.write_cluster_plan(700), "changes")
+            return self.measure(typing, self.write_cluster_plan(700), "review")
 
-        self.print_row("the page Changes, 700 nodes", changes,
+        self.print_row("the page Review, 700 nodes", changes,
                        diff=lambda: self.measure(self.programs[0], "diff", self.write_cluster_plan(700)))
         # Typing makes the plan invalid, so the pages that need a valid plan come first.
         pages = ["review", "write", "start", "databases", "event-store", "nodes", "deployment-synchronizer"]

@@ -219,9 +219,7 @@ private slots:
         PageWalker walker;
         QSettings().setValue(u"window/language"_s, u"ar"_s);
         applySavedLanguage();
-        walker.visitPages([](SetupWizard &wizard, const QString &page) {
-            if (page != "changes"_L1)
-                return;
+        walker.visitPages([](SetupWizard &wizard, const QString & /*page*/) {
             const auto *diff = wizard.findChild<DiffView *>();
             QVERIFY(diff != nullptr);
             QCOMPARE(diff->layoutDirection(), Qt::LeftToRight);
