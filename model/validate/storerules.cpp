@@ -44,7 +44,7 @@ void checkInvalidQuorumHosts(const RuleInput &input, Issues &issues)
         Fix fix = manualFix(Text::tr("Enter host names only"));
         if (isEndpoint(entry))
             fix = {Text::tr("Use %1").arg(hostOf(entry)), [entry](ClusterPlan &plan) {
-                       plan.eventStore.zookeeperQuorum.replaceInStrings(entry, hostOf(entry));
+                       std::ranges::replace(plan.eventStore.zookeeperQuorum, entry, hostOf(entry));
                    }};
         issues.add(u"eventStore/zookeeperQuorum"_s,
                    Text::tr("\"%1\" is not a valid host name").arg(entry),

@@ -80,6 +80,17 @@ private slots:
         QCOMPARE(issueLines(validatePlan(plan)), QStringList());
     }
 
+    void removing_the_port_of_a_quorum_host_changes_no_other_entry()
+    {
+        ClusterPlan plan = faultlessPlan();
+        plan.eventStore.zookeeperQuorum = {u"zk1:218"_s, u"zk1:2181"_s};
+        const QList<Issue> issues = validatePlan(plan);
+        const auto issue = std::ranges::find(issues, u"hbase.quorum.invalid"_s, &Issue::id);
+        QVERIFY(issue != issues.end());
+        issue->fix.apply(plan);
+        QCOMPARE(plan.eventStore.zookeeperQuorum, QStringList({u"zk1"_s, u"zk1:2181"_s}));
+    }
+
     void plan_with_a_remark_is_readable_and_keeps_it()
     {
         const QByteArray remark = R"("remark": "The password stays in ${db.password}")";
