@@ -55,10 +55,11 @@ QString databaseRequirements(const ProductProfile &profile, const ClusterPlan &p
         const QString limit = unsupportedJdbcScheme(plan, connection).isEmpty()
                                   ? markdownCode(connection.type->connectionLimitSettingName)
                                   : u"the connection limit"_s;
-        lines += u"- %1 on %2, reachable from every node, for the user %3. Each node uses %4 "
-                 "databases, with about %5 connections each%6. For %7 nodes, set %8 above "_s.arg(
+        lines += u"- %1 on %2, reachable from every node, for the user %3. Each node uses %4"
+                 ", with about %5 connections per database%6. For %7 nodes, set %8 above "_s.arg(
                      serverTitle(plan, connection), markdownText(serverAddressText(connection)),
-                     markdownCode(connection.user), QString::number(databases),
+                     markdownCode(connection.user),
+                     databases == 1 ? u"1 database"_s : u"%1 databases"_s.arg(databases),
                      QString::number(kConnectionsPerPool),
                      poolCount > databases ? u", plus as many for the index data"_s : QString(),
                      QString::number(plan.nodes.size()), limit) +

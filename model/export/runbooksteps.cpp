@@ -7,8 +7,8 @@
 #include "plan/databaseservers.h"
 #include "plan/sparklinks.h"
 #include "profile/startline.h"
+#include "support/literals.h"
 #include "support/shellquote.h"
-#include "support/text.h"
 
 #include <algorithm>
 
@@ -32,30 +32,6 @@ QList<NodeCommand> commandsForNodes(const QList<NodePlan> &nodes, CommandOf comm
     return commands;
 }
 
-/// Returns the step that lists the software that each node needs. Section 1 of the runbook has the
-/// full list.
-RunbookStep prepareNodesStep(const ProductProfile &profile, const ClusterPlan &plan)
-{
-    QStringList requirements{profile.traits.needsJava8
-                                 ? Text::tr("JDK 8, and JAVA_HOME for the server's user")
-                                 : Text::tr("JDK 7 or 8, and JAVA_HOME for the server's user"),
-                             Text::tr("%1, unpacked and never started").arg(profile.title)};
-    for (const DatabaseConnection &connection : plan.connections) {
-        if (connection.driverJar.isEmpty())
-            requirements.append(
-                Text::tr("%1 in %2").arg(driverTitle(plan, connection), profile.driverFolder));
-    }
-    if (plan.deploymentSync.kind == SyncKind::Svn && plan.deploymentSync.clientJars.isEmpty())
-        requirements.append(
-            Text::tr("SVN client libraries, as README.md of each bundle describes"));
-    return {
-        RunbookTopic::Nodes,
-        Text::tr("Prepare each node"),
-        Text::tr("To see what is missing, unzip the bundle on the node and run \"node.sh check\"."),
-        {},
-        requirements.join(u'\n')};
-}
-
 /// Returns the step that creates the index folder in HDFS. The servers cannot create it, because
 /// the root of HDFS belongs to the superuser (facts: event store, hdfs).
 RunbookStep createIndexFolderStep(const ProductProfile &profile, const ClusterPlan &plan)
@@ -63,9 +39,9 @@ RunbookStep createIndexFolderStep(const ProductProfile &profile, const ClusterPl
     QList<NodeCommand> commands;
     if (plan.eventStore.kind == EventStoreKind::HBase && profile.traits.hasAnalyticsFileSystem)
         commands.append({{}, u"hdfs dfs -mkdir -p /_data && hdfs dfs -chown ACCOUNT /_data"_s});
-    return {RunbookTopic::EventStore, Text::tr("Create the index folder in HDFS"),
-            Text::tr("Run this command once, as the HDFS superuser. Replace ACCOUNT with the user "
-                     "who runs the servers. It must be the same user on every node."),
+    return {RunbookTopic::EventStore, u"Create the index folder in HDFS"_s,
+            u"Run this command once, as the HDFS superuser. Replace ACCOUNT with the user "
+            "who runs the servers. It must be the same user on every node."_s,
             commands};
 }
 
@@ -73,19 +49,18 @@ RunbookStep createDatabasesStep(const ClusterPlan &plan)
 {
     const QString home = plan.nodes.isEmpty() ? u"HOME"_s : shellQuotedHome(plan.nodes.first());
     return {RunbookTopic::Databases,
-            Text::tr("Create the databases"),
-            Text::tr("Run this command once, in the folder that contains this runbook. The host "
-                     "needs the %1 client, and an installation folder from which the script reads "
-                     "the table definitions.")
-                .arg(serverTitle(plan, plan.connection())),
+            u"Create the databases"_s,
+            u"Run this command once, in the folder that contains this runbook. The host "
+            "needs the %1 client, and an installation folder from which the script reads "
+            "the table definitions."_s.arg(serverTitle(plan, plan.connection())),
             {{{}, u"sh %1 %2"_s.arg(kDatabasesScript, home)}}};
 }
 
 RunbookStep installBundlesStep(const ClusterPlan &plan)
 {
-    return {RunbookTopic::Files, Text::tr("Install the bundles"),
-            Text::tr("Copy each bundle to its node, and run this command there. It keeps a backup "
-                     "of the files that it replaces."),
+    return {RunbookTopic::Files, u"Install the bundles"_s,
+            u"Copy each bundle to its node, and run this command there. It keeps a backup "
+            "of the files that it replaces."_s,
             commandsForNodes(plan.nodes, [](const NodePlan &node) {
                 return u"umask 077; unzip -q %1 -d %2 && %3"_s.arg(
                     shellQuoted(node.id + u".zip"_s), shellQuoted(node.id),
@@ -102,9 +77,9 @@ RunbookStep mailServerStep(const ProductProfile &profile)
                          "<property key=\"mail.smtp.password\">PASSWORD</property>\n"
                          "<property key=\"mail.smtp.host\">HOST</property>\n"_s;
     return {RunbookTopic::Files,
-            Text::tr("Set the mail server for alerts"),
-            Text::tr("To send alerts by e-mail, set the same values on every receiver, in %1.")
-                .arg(profile.configuration + u"/output-event-adapters.xml"_s),
+            u"Set the mail server for alerts"_s,
+            u"To send alerts by e-mail, set the same values on every receiver, in %1."_s.arg(
+                profile.configuration + u"/output-event-adapters.xml"_s),
             {},
             profile.id.startsWith("wso2am-"_L1) ? text : QString()};
 }
@@ -116,32 +91,31 @@ RunbookStep createLinksStep(const ProductProfile &profile, const ClusterPlan &pl
         if (const QStringList lines = linkCommands(profile, plan, node); !lines.isEmpty())
             commands.append({node.id, lines.join(u'\n')});
     }
-    return {RunbookTopic::Link, Text::tr("Create the symbolic links"),
-            Text::tr("Spark needs these links. If node.sh does not have permission to create "
-                     "them, run this as root."),
+    return {RunbookTopic::Link, u"Create the symbolic links"_s,
+            u"Spark needs these links. If node.sh does not have permission to create "
+            "them, run this as root."_s,
             commands};
 }
 
 RunbookStep encryptPasswordsStep(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    return {
-        RunbookTopic::Passwords, Text::tr("Encrypt the passwords"),
-        Text::tr("Install the bundles with the cluster's key pair first. The command asks for the "
-                 "keystore password."),
-        commandsForNodes(plan.cluster.secureVault ? plan.nodes : QList<NodePlan>(),
-                         [&](const NodePlan &node) {
-                             return cipherToolCommand(profile, shellQuotedHome(node));
-                         })};
+    return {RunbookTopic::Passwords, u"Encrypt the passwords"_s,
+            u"Install the bundles with the cluster's key pair first. The command asks for the "
+            "keystore password."_s,
+            commandsForNodes(plan.cluster.secureVault ? plan.nodes : QList<NodePlan>(),
+                             [&](const NodePlan &node) {
+                                 return cipherToolCommand(profile, shellQuotedHome(node));
+                             })};
 }
 
 RunbookStep createServicesStep(const ClusterPlan &plan)
 {
     QString note =
-        Text::tr("These commands make each server a systemd service. Afterwards, use systemctl to "
-                 "start and stop it.");
+        u"These commands make each server a systemd service. Afterwards, use systemctl to "
+        "start and stop it."_s;
     if (plan.cluster.secureVault)
-        note += u' ' + Text::tr("Save the keystore password in the file password-persist.");
-    return {RunbookTopic::Service, Text::tr("Start the servers at boot"), note,
+        note += u' ' + u"Save the keystore password in the file password-persist."_s;
+    return {RunbookTopic::Service, u"Start the servers at boot"_s, note,
             commandsForNodes(plan.nodes, serviceCommands)};
 }
 
@@ -153,38 +127,35 @@ QString startStepTitle(const QList<NodePlan> &group)
     };
     const bool isSingleNode = group.size() == 1;
     if (allHaveOnlyRole(Role::Receiver))
-        return isSingleNode ? Text::tr("Start the receiver") : Text::tr("Start the receivers");
+        return isSingleNode ? u"Start the receiver"_s : u"Start the receivers"_s;
     if (allHaveOnlyRole(Role::Analyzer))
-        return isSingleNode ? Text::tr("Start the analyzer") : Text::tr("Start the analyzers");
+        return isSingleNode ? u"Start the analyzer"_s : u"Start the analyzers"_s;
     if (allHaveOnlyRole(Role::Indexer))
-        return isSingleNode ? Text::tr("Start the indexer") : Text::tr("Start the indexers");
+        return isSingleNode ? u"Start the indexer"_s : u"Start the indexers"_s;
     if (allHaveOnlyRole(Role::Dashboard))
-        return isSingleNode ? Text::tr("Start the dashboard") : Text::tr("Start the dashboards");
-    return isSingleNode ? Text::tr("Start %1").arg(group.first().id)
-                        : Text::tr("Start the nodes, %1 first").arg(group.first().id);
+        return isSingleNode ? u"Start the dashboard"_s : u"Start the dashboards"_s;
+    return isSingleNode ? u"Start %1"_s.arg(group.first().id)
+                        : u"Start the nodes, %1 first"_s.arg(group.first().id);
 }
 
 QString startStepNote(const ClusterPlan &plan, const QList<NodePlan> &group, bool isFirstGroup)
 {
     QStringList notes;
     if (!isFirstGroup)
-        notes.append(
-            Text::tr("First wait until all earlier nodes log \"WSO2 Carbon started in\"."));
+        notes.append(u"First wait until all earlier nodes log \"WSO2 Carbon started in\"."_s);
     const QString committer = plan.deploymentSync.autoCommitNode;
     if (plan.deploymentSync.kind == SyncKind::Svn && group.size() > 1 &&
         group.first().id == committer)
-        notes.append(Text::tr("Start %1 first, because it creates the folder in Subversion.")
-                         .arg(committer));
-    if (group.size() > 1 && isFirstGroup)
-        notes.append(Text::tr("When the cluster starts for the first time, start the other nodes "
-                              "only after %1 has logged \"Cluster initialization "
-                              "completed\".")
-                         .arg(group.first().id));
-    else if (group.size() > 1)
-        notes.append(Text::tr("Start these nodes together."));
-    if (plan.cluster.secureVault)
         notes.append(
-            Text::tr("Each start needs the file password-tmp. See section 5 of the runbook."));
+            u"Start %1 first, because it creates the folder in Subversion."_s.arg(committer));
+    if (group.size() > 1 && isFirstGroup)
+        notes.append(u"When the cluster starts for the first time, start the other nodes "
+                     "only after %1 has logged \"Cluster initialization "
+                     "completed\"."_s.arg(group.first().id));
+    else if (group.size() > 1)
+        notes.append(u"Start these nodes together."_s);
+    if (plan.cluster.secureVault)
+        notes.append(u"Each start needs the file password-tmp. See section 5 of the runbook."_s);
     return notes.join(u' ');
 }
 
@@ -193,16 +164,15 @@ QString startStepNote(const ClusterPlan &plan, const QList<NodePlan> &group, boo
 QList<RunbookStep> runbookSteps(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QList<RunbookStep> steps{
-        prepareNodesStep(profile, plan),
         createDatabasesStep(plan),
         createIndexFolderStep(profile, plan),
         installBundlesStep(plan),
         mailServerStep(profile),
         {RunbookTopic::Names,
-         Text::tr("Add the host names"),
-         Text::tr("Add these lines to /etc/hosts on every node, or add the names to DNS. If a "
-                  "host cannot resolve its own name, \"node.sh check\" prints another line for "
-                  "you to add."),
+         u"Add the host names"_s,
+         u"Add these lines to /etc/hosts on every node, or add the names to DNS. If a "
+         "host cannot resolve its own name, \"node.sh check\" prints another line for "
+         "you to add."_s,
          {},
          QString::fromUtf8(hostsLines(plan))},
         createLinksStep(profile, plan),

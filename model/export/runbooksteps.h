@@ -14,8 +14,7 @@ namespace das {
 
 /// The subject of a runbook step. It determines the section of the runbook that shows the step.
 enum class RunbookTopic : quint8 {
-    Nodes = 100,
-    Databases = 0,
+    Databases,
     EventStore,
     Files,
     Names,

@@ -359,7 +359,7 @@ private slots:
             return text.section(u"\n"_s + prefix, 1, 1).section(u'\n', 0, 0);
         };
         QVERIFY(lineStartingWith(u"- MySQL on "_s).contains(u"uses 3 databases"_s));
-        QVERIFY(lineStartingWith(u"- Oracle on db9"_s).contains(u"uses 1 databases"_s));
+        QVERIFY(lineStartingWith(u"- Oracle on db9"_s).contains(u"uses 1 database,"_s));
         QVERIFY(lineStartingWith(u"- Oracle on db9"_s).contains(u"`processes` above 350."_s));
         QVERIFY(lineStartingWith(u"| `das_metrics`"_s).contains(u", on db9 |"_s));
         QVERIFY(lineStartingWith(u"| `userdb`"_s).contains(u", user useradmin |"_s));
