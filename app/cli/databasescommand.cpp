@@ -36,7 +36,7 @@ void printDatabaseCreationResults(const ClusterPlan &plan,
         for (const PlannedDatabase &database : plannedDatabases(server.plan))
             context.print((preparedDatabases.createdDatabases.contains(database.name)
                                ? u"created  "_s
-                               : u"there    "_s) +
+                               : u"exists   "_s) +
                           database.name);
     }
     for (const QString &name : preparedDatabases.databasesWithNewTables)

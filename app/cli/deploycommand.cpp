@@ -279,6 +279,7 @@ void runUndo(CommandContext &context)
         folders.clear();
         for (const NodePlan &node : work->plan.nodes)
             folders.append(node.folderOnThisComputer());
+        folders.removeAll(QString());
         folders.removeDuplicates();
     }
     context.arguments[u"HOME"_s] = folders;

@@ -74,14 +74,14 @@ QString exampleSection(const QStringList &examples)
 
 QList<HelpRow> gettingStartedRows()
 {
-    return {{u"das-setup sandbox trial"_s, Text::tr("tries it on this computer")},
-            {u"das-setup sample > orders.dasplan"_s, Text::tr("creates a sample plan to edit")},
-            {u"das-setup check orders.dasplan"_s, Text::tr("lists its issues")},
-            {u"das-setup test orders.dasplan"_s, Text::tr("tests the connections")},
-            {u"das-setup diff orders.dasplan"_s, Text::tr("shows every line that will change")},
-            {u"das-setup bundle orders.dasplan --out bundles"_s,
-             Text::tr("creates a zip for each node")},
-            {u"das-setup verify orders.dasplan"_s, Text::tr("verifies the running cluster")}};
+    return {
+        {u"das-setup sandbox trial"_s, Text::tr("tries it on this computer")},
+        {u"das-setup sample > orders.dasplan"_s, Text::tr("creates a sample plan to edit")},
+        {u"das-setup check orders.dasplan"_s, Text::tr("lists its issues")},
+        {u"das-setup test orders.dasplan"_s, Text::tr("tests the connections")},
+        {u"das-setup diff orders.dasplan"_s, Text::tr("shows every line that will change")},
+        {u"das-setup deploy orders.dasplan"_s, Text::tr("deploys over SSH and starts the nodes")},
+        {u"das-setup status orders.dasplan"_s, Text::tr("shows whether the cluster works")}};
 }
 
 QList<HelpRow> environmentVariableRows()

@@ -207,9 +207,11 @@ private:
     static QString formatAllowedValues(QStringList allowedValues)
     {
         const QString lastQuotedValue = u'"' + allowedValues.takeLast() + u'"';
-        return allowedValues.isEmpty()
-                   ? lastQuotedValue
-                   : u'"' + allowedValues.join(u"\", \""_s) + u"\" or "_s + lastQuotedValue;
+        if (allowedValues.isEmpty())
+            return lastQuotedValue;
+        //: %1 is one or more allowed values, and %2 is the last one.
+        return Text::tr("%1 or %2")
+            .arg(u'"' + allowedValues.join(u"\", \""_s) + u'"', lastQuotedValue);
     }
 
     const JsonNode *findValue(const QString &key, KeyPresence presence)

@@ -331,7 +331,7 @@ QList<ProbeTask> svnTasks(const ProbeInput &input)
         task.checks = svnChecksForScheme({});
         task.run = [urlFault = target.error()](ProbeRun &run) {
             run.failAndSkipRemaining(kSvnServerCheckId, urlFault,
-                                     Text::tr("Not tested: the URL is missing"));
+                                     Text::tr("Not tested: the URL is missing or invalid"));
         };
         return {task};
     }
