@@ -2,7 +2,7 @@
 
 /// \file
 /// Reads and writes backups. A deployment creates one backup in each installation folder that it
-/// changes, under das-setup-backup/. The layout is documented in resources/node/common.sh,
+/// changes, under das-setup-backup/. The layout is documented in resources/node/backups.sh,
 /// because the generated shell scripts create backups too. The C++ code adds two files:
 ///     run.json      lists all installation folders of the deployment
 ///     plan.dasplan  is the deployed plan

@@ -23,7 +23,7 @@ namespace {
 const QString kLockSubfolderPath = u"/lock"_s;
 
 /// Returns "PID@HOST", the name of the file that a lock holder creates in das-setup-backup/lock.
-/// lock_home() in resources/node/common.sh uses the same format.
+/// lock_files() in resources/node/backups.sh uses the same format.
 QString lockFileNameForProcess(qint64 processId)
 {
     return u"%1@%2"_s.arg(processId).arg(QSysInfo::machineHostName());

@@ -229,7 +229,8 @@ void TestCheckCommand::explain_describes_every_rule()
     QVERIFY(listRun.out.contains("\ncluster.receiver.too-many\tevent processing, two receivers\n"));
     const Run singleRuleRun = run({u"explain"_s, u"cluster.receiver.too-many"_s});
     QCOMPARE(singleRuleRun.exitCode, int(ExitDone));
-    QVERIFY2(singleRuleRun.out.startsWith("Two receivers\n\nHA knows one active"),
+    QVERIFY2(singleRuleRun.out.startsWith(
+                 "Two receivers\n\nThe high availability (HA) mode has one active"),
              singleRuleRun.out.constData());
     QVERIFY(singleRuleRun.out.contains("\nRead: "));
     const Run json = run({u"explain"_s, u"--json"_s});
