@@ -9,17 +9,17 @@ namespace {
 
 void runAnsible(CommandContext &context)
 {
-    std::optional<ClusterWork> work = loadValidPlan(context);
+    std::optional<DeploymentInput> work = loadValidPlan(context);
     if (!work)
         return;
-    if (const Result<> deployable = checkRollout(work->plan); !deployable)
+    if (const Result<> deployable = checkAnsibleSupport(work->plan); !deployable)
         return context.reportError(ExitUsage, deployable.error());
     const std::optional<PackSurveys> packs =
-        inspectNodeSources(startsOfBundles(*work), *work, context);
+        inspectNodeSources(bundleSources(*work), *work, context);
     if (!packs || !fetchMissingJars(*work, context))
         return;
     printPackWarnings(*work, *packs, context);
-    const Result<WrittenExport> written = writeAnsible(*work, context.text(u"--out"_s));
+    const Result<ExportResult> written = writeAnsible(*work, context.text(u"--out"_s));
     if (!written)
         return context.reportError(ExitFailure, written.error());
     context.printWrittenPaths(written->paths, written->notes);

@@ -15,7 +15,7 @@ namespace {
 
 /// Returns the node `selectedNodeId`, or all nodes if that ID is empty. Fails if no node matches,
 /// or if a node has no installation folder.
-Result<QList<NodePlan>> nodesToDeploy(const ClusterWork &work, const QString &selectedNodeId)
+Result<QList<NodePlan>> nodesToDeploy(const DeploymentInput &work, const QString &selectedNodeId)
 {
     QList<NodePlan> nodes;
     for (const NodePlan &node : work.plan.nodes) {
@@ -38,10 +38,10 @@ Result<QList<NodePlan>> nodesToDeploy(const ClusterWork &work, const QString &se
 
 /// Returns the source of each of `nodes`: its installation folder, or the product pack if that must
 /// be unpacked first.
-QList<NodeStart> localNodeSources(const QList<NodePlan> &nodes, const ClusterWork &work)
+QList<NodeSource> localNodeSources(const QList<NodePlan> &nodes, const DeploymentInput &work)
 {
-    QList<NodeStart> sources = startsAsTheyAre(work);
-    sources.removeIf([&nodes](const NodeStart &source) {
+    QList<NodeSource> sources = currentNodeSources(work);
+    sources.removeIf([&nodes](const NodeSource &source) {
         return std::ranges::find(nodes, source.node.id, &NodePlan::id) == nodes.end();
     });
     for (auto &[node, path] : sources) {
@@ -54,10 +54,10 @@ QList<NodeStart> localNodeSources(const QList<NodePlan> &nodes, const ClusterWor
 
 /// Restores the installation folders in which an earlier deployment was interrupted, so that its
 /// half-written changes are not mistaken for original files. Returns false on failure.
-bool recoverInterruptedFolders(const QList<NodeStart> &sources, CommandContext &context)
+bool recoverInterruptedFolders(const QList<NodeSource> &sources, CommandContext &context)
 {
     QStringList homes;
-    for (const NodeStart &source : sources)
+    for (const NodeSource &source : sources)
         homes.append(source.node.folderOnThisComputer());
     const Result<QStringList> recovered = recoverInterruptedDeployments(homes);
     if (!recovered) {
@@ -69,10 +69,10 @@ bool recoverInterruptedFolders(const QList<NodeStart> &sources, CommandContext &
     return true;
 }
 
-LocalFolder toLocalFolder(const NodeStart &source, const NodeChanges &changes,
-                          const ClusterWork &work)
+LocalFolder toLocalFolder(const NodeSource &source, const NodeChanges &changes,
+                          const DeploymentInput &work)
 {
-    const std::optional<FolderMove> move = localMoveOf(source, work.plan);
+    const std::optional<FolderMove> move = localFolderMove(source, work.plan);
     const QString home = move ? move->to : source.node.folderOnThisComputer();
     return {{changes.nodeId, home, changes.files},
             isMissingOrEmpty(home),
@@ -80,14 +80,14 @@ LocalFolder toLocalFolder(const NodeStart &source, const NodeChanges &changes,
 }
 
 /// Computes the planned changes to each installation folder, and prints the notes about them.
-Result<QList<LocalFolder>> computeFolderChanges(const QList<NodeStart> &sources,
-                                                const ClusterWork &work,
+Result<QList<LocalFolder>> computeFolderChanges(const QList<NodeSource> &sources,
+                                                const DeploymentInput &work,
                                                 const CommandContext &context)
 {
     QList<LocalFolder> homes;
     const auto newTask = [&]() -> NodeTask {
         return [&](int index, const NodeChanges &node,
-                   const CancelCheck & /*isCancelled*/) -> Result<JobEnd> {
+                   const CancelCheck & /*isCancelled*/) -> Result<JobCompletion> {
             return [&homes, &context, notes = node.notes,
                     home = toLocalFolder(sources[index], node, work)] {
                 for (const QString &note : notes)
@@ -138,14 +138,14 @@ void printLocalResult(const QList<LocalFolder> &folders, const LocalResult &resu
 
 void runApply(CommandContext &context)
 {
-    std::optional<ClusterWork> work = loadValidPlan(context);
+    std::optional<DeploymentInput> work = loadValidPlan(context);
     if (!work)
         return;
     const Result<QList<NodePlan>> nodes = nodesToDeploy(*work, context.text(u"--node"_s));
     if (!nodes)
         return context.reportError(ExitUsage, nodes.error());
-    const QList<NodeStart> sources = localNodeSources(*nodes, *work);
-    if (!loadPlanSecrets(*work, haveOwnPasswords(sources, *work->profile), context))
+    const QList<NodeSource> sources = localNodeSources(*nodes, *work);
+    if (!loadPlanSecrets(*work, allNodesHavePasswords(sources, *work->profile), context))
         return;
     if (!recoverInterruptedFolders(sources, context))
         return;

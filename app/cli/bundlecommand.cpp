@@ -16,16 +16,16 @@ namespace {
 
 void runBundle(CommandContext &context)
 {
-    std::optional<ClusterWork> work = loadValidPlan(context);
+    std::optional<DeploymentInput> work = loadValidPlan(context);
     if (!work)
         return;
     const bool wantsFullBundles = context.hasFlag(u"--full"_s);
     if (const Result<> packIsZipResult =
-            wantsFullBundles ? checkIsNoFolder(work->source) : Result<>();
+            wantsFullBundles ? checkSourceIsNotFolder(work->source) : Result<>();
         !packIsZipResult)
         return context.reportError(ExitUsage, packIsZipResult.error());
-    const QList<NodeStart> nodeSources = startsOfBundles(*work);
-    if (!loadPlanSecrets(*work, haveOwnPasswords(nodeSources, *work->profile), context))
+    const QList<NodeSource> nodeSources = bundleSources(*work);
+    if (!loadPlanSecrets(*work, allNodesHavePasswords(nodeSources, *work->profile), context))
         return;
     const std::optional<PackSurveys> packs = inspectNodeSources(nodeSources, *work, context);
     if (!packs || !fetchMissingJars(*work, context))
@@ -33,7 +33,7 @@ void runBundle(CommandContext &context)
     const Interruption stopSignals;
     printPackWarnings(*work, *packs, context);
     const auto shouldContinue = [&](int /*doneCount*/) { return !stopSignals.isStopRequested(); };
-    const Result<WrittenExport> exportResult =
+    const Result<ExportResult> exportResult =
         writeBundles(*work, context.text(u"--out"_s), shouldContinue,
                      wantsFullBundles ? BundleKind::WholePack : BundleKind::ChangedFiles);
     if (!exportResult && stopSignals.isStopRequested())

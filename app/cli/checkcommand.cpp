@@ -24,7 +24,7 @@ Issue missingPackIssue(const QString &path)
 
 void runCheck(CommandContext &context)
 {
-    std::optional<ClusterWork> work = loadPlan(context.planFile(), context);
+    std::optional<DeploymentInput> work = loadPlan(context.planFile(), context);
     if (!work)
         return;
     const bool hasKeystore = hasKeystoreFile(work->plan);

@@ -115,7 +115,7 @@ void CommandContext::reportError(const Error &error)
     reportError(error.file.isEmpty() ? ExitUsage : ExitFailure, error);
 }
 
-std::optional<ClusterWork> loadPlan(const QString &file, CommandContext &context)
+std::optional<DeploymentInput> loadPlan(const QString &file, CommandContext &context)
 {
     Result<ClusterPlan> plan = readFile(file).and_then(
         [&file](const QByteArray &bytes) { return planFromJson(bytes, file); });
@@ -139,12 +139,13 @@ std::optional<ClusterWork> loadPlan(const QString &file, CommandContext &context
     QString &keyFile = plan->ssh.keyFile;
     keyFile = toAbsolutePath(keyFile.startsWith("~/"_L1) ? QDir::homePath() + keyFile.sliced(1)
                                                          : keyFile);
-    return ClusterWork{*plan, {}, toAbsolutePath(plan->source), profileById(plan->product), file};
+    return DeploymentInput{
+        *plan, {}, toAbsolutePath(plan->source), profileById(plan->product), file};
 }
 
-std::optional<ClusterWork> loadSupportedPlan(const QString &file, CommandContext &context)
+std::optional<DeploymentInput> loadSupportedPlan(const QString &file, CommandContext &context)
 {
-    std::optional<ClusterWork> work = loadPlan(file, context);
+    std::optional<DeploymentInput> work = loadPlan(file, context);
     if (work && work->profile == nullptr) {
         const QString unsupportedProductText =
             Text::tr("product: \"%1\" is not supported; see `das-setup products`");
@@ -159,9 +160,9 @@ std::optional<ClusterWork> loadSupportedPlan(const QString &file, CommandContext
     return work;
 }
 
-std::optional<ClusterWork> loadValidPlan(CommandContext &context)
+std::optional<DeploymentInput> loadValidPlan(CommandContext &context)
 {
-    const std::optional<ClusterWork> work = loadSupportedPlan(context.planFile(), context);
+    const std::optional<DeploymentInput> work = loadSupportedPlan(context.planFile(), context);
     if (!work)
         return work;
     for (const Issue &issue : validate(work->plan, work->profile)) {
@@ -174,7 +175,7 @@ std::optional<ClusterWork> loadValidPlan(CommandContext &context)
     return context.exitCode == ExitDone ? work : std::nullopt;
 }
 
-std::unique_ptr<PackSource> openProductPack(const ClusterWork &work, const QString &path,
+std::unique_ptr<PackSource> openProductPack(const DeploymentInput &work, const QString &path,
                                             CommandContext &context)
 {
     if (path.isEmpty()) {
@@ -186,7 +187,7 @@ std::unique_ptr<PackSource> openProductPack(const ClusterWork &work, const QStri
     }
     Result<std::unique_ptr<PackSource>> pack = openPack(path);
     const Result<std::optional<Error>> packRefusalReason = pack.and_then(
-        [&](const auto &openedPack) { return refusalOf(*openedPack, *work.profile); });
+        [&](const auto &openedPack) { return findProductMismatch(*openedPack, *work.profile); });
     if (!packRefusalReason)
         context.reportError(ExitFailure, packRefusalReason.error());
     else if (*packRefusalReason)
@@ -196,8 +197,8 @@ std::unique_ptr<PackSource> openProductPack(const ClusterWork &work, const QStri
     return nullptr;
 }
 
-std::optional<PackSurveys> inspectNodeSources(const QList<NodeStart> &nodeSources,
-                                              const ClusterWork &work, CommandContext &context)
+std::optional<PackSurveys> inspectNodeSources(const QList<NodeSource> &nodeSources,
+                                              const DeploymentInput &work, CommandContext &context)
 {
     PackSurveys packs;
     CachingPack packReadCache;
@@ -228,7 +229,7 @@ std::optional<PackSurveys> inspectNodeSources(const QList<NodeStart> &nodeSource
     return packs;
 }
 
-void printPackWarnings(const ClusterWork &work, const PackSurveys &packs,
+void printPackWarnings(const DeploymentInput &work, const PackSurveys &packs,
                        const CommandContext &context)
 {
     for (const Issue &issue : validate(work.plan, work.profile, packs)) {

@@ -73,31 +73,31 @@ struct CommandContext {
 ///
 /// If the file cannot be read or parsed, prints the error, sets the exit code to ExitUsage and
 /// returns std::nullopt.
-std::optional<ClusterWork> loadPlan(const QString &file, CommandContext &context);
+std::optional<DeploymentInput> loadPlan(const QString &file, CommandContext &context);
 
 /// Loads a plan like loadPlan(), but also fails with ExitUsage if its product is not supported.
 /// Jars that were downloaded earlier are added to the plan if the nodes lack them.
-std::optional<ClusterWork> loadSupportedPlan(const QString &file, CommandContext &context);
+std::optional<DeploymentInput> loadSupportedPlan(const QString &file, CommandContext &context);
 
 /// Loads and validates the plan file that is named on the command line. If the plan is unreadable
 /// or has errors, prints the errors, sets the exit code to ExitUsage and returns std::nullopt.
-std::optional<ClusterWork> loadValidPlan(CommandContext &context);
+std::optional<DeploymentInput> loadValidPlan(CommandContext &context);
 
 /// Opens the product pack (the zip from WSO2) or installation folder at `path`. On failure, prints
 /// the error, sets the exit code and returns nullptr.
 ///
 /// The exit code is ExitUsage for an empty path or a wrong product, and ExitFailure for a read
 /// error.
-std::unique_ptr<PackSource> openProductPack(const ClusterWork &work, const QString &path,
+std::unique_ptr<PackSource> openProductPack(const DeploymentInput &work, const QString &path,
                                             CommandContext &context);
 
 /// Reads the details that plan validation needs from the product pack (the zip from WSO2) and from
 /// the nodes' installation folders. Returns std::nullopt if the pack or a folder cannot be opened.
-std::optional<PackSurveys> inspectNodeSources(const QList<NodeStart> &nodeSources,
-                                              const ClusterWork &work, CommandContext &context);
+std::optional<PackSurveys> inspectNodeSources(const QList<NodeSource> &nodeSources,
+                                              const DeploymentInput &work, CommandContext &context);
 
 /// Prints the warnings about the product pack and the installation folders to standard error.
-void printPackWarnings(const ClusterWork &work, const PackSurveys &packs,
+void printPackWarnings(const DeploymentInput &work, const PackSurveys &packs,
                        const CommandContext &context);
 
 /// Formats a validation issue as one line: severity, rule ID, affected plan field, message and

@@ -45,11 +45,11 @@ void printDatabaseCreationResults(const ClusterPlan &plan,
 
 /// Prints SQL and instructions for the administrator of each database server on which das-setup
 /// cannot create the databases itself.
-void printSqlForAdministrators(const ClusterWork &work, const CommandContext &context)
+void printSqlForAdministrators(const DeploymentInput &work, const CommandContext &context)
 {
     for (const ClusterPlan &planForDatabaseServer : serverPlansNeedingAdministrator(work.plan)) {
         const DatabaseConnection &connection = planForDatabaseServer.connection();
-        const QString file = databasesFile(work.plan, connection);
+        const QString file = creationSqlFileName(work.plan, connection);
         context.printMessage(
             Text::tr("%1 on %2: the administrator must save the SQL below as %3 and run: %4")
                 .arg(connection.type->title, connection.host, file,
@@ -60,7 +60,7 @@ void printSqlForAdministrators(const ClusterWork &work, const CommandContext &co
     }
 }
 
-void createDatabases(ClusterWork &work, CommandContext &context)
+void createDatabases(DeploymentInput &work, CommandContext &context)
 {
     if (!loadSecrets(work, passwordNamesToCreateDatabases(work.plan), context))
         return;
@@ -80,7 +80,7 @@ void createDatabases(ClusterWork &work, CommandContext &context)
 
 void runDatabases(CommandContext &context)
 {
-    std::optional<ClusterWork> work = loadSupportedPlan(context.planFile(), context);
+    std::optional<DeploymentInput> work = loadSupportedPlan(context.planFile(), context);
     if (!work)
         return;
     if (context.hasFlag(u"--create"_s))

@@ -136,7 +136,7 @@ bool confirmChanges(const DeploymentReview &review, DeploymentKind kind, Command
 }
 
 /// Prints the nodes that have issues, the summary, and the addresses to open.
-void printDiagnosis(const ClusterDiagnosis &diagnosis, const ClusterWork &work,
+void printDiagnosis(const ClusterDiagnosis &diagnosis, const DeploymentInput &work,
                     const CommandContext &context)
 {
     context.print({});
@@ -153,7 +153,8 @@ void printDiagnosis(const ClusterDiagnosis &diagnosis, const ClusterWork &work,
         Text::tr("To check that events arrive, run the command \"status\" with --event."));
 }
 
-void printResult(const DeploymentResult &result, const ClusterWork &work, CommandContext &context)
+void printResult(const DeploymentResult &result, const DeploymentInput &work,
+                 CommandContext &context)
 {
     // The user declined a question, and the reason is already printed.
     if (context.exitCode != ExitDone)
@@ -171,14 +172,14 @@ void printResult(const DeploymentResult &result, const ClusterWork &work, Comman
         printDiagnosis(result.diagnosis, work, context);
 }
 
-std::optional<ClusterWork> loadDeploymentWork(DeploymentKind kind, CommandContext &context)
+std::optional<DeploymentInput> loadDeploymentWork(DeploymentKind kind, CommandContext &context)
 {
-    std::optional<ClusterWork> work = loadValidPlan(context);
+    std::optional<DeploymentInput> work = loadValidPlan(context);
     if (!work)
         return std::nullopt;
     if (kind == DeploymentKind::CheckLocally)
         return work;
-    const Result<QString> ansible = checkRollout(work->plan).and_then(findAnsible);
+    const Result<QString> ansible = checkAnsibleSupport(work->plan).and_then(findAnsible);
     if (!ansible) {
         context.reportError(ExitUsage, ansible.error());
         return std::nullopt;
@@ -194,10 +195,10 @@ std::optional<ClusterWork> loadDeploymentWork(DeploymentKind kind, CommandContex
 
 void runDeployment(DeploymentKind kind, CommandContext &context)
 {
-    const std::optional<ClusterWork> work = loadDeploymentWork(kind, context);
+    const std::optional<DeploymentInput> work = loadDeploymentWork(kind, context);
     if (!work)
         return;
-    const Result<SshAccess> access = sshAccessOf(work->plan, context);
+    const Result<SshAccess> access = plannedSshAccess(work->plan, context);
     if (!access)
         return context.reportError(ExitUsage, access.error());
     const Interruption interruption;
@@ -273,7 +274,7 @@ void runUndo(CommandContext &context)
         return;
     }
     if (isPlan) {
-        const std::optional<ClusterWork> work = loadPlan(context.planFile(), context);
+        const std::optional<DeploymentInput> work = loadPlan(context.planFile(), context);
         if (!work)
             return;
         folders.clear();

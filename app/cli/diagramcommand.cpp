@@ -13,7 +13,7 @@ namespace {
 void drawDiagram(CommandContext &context)
 {
     const QString file = context.planFile();
-    const std::optional<ClusterWork> work = loadPlan(file, context);
+    const std::optional<DeploymentInput> work = loadPlan(file, context);
     if (!work)
         return;
     const TopologyState state = topologyState(work->plan, validate(work->plan, work->profile));

@@ -54,23 +54,24 @@ void printDeployedDiffs(const QList<NodePlan> &nodes, CommandContext &context)
                                                        ? u"-"_s
                                                        : node.folderOnThisComputer()));
         for (const DeployedFile &file : *deployedFiles) {
-            const QByteArray &deployedContent = file.written;
+            const QByteArray &deployedContent = file.lastDeployedContent;
             const auto isBinary =
                 file.originalContent.contains('\0') || deployedContent.contains('\0');
             printDiffs(
                 node.id,
                 {file.path, file.originalContent, deployedContent, {}, file.isNew, isBinary, {}},
                 {u"stock"_s, u"written"_s});
-            printDiffs(node.id, {file.path, deployedContent, file.current, {}, false, isBinary, {}},
+            printDiffs(node.id,
+                       {file.path, deployedContent, file.contentOnDisk, {}, false, isBinary, {}},
                        {u"written"_s, u"now"_s});
-            if (deployedContent != file.current)
+            if (deployedContent != file.contentOnDisk)
                 context.exitCode = ExitIssuesFound;
         }
     }
     context.printJsonItems();
 }
 
-QList<NodePlan> selectedNodes(const ClusterWork &work, const QString &selectedNodeId)
+QList<NodePlan> selectedNodes(const DeploymentInput &work, const QString &selectedNodeId)
 {
     QList<NodePlan> nodes = work.plan.nodes;
     if (!selectedNodeId.isEmpty())
@@ -105,7 +106,7 @@ void printMoves(const ChangeReview &review, CommandContext &context)
 
 void runDiff(CommandContext &context)
 {
-    std::optional<ClusterWork> work = loadSupportedPlan(context.planFile(), context);
+    std::optional<DeploymentInput> work = loadSupportedPlan(context.planFile(), context);
     if (!work)
         return;
     const QString selectedNodeId = context.text(u"--node"_s);
@@ -121,12 +122,12 @@ void runDiff(CommandContext &context)
             selection.selectNode(selectedNodeId);
         return selection;
     };
-    const QList<NodeStart> nodeSources = createReview().sources();
+    const QList<NodeSource> nodeSources = createReview().sources();
     const std::optional<PackSurveys> packs = inspectNodeSources(nodeSources, *work, context);
     if (!packs)
         return;
     work->isPreview = true;
-    if (!loadPlanSecrets(*work, haveOwnPasswords(nodeSources, *work->profile), context))
+    if (!loadPlanSecrets(*work, allNodesHavePasswords(nodeSources, *work->profile), context))
         return;
     qsizetype changedFileCount = 0;
     const auto printDiffs = [&](const NodeChanges &node, const QList<FileDiff> &diffs) {
@@ -144,7 +145,7 @@ void runDiff(CommandContext &context)
     const auto createDiffTask = [&printDiffs]() -> NodeTask {
         return [&printDiffs, nodeDiffs = std::make_shared<NodeDiffs>()](
                    int /*index*/, const NodeChanges &node,
-                   const CancelCheck & /*isCancelled*/) -> Result<JobEnd> {
+                   const CancelCheck & /*isCancelled*/) -> Result<JobCompletion> {
             QList<FileDiff> diffs;
             for (const FileChange &file : node.files)
                 diffs.append(nodeDiffs->cachedUnifiedDiff(node.nodeId, file));

@@ -62,12 +62,12 @@ CommandOption fetchJarsOption()
             Text::tr("Downloads missing jars with Maven and includes them")};
 }
 
-bool fetchMissingJars(ClusterWork &work, CommandContext &context)
+bool fetchMissingJars(DeploymentInput &work, CommandContext &context)
 {
     if (!context.hasFlag(u"--fetch-jars"_s))
         return true;
     const std::optional<PackSurveys> packs = inspectNodeSources(
-        work.source.isEmpty() ? startsAsTheyAre(work) : startsOfBundles(work), work, context);
+        work.source.isEmpty() ? currentNodeSources(work) : bundleSources(work), work, context);
     if (!packs)
         return false;
     if (const Result<> downloadResult = downloadMissingJars(work.plan, *packs, context);

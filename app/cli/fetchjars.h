@@ -11,6 +11,6 @@ CommandOption fetchJarsOption();
 /// Downloads the jars that the nodes lack and adds them to the plan in `work`, without changing the
 /// plan file. Does nothing unless --fetch-jars was given. If a jar can neither be downloaded nor
 /// found on this computer, prints the error, sets the exit code and returns false.
-bool fetchMissingJars(ClusterWork &work, CommandContext &context);
+bool fetchMissingJars(DeploymentInput &work, CommandContext &context);
 
 } // namespace das

@@ -15,7 +15,7 @@ namespace das {
 namespace {
 
 /// Fails if an error in the plan concerns a name that the certificate must contain.
-Result<> checkNamesForCertificate(const ClusterWork &work)
+Result<> checkNamesForCertificate(const DeploymentInput &work)
 {
     static const QStringList nameKeys{u"nodes"_s, u"ip"_s, u"hostName"_s, u"managementHostName"_s,
                                       u"publicName"_s};
@@ -42,7 +42,7 @@ Result<> enterKeystoreInPlan(const QString &planFile, const QString &keystore)
 
 /// Checks the requirements for creating or renewing the key pair that do not depend on its
 /// password.
-Result<> checkKeysRequirements(const ClusterWork &work, CertificateRenewal renewal)
+Result<> checkKeysRequirements(const DeploymentInput &work, CertificateRenewal renewal)
 {
     const QString &keystore = work.plan.security.keystore;
     if (!hasKeystoreFile(work.plan) && renewal == CertificateRenewal::Renew)
@@ -63,7 +63,7 @@ Result<QString> keystorePassword(ClusterPlan plan, const CommandContext &context
     const QStringList required = hasKeystoreFile(plan) ? name : QStringList();
     if (required.isEmpty())
         // With this placeholder, a password saved for the new keystore is found.
-        plan.security.keystore = kNewKeystore;
+        plan.security.keystore = kKeystoreToBeCreated;
     return readSecrets(context.text(u"--secrets"_s), required, plan, context, name)
         .and_then([&context](const Secrets &secrets) -> Result<QString> {
             if (secrets.contains(kKeystorePasswordName))
@@ -120,7 +120,7 @@ void printKeyPair(const ClusterPlan &plan, const KeyPair &pair, const CommandCon
 
 void runKeys(CommandContext &context)
 {
-    const std::optional<ClusterWork> work = loadPlan(context.planFile(), context);
+    const std::optional<DeploymentInput> work = loadPlan(context.planFile(), context);
     if (!work)
         return;
     const CertificateRenewal renewal =
@@ -134,7 +134,8 @@ void runKeys(CommandContext &context)
         renewal == CertificateRenewal::Renew
             ? surveyKeystoreFile(work->plan.security.keystore, *password).certificate
             : std::nullopt;
-    const Result<KeyPair> pair = provideKeyPair(work->plan, work->planFile, *password, renewal);
+    const Result<KeyPair> pair =
+        ensureKeyPairExists(work->plan, work->planFile, *password, renewal);
     if (!pair)
         return context.reportError(ExitFailure, pair.error());
     if (pair->keystore != work->plan.security.keystore) {

@@ -181,7 +181,7 @@ void runProbe(CommandContext &context)
     const Result<std::chrono::milliseconds> timeout = parseTimeout(context.text(u"--timeout"_s));
     if (!timeout)
         return context.reportError(ExitUsage, timeout.error());
-    std::optional<ClusterWork> work = loadSupportedPlan(context.planFile(), context);
+    std::optional<DeploymentInput> work = loadSupportedPlan(context.planFile(), context);
     if (!work || !loadSecrets(*work, requiredPasswordNames(work->plan, *probesToRun), context))
         return;
     runProbeTasks(probeTasks({work->plan, work->profile, work->secrets}, *probesToRun), *timeout,

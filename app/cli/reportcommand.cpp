@@ -14,7 +14,7 @@ namespace {
 void writeReport(CommandContext &context)
 {
     const QString file = context.planFile();
-    const std::optional<ClusterWork> work = loadPlan(file, context);
+    const std::optional<DeploymentInput> work = loadPlan(file, context);
     if (!work)
         return;
     const QString reportTimestamp =
@@ -22,7 +22,7 @@ void writeReport(CommandContext &context)
     context.write(context.text(u"--out"_s),
                   clusterReport(work->profile, work->plan,
                                 {QFileInfo(file).completeBaseName(), reportTimestamp,
-                                 writtenTable(work->plan),
+                                 deploymentHistoryHtml(work->plan),
                                  topologyState(work->plan, validate(work->plan, work->profile))}));
 }
 

@@ -28,7 +28,7 @@ QString backupStateName(BackupState state)
 QJsonObject backupToJson(const BackupSet &backup)
 {
     QJsonArray files;
-    for (const SavedFile &file : backup.files)
+    for (const BackupFileRecord &file : backup.files)
         files.append(file.path);
     return {{u"home"_s, backup.home},
             {u"backup"_s, backup.folder()},
@@ -98,10 +98,10 @@ void runRestore(CommandContext &context)
     for (const RestoredHome &home : outcome->homes) {
         for (const QString &path : home.files)
             context.print(home.home + u'/' + path);
-        if (!home.leftHome.isEmpty())
+        if (!home.movedBackFromHome.isEmpty())
             context.print(
                 Text::tr("The node has returned from %1 to %2. Enter that folder in the plan")
-                    .arg(home.leftHome, home.home));
+                    .arg(home.movedBackFromHome, home.home));
         else if (home.files.isEmpty())
             context.printMessage(Text::tr("%1: only its symbolic link changed").arg(home.home));
         if (home.wasInterrupted)

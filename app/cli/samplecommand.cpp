@@ -61,7 +61,7 @@ void runSample(CommandContext &context)
         return;
     }
     ClusterPlan plan = samplePlan(*pattern, productId);
-    plan.security.ownAdminPassword = true;
+    plan.security.hasCustomAdminPassword = true;
     if (context.text(u"--out"_s).isEmpty())
         return context.printJson(planToJson(plan));
     if (productId != kSamplePackProductId)

@@ -204,7 +204,7 @@ Result<QString> readSshPassword(const ClusterPlan &plan, const CommandContext &c
         .map([](const Secrets &secrets) { return secrets.value(kSshPasswordName); });
 }
 
-bool loadSecrets(ClusterWork &work, const QStringList &requiredNames, CommandContext &context,
+bool loadSecrets(DeploymentInput &work, const QStringList &requiredNames, CommandContext &context,
                  const QStringList &optionalPasswordNames)
 {
     const Result<Secrets> secrets = readSecrets(context.text(u"--secrets"_s), requiredNames,
@@ -221,7 +221,7 @@ namespace {
 
 /// Returns the administrator's password for a plan that needs one, when no source has it. It is
 /// generated, unless the cluster has one already.
-Result<QString> obtainAdminPassword(const ClusterWork &work, const CommandContext &context)
+Result<QString> obtainAdminPassword(const DeploymentInput &work, const CommandContext &context)
 {
     if (!hasAdminPasswordAlready(work.plan, *work.profile)) {
         const bool writesNothing = work.isPreview || context.hasFlag(u"--dry-run"_s);
@@ -238,7 +238,7 @@ Result<QString> obtainAdminPassword(const ClusterWork &work, const CommandContex
 
 } // namespace
 
-bool loadPlanSecrets(ClusterWork &work, bool arePasswordsOptional, CommandContext &context)
+bool loadPlanSecrets(DeploymentInput &work, bool arePasswordsOptional, CommandContext &context)
 {
     QStringList requiredNames;
     QStringList optionalNames{kAdminPasswordName};
@@ -252,7 +252,7 @@ bool loadPlanSecrets(ClusterWork &work, bool arePasswordsOptional, CommandContex
     if (work.secrets.contains(kAdminPasswordName))
         return true;
     const std::optional<QString> deployedPassword = deployedAdminPassword(work);
-    if (!deployedPassword && !work.plan.security.ownAdminPassword)
+    if (!deployedPassword && !work.plan.security.hasCustomAdminPassword)
         return true;
     const Result<QString> password =
         deployedPassword ? *deployedPassword : obtainAdminPassword(work, context);

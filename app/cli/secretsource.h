@@ -27,7 +27,7 @@ Result<QString> readSshPassword(const ClusterPlan &plan, const CommandContext &c
 
 /// Collects the named passwords and stores them in `work`. On failure, prints the error, sets the
 /// exit code to ExitUsage and returns false.
-bool loadSecrets(ClusterWork &work, const QStringList &requiredNames, CommandContext &context,
+bool loadSecrets(DeploymentInput &work, const QStringList &requiredNames, CommandContext &context,
                  const QStringList &optionalPasswordNames = {});
 
 /// Collects all passwords that the plan needs and stores them in `work`. Returns false on failure.
@@ -35,7 +35,7 @@ bool loadSecrets(ClusterWork &work, const QStringList &requiredNames, CommandCon
 ///
 /// The administrator's password of a new cluster is generated if the plan needs one and no source
 /// has it. It is saved beside the plan, except for a preview and with --dry-run.
-bool loadPlanSecrets(ClusterWork &work, bool arePasswordsOptional, CommandContext &context);
+bool loadPlanSecrets(DeploymentInput &work, bool arePasswordsOptional, CommandContext &context);
 
 /// Prompts for a password without echoing it. Returns nothing if there is no terminal or no input.
 std::optional<QString> promptForPassword(const QString &name, const CommandContext &context);

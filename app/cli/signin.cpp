@@ -35,7 +35,7 @@ QList<CommandOption> signInOptions()
             secretsOption()};
 }
 
-Result<SshAccess> sshAccessOf(const ClusterPlan &plan, const CommandContext &context)
+Result<SshAccess> plannedSshAccess(const ClusterPlan &plan, const CommandContext &context)
 {
     ClusterPlan overridden = plan;
     if (const QString user = context.text(u"--user"_s); !user.isEmpty())
@@ -43,7 +43,7 @@ Result<SshAccess> sshAccessOf(const ClusterPlan &plan, const CommandContext &con
     if (const QString owner = context.text(u"--owner"_s); !owner.isEmpty())
         overridden.ssh.owner = owner;
     return readSshPassword(overridden, context).map([&overridden](const QString &password) {
-        SshAccess access = sshAccessOf(overridden);
+        SshAccess access = plannedSshAccess(overridden);
         access.password = password;
         return access;
     });

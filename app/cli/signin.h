@@ -14,7 +14,7 @@ QList<CommandOption> signInOptions();
 
 /// Returns the plan's SSH settings with the overrides of signInOptions(). Fails if the secrets file
 /// cannot be used.
-Result<SshAccess> sshAccessOf(const ClusterPlan &plan, const CommandContext &context);
+Result<SshAccess> plannedSshAccess(const ClusterPlan &plan, const CommandContext &context);
 
 /// Returns the questions for the terminal. They refer to `context`, which must outlive them.
 SignInQuestions terminalSignInQuestions(const CommandContext &context);

@@ -26,7 +26,7 @@ constexpr unsigned long kInterruptionPollMilliseconds = 100;
 
 /// Returns the log files that --logs names, by node. Each file is preceded by its rotated files.
 /// Fails if a value is not of the form NODE=FILE with a node of the plan.
-Result<FilesByNode> parseLogsOption(const QStringList &values, const ClusterWork &work)
+Result<FilesByNode> parseLogsOption(const QStringList &values, const DeploymentInput &work)
 {
     FilesByNode logFiles;
     for (const QString &value : values) {
@@ -43,7 +43,7 @@ Result<FilesByNode> parseLogsOption(const QStringList &values, const ClusterWork
         if (file.isEmpty())
             return fail(Text::tr("--logs: the file is missing in \"%1\"").arg(value),
                         work.planFile);
-        const QStringList files = logFilesOf(file);
+        const QStringList files = findLogFiles(file);
         logFiles[node->id] += files.isEmpty() ? QStringList{file} : files;
         logFiles[node->id].removeDuplicates();
     }
@@ -51,7 +51,7 @@ Result<FilesByNode> parseLogsOption(const QStringList &values, const ClusterWork
 }
 
 /// Diagnoses the cluster from log files alone. A file that cannot be read sets ExitFailure.
-ClusterDiagnosis diagnoseLogFiles(const ClusterWork &work, const FilesByNode &files,
+ClusterDiagnosis diagnoseLogFiles(const DeploymentInput &work, const FilesByNode &files,
                                   CommandContext &context)
 {
     ClusterState state;
@@ -63,9 +63,9 @@ ClusterDiagnosis diagnoseLogFiles(const ClusterWork &work, const FilesByNode &fi
     return diagnose(*work.profile, work.plan, state);
 }
 
-std::optional<ClusterWork> loadPlanWithNodes(CommandContext &context)
+std::optional<DeploymentInput> loadPlanWithNodes(CommandContext &context)
 {
-    std::optional<ClusterWork> work = loadSupportedPlan(context.planFile(), context);
+    std::optional<DeploymentInput> work = loadSupportedPlan(context.planFile(), context);
     if (!work || !work->plan.nodes.isEmpty())
         return work;
     context.reportError(ExitUsage, {Text::tr("the plan has no nodes"), work->planFile});
@@ -78,7 +78,7 @@ Result<MonitorOptions> readMonitorOptions(const ClusterPlan &plan, const Command
 {
     const QString file = context.text(u"--settings"_s);
     const Result<SshAccess> access =
-        sshAccessOf(plan, context).and_then([&file](const SshAccess &planned) {
+        plannedSshAccess(plan, context).and_then([&file](const SshAccess &planned) {
             return withAnsibleSettings(planned, file);
         });
     Result<HostSettings> settings = readHostSettings(file);
@@ -134,7 +134,7 @@ ClusterDiagnosis watchCluster(ClusterMonitor &monitor, const Interruption &inter
     }
 }
 
-void reportCopiedLogs(const ClusterWork &work, CommandContext &context)
+void reportCopiedLogs(const DeploymentInput &work, CommandContext &context)
 {
     const Result<FilesByNode> files = parseLogsOption(context.optionValues(u"--logs"_s), work);
     if (!files)
@@ -174,7 +174,7 @@ void runStatus(CommandContext &context)
     if (modes.size() > 1)
         return context.reportError(ExitUsage,
                                    {Text::tr("%1 cannot be used with %2").arg(modes[0], modes[1])});
-    const std::optional<ClusterWork> work = loadPlanWithNodes(context);
+    const std::optional<DeploymentInput> work = loadPlanWithNodes(context);
     if (!work)
         return;
     if (!context.optionValues(u"--logs"_s).isEmpty())
@@ -201,7 +201,7 @@ void runStatus(CommandContext &context)
 
 /// Returns true if `verify` can inspect the nodes. Otherwise it reads log files, as version 1.0
 /// did.
-bool canInspectNodes(const ClusterWork &work, const MonitorOptions &options)
+bool canInspectNodes(const DeploymentInput &work, const MonitorOptions &options)
 {
     if (!options.settings.areOnThisComputer)
         return options.access != SshAccess();
@@ -211,10 +211,10 @@ bool canInspectNodes(const ClusterWork &work, const MonitorOptions &options)
 }
 
 /// Adds the logs in the installation folders of the nodes for which `files` has none.
-FilesByNode withLogsOnThisComputer(FilesByNode files, const ClusterWork &work)
+FilesByNode withLogsOnThisComputer(FilesByNode files, const DeploymentInput &work)
 {
     for (const NodePlan &node : work.plan.nodes) {
-        const QStringList logs = logFilesOf(localLogPath(*work.profile, node));
+        const QStringList logs = findLogFiles(localLogPath(*work.profile, node));
         if (!files.contains(node.id) && !logs.isEmpty())
             files.insert(node.id, logs);
     }
@@ -223,7 +223,7 @@ FilesByNode withLogsOnThisComputer(FilesByNode files, const ClusterWork &work)
 
 void runVerify(CommandContext &context)
 {
-    const std::optional<ClusterWork> work = loadPlanWithNodes(context);
+    const std::optional<DeploymentInput> work = loadPlanWithNodes(context);
     if (!work)
         return;
     const Result<FilesByNode> logFiles = parseLogsOption(context.optionValues(u"--logs"_s), *work);

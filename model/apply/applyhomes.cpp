@@ -96,7 +96,7 @@ int modeWithGroupReadIfNeeded(const QString &targetPath, int mode)
 /// after the change was computed.
 Result<> storeFileInBackup(BackupSet &backup, const PendingFile &file)
 {
-    const SavedFile &fileRecord = file.backupRecord;
+    const BackupFileRecord &fileRecord = file.backupRecord;
     const bool isNewFile = fileRecord.before.isEmpty();
     const Result<QString> targetPath = resolveTargetPath(backup.home, fileRecord.path);
     const Result<QString> currentHash = targetPath ? hashOfFile(*targetPath) : targetPath;
@@ -113,7 +113,7 @@ Result<> storeFileInBackup(BackupSet &backup, const PendingFile &file)
                       : copyFile(*targetPath, backup.contentBeforeDeploymentPath(fileRecord));
         !copyResult || fileRecord.after.isEmpty())
         return copyResult;
-    return createFileWithOwnerOf(isNewFile ? fileToCopyOwnerFrom(backup.home) : *targetPath,
+    return createFileWithOwnerOf(isNewFile ? ownerReferenceFilePath(backup.home) : *targetPath,
                                  modeWithGroupReadIfNeeded(*targetPath, file.mode),
                                  backup.contentAfterDeploymentPath(fileRecord),
                                  qUncompress(file.compressedContent));
@@ -144,7 +144,7 @@ Result<QList<AppliedHome>> applyToHomes(const QList<HomeChanges> &homes, const Q
     QStringList homePaths;
     for (const HomeChanges &home : *changedHomes)
         homePaths.append(home.home);
-    const AsOwner ownerScope(homePaths);
+    const FolderOwnerScope ownerScope(homePaths);
     const auto fillBackup = [&](BackupSet &backup, qsizetype homeIndex) -> Result<> {
         const HomeChanges &home = changedHomes->at(homeIndex);
         if (progress && !progress(int(homeIndex)))

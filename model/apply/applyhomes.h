@@ -17,7 +17,7 @@ namespace das {
 /// A file change that waits to be deployed. Its content is compressed, because the changes of all
 /// nodes are in memory at the same time.
 struct PendingFile {
-    SavedFile backupRecord;
+    BackupFileRecord backupRecord;
     int mode = 0;
     QByteArray compressedContent; ///< The new content of the file, compressed with qCompress().
 };

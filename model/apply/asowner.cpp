@@ -66,7 +66,7 @@ QList<gid_t> homeOwnerGroups(const struct stat &homeStatus)
 
 } // namespace
 
-AsOwner::AsOwner(const QStringList &homes)
+FolderOwnerScope::FolderOwnerScope(const QStringList &homes)
 {
     const std::optional<struct stat> homeStatus = statFirstUserOwnedHome(homes);
     if (!homeStatus || ::setfsuid(uid_t(-1)) != 0)
@@ -83,7 +83,7 @@ AsOwner::AsOwner(const QStringList &homes)
                             gid_t(::setfsgid(gid_t(-1))) != ownerGroups.first();
 }
 
-AsOwner::~AsOwner()
+FolderOwnerScope::~FolderOwnerScope()
 {
     if (!m_hasSwitchedUser)
         return;

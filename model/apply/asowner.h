@@ -10,11 +10,11 @@ namespace das {
 /// Temporarily drops root privileges for file access, because another user controls the
 /// installation folders. While the object exists, this thread accesses files as the owner of the
 /// first folder that root does not own. Does nothing unless the process runs as root.
-class AsOwner {
+class FolderOwnerScope {
 public:
-    explicit AsOwner(const QStringList &homes);
-    ~AsOwner();
-    Q_DISABLE_COPY_MOVE(AsOwner)
+    explicit FolderOwnerScope(const QStringList &homes);
+    ~FolderOwnerScope();
+    Q_DISABLE_COPY_MOVE(FolderOwnerScope)
 
     /// Returns true if root privileges could not be dropped, for example in a container without
     /// CAP_SETUID. The caller must then not write to the installation folders.

@@ -29,12 +29,12 @@ QByteArray formatHashField(const QString &hash)
     return hash.isEmpty() ? "-" : hash.toLatin1();
 }
 
-Result<QList<SavedFile>> readSavedFilesList(const QString &path)
+Result<QList<BackupFileRecord>> readSavedFilesList(const QString &path)
 {
     const Result<QByteArray> bytes = readRegularFile(path);
     if (!bytes)
         return tl::unexpected(bytes.error());
-    QList<SavedFile> files;
+    QList<BackupFileRecord> files;
     const QStringList lines = QString::fromUtf8(*bytes).split(u'\n', Qt::SkipEmptyParts);
     for (qsizetype i = 0; i < lines.size(); ++i) {
         const QString hashBeforeDeployment = lines[i].section(u' ', 0, 0);
@@ -74,7 +74,7 @@ Result<BackupSet> readBackup(const QString &home, const QString &name)
 {
     BackupSet backup{home, name, {}, {}, {}, {}, {}, {}};
     const QDir folder(backup.folder());
-    const Result<QList<SavedFile>> files = readSavedFilesList(folder.filePath(u"list"_s));
+    const Result<QList<BackupFileRecord>> files = readSavedFilesList(folder.filePath(u"list"_s));
     if (!files)
         return tl::unexpected(files.error());
     backup.files = *files;
@@ -113,12 +113,12 @@ QString BackupSet::folder() const
     return backupFolder(home) + u'/' + (name.isEmpty() ? u"new"_s : name);
 }
 
-QString BackupSet::contentBeforeDeploymentPath(const SavedFile &file) const
+QString BackupSet::contentBeforeDeploymentPath(const BackupFileRecord &file) const
 {
     return folder() + u"/files/"_s + file.path;
 }
 
-QString BackupSet::contentAfterDeploymentPath(const SavedFile &file) const
+QString BackupSet::contentAfterDeploymentPath(const BackupFileRecord &file) const
 {
     return folder() + u"/written/"_s + file.path;
 }
@@ -128,14 +128,14 @@ QString backupFolder(const QString &home)
     return home + u"/das-setup-backup"_s;
 }
 
-QString fileToCopyOwnerFrom(const QString &home)
+QString ownerReferenceFilePath(const QString &home)
 {
     return home + u"/bin/version.txt"_s;
 }
 
 Result<QList<BackupSet>> listBackups(const QString &home)
 {
-    const AsOwner owner({home});
+    const FolderOwnerScope owner({home});
     QList<BackupSet> backups;
     if (const Result<> readAccessResult = checkReadable(backupFolder(home)); !readAccessResult)
         return tl::unexpected(readAccessResult.error());
@@ -202,7 +202,7 @@ Result<> markBackupsApplied(const QList<BackupSet> &backups)
 
 Result<> writeMetadataFile(const BackupSet &backup, const QString &name, const QByteArray &text)
 {
-    return createFileWithOwnerOf(fileToCopyOwnerFrom(backup.home), kOwnerOnlyFileMode,
+    return createFileWithOwnerOf(ownerReferenceFilePath(backup.home), kOwnerOnlyFileMode,
                                  backup.folder() + u'/' + name, text);
 }
 
@@ -216,10 +216,10 @@ Result<> replaceMetadataFile(const BackupSet &backup, const QString &name, const
         .and_then([&] { return renameFile(path + temporarySuffix, path); });
 }
 
-Result<QByteArray> formatSavedFilesList(const QList<SavedFile> &files)
+Result<QByteArray> formatSavedFilesList(const QList<BackupFileRecord> &files)
 {
     QByteArray listContent;
-    for (const SavedFile &file : files) {
+    for (const BackupFileRecord &file : files) {
         if (file.path.contains(u'\n'))
             return fail(Text::tr("the file name contains a line break; rename it"), file.path);
         listContent += formatHashField(file.before) + ' ' + formatHashField(file.after) + ' ' +

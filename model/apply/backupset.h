@@ -17,12 +17,12 @@
 namespace das {
 
 /// The record of one changed file in a backup.
-struct SavedFile {
+struct BackupFileRecord {
     QString before; ///< The SHA-256 hash before the deployment. Empty if the file was created.
     QString after;  ///< The SHA-256 hash after the deployment. Empty if the file was removed.
     QString path;   ///< Relative to the installation folder.
 
-    bool operator==(const SavedFile &) const = default;
+    bool operator==(const BackupFileRecord &) const = default;
 };
 
 /// A symbolic link to an installation folder, created or removed by a deployment. Apache Spark
@@ -54,7 +54,7 @@ struct BackupSet {
     /// All installation folders that the deployment changed. Empty if the node.sh script, rather
     /// than this program, created the backup.
     QStringList homes;
-    QList<SavedFile> files;
+    QList<BackupFileRecord> files;
     /// The folders that the deployment created and that a restore must remove, parents first. A
     /// relative path starts at the installation folder; absolute paths are allowed too.
     QStringList folders;
@@ -64,9 +64,9 @@ struct BackupSet {
     QString folder() const;
     /// Returns the path at which the backup stores the content that `file` had before the
     /// deployment.
-    QString contentBeforeDeploymentPath(const SavedFile &file) const;
+    QString contentBeforeDeploymentPath(const BackupFileRecord &file) const;
     /// Returns the path at which the backup stores the content that the deployment wrote to `file`.
-    QString contentAfterDeploymentPath(const SavedFile &file) const;
+    QString contentAfterDeploymentPath(const BackupFileRecord &file) const;
 };
 
 /// The name of the file in a backup that contains the deployed plan.
@@ -77,7 +77,7 @@ QString backupFolder(const QString &home);
 
 /// Returns the path of bin/version.txt. Every installation has this file, so new files copy their
 /// owner from it.
-QString fileToCopyOwnerFrom(const QString &home);
+QString ownerReferenceFilePath(const QString &home);
 
 /// Returns the backups of an installation folder, oldest first. Fails if one cannot be read.
 Result<QList<BackupSet>> listBackups(const QString &home);
@@ -107,6 +107,6 @@ Result<> replaceMetadataFile(const BackupSet &backup, const QString &name, const
 
 /// Returns the text of a backup's file list, with one line for each changed file. Fails if a path
 /// contains a line break.
-Result<QByteArray> formatSavedFilesList(const QList<SavedFile> &files);
+Result<QByteArray> formatSavedFilesList(const QList<BackupFileRecord> &files);
 
 } // namespace das

@@ -69,9 +69,9 @@ void rebaseOntoCurrentFiles(NodeChanges &changes, const QList<DeployedFile> &dep
                                                    false,
                                                    file.originalContent.contains('\0'),
                                                    {}});
-        change->before = file.current;
+        change->before = file.contentOnDisk;
         change->isNew = !file.exists;
-        if (change->after == file.current)
+        if (change->after == file.contentOnDisk)
             changes.files.erase(change);
     }
 }

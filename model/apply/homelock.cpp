@@ -85,7 +85,7 @@ Result<> checkFileOwnerMatchesHome(const QString &home, const QString &createdFi
 
 Result<HomeLock> HomeLock::acquire(const QString &home)
 {
-    if (AsOwner({home}).hasFailed())
+    if (FolderOwnerScope({home}).hasFailed())
         return fail(
             Text::tr("root cannot switch to the owner of this folder; run das-setup as that user"),
             home);
@@ -104,7 +104,7 @@ Result<HomeLock> HomeLock::acquire(const QString &home)
     const QString ownLockFileName = lockFileNameForProcess(::getpid());
     Result<> lockResult = createFoldersWithOwner(lockFolder, home, kPrivateFolderMode);
     if (lockResult)
-        lockResult = createFileWithOwnerOf(fileToCopyOwnerFrom(home), 0600,
+        lockResult = createFileWithOwnerOf(ownerReferenceFilePath(home), 0600,
                                            lockFolder + u'/' + ownLockFileName, {});
     if (lockResult)
         lockResult = checkFileOwnerMatchesHome(home, lockFolder + u'/' + ownLockFileName);

@@ -63,9 +63,9 @@ Result<LocalDeployment> lastDeployment(const QStringList &homes)
 
 Result<QList<RestoredFile>> filesToRestore(const BackupSet &backup)
 {
-    const AsOwner ownerScope({backup.home});
+    const FolderOwnerScope ownerScope({backup.home});
     QList<RestoredFile> files;
-    for (const SavedFile &file : backup.files) {
+    for (const BackupFileRecord &file : backup.files) {
         const Result<QString> currentHash =
             resolveTargetPath(backup.home, file.path).and_then(hashOfFile);
         if (!currentHash)
@@ -80,7 +80,7 @@ Result<QList<RestoredFile>> filesToRestore(const BackupSet &backup)
 
 Result<FileChange> restoredFileChange(const QString &home, const RestoredFile &file)
 {
-    const AsOwner ownerScope({home});
+    const FolderOwnerScope ownerScope({home});
     const auto readIfPresent = [](const QString &hash, const QString &path) -> Result<QByteArray> {
         return hash.isEmpty() ? QByteArray() : readRegularFile(path);
     };

@@ -25,7 +25,7 @@ Result<LocalDeployment> lastDeployment(const QStringList &homes);
 struct RestoredFile {
     /// Describes the change that the restore makes: `before` is the file's current hash, and
     /// `after` is the hash of the restored content.
-    SavedFile file;
+    BackupFileRecord file;
     /// The path at which the backup stores the content to restore. Nothing is stored there if the
     /// deployment created the file.
     QString backupCopyPath;

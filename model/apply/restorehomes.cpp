@@ -31,7 +31,7 @@ Result<QByteArray> readIfPresent(const QString &hash, const QString &path)
 Result<QList<EditedFile>> editedFiles(const BackupSet &backup)
 {
     QList<EditedFile> filesEditedByHand;
-    for (const SavedFile &file : backup.files) {
+    for (const BackupFileRecord &file : backup.files) {
         const Result<QString> targetPath = resolveTargetPath(backup.home, file.path);
         const Result<QString> currentHash = targetPath ? hashOfFile(*targetPath) : targetPath;
         if (!currentHash)
@@ -53,7 +53,7 @@ Result<QList<EditedFile>> editedFiles(const BackupSet &backup)
 /// from being lost, and allows a failed restore to be rolled back.
 Result<> copyCurrentFilesIntoBackup(BackupSet &backup)
 {
-    for (SavedFile &file : backup.files) {
+    for (BackupFileRecord &file : backup.files) {
         const Result<QString> targetPath = resolveTargetPath(backup.home, file.path);
         const Result<QString> currentHash = targetPath ? hashOfFile(*targetPath) : targetPath;
         const Result<QString> backupCopyHash = hashOfFile(backup.contentAfterDeploymentPath(file));
@@ -121,7 +121,7 @@ Result<QList<RestoredHome>> restoreBackups(QList<BackupSet> backups)
     QList<RestoredHome> homes;
     for (BackupSet &backup : backups) {
         RestoredHome restoredHome{backup.home, {}, {}, isInterrupted(backup)};
-        for (const SavedFile &file : std::as_const(backup.files))
+        for (const BackupFileRecord &file : std::as_const(backup.files))
             restoredHome.files.append(file.path);
         if (const Result<> renameResult = renameBackup(backup, backup.name + u".restored"_s);
             !renameResult)
@@ -220,7 +220,7 @@ Result<QList<BackupSet>> lockAndFindBackupsToRestore(const QStringList &homes,
 
 Result<RestoreOutcome> restoreHomes(const QStringList &homes, EditedFilePolicy editedFilePolicy)
 {
-    const AsOwner ownerScope(homes);
+    const FolderOwnerScope ownerScope(homes);
     std::vector<HomeLock> locks; // Declared after `ownerScope`, so the locks are released first.
     const Result<QList<BackupSet>> backups = lockAndFindBackupsToRestore(homes, locks);
     if (!backups)
@@ -242,7 +242,7 @@ Result<RestoreOutcome> restoreHomes(const QStringList &homes, EditedFilePolicy e
 
 Result<QStringList> removeRestoredBackups(const QStringList &homes)
 {
-    const AsOwner ownerScope(homes);
+    const FolderOwnerScope ownerScope(homes);
     QStringList removedBackupPaths;
     for (const QString &home : homes) {
         const Result<HomeLock> lock = HomeLock::acquire(home);
@@ -262,7 +262,7 @@ Result<QStringList> removeRestoredBackups(const QStringList &homes)
 
 Result<QStringList> recoverInterruptedDeployments(const QStringList &homes)
 {
-    const AsOwner ownerScope(homes);
+    const FolderOwnerScope ownerScope(homes);
     const Result<QStringList> interruptedHomePaths = interruptedHomes(homes);
     if (!interruptedHomePaths)
         return interruptedHomePaths;

@@ -23,7 +23,7 @@ struct RestoredHome {
     QStringList files; ///< The paths of the restored files, relative to `home`.
     bool wasInterrupted = false;
     /// If the restore has undone a move to another installation folder, the path of that folder.
-    QString leftHome = {};
+    QString movedBackFromHome = {};
 };
 
 struct RestoreOutcome {

@@ -37,7 +37,7 @@ tl::unexpected<Error> concurrentEditError(const QString &path)
 
 /// Copies one version of `file` from the backup to a temporary file in the installation folder,
 /// and adds the pending rename to `stagedChanges`. Does nothing if the file is already up to date.
-Result<> stageFile(const BackupSet &backup, const SavedFile &file, FileVersion version,
+Result<> stageFile(const BackupSet &backup, const BackupFileRecord &file, FileVersion version,
                    QList<StagedFileChange> &stagedChanges)
 {
     const bool isDeploying = version == FileVersion::AfterDeployment;
@@ -107,7 +107,7 @@ Result<> applyStagedChange(const StagedFileChange &stagedChange)
 Result<> removeStagedFiles(const QList<BackupSet> &backups)
 {
     for (const BackupSet &backup : backups) {
-        for (const SavedFile &file : backup.files) {
+        for (const BackupFileRecord &file : backup.files) {
             const Result<QString> target = resolveTargetPath(backup.home, file.path);
             if (!target)
                 return tl::unexpected(target.error());
@@ -168,7 +168,7 @@ Result<> installFileVersion(const QList<BackupSet> &backups, FileVersion version
         // syncFileSystems() skips folders that do not exist, and a restore may delete subfolders.
         // Add the installation folder itself, so that its file system is always synced.
         foldersToSync.append(backup.home);
-        for (const SavedFile &file : backup.files) {
+        for (const BackupFileRecord &file : backup.files) {
             if (const Result<> stageResult = stageFile(backup, file, version, stagedChanges);
                 !stageResult)
                 return stageResult;

@@ -49,7 +49,7 @@ QByteArray homeListJson(const QStringList &homes)
 QStringList foldersToCreate(const BackupSet &backup)
 {
     QSet<QString> absentFolderPaths;
-    for (const SavedFile &file : backup.files) {
+    for (const BackupFileRecord &file : backup.files) {
         for (QString folder = QFileInfo(file.path).path();
              !QFileInfo(backup.home + u'/' + folder).isDir(); folder = QFileInfo(folder).path())
             absentFolderPaths.insert(folder);
@@ -148,7 +148,7 @@ Result<QList<BackupSet>> deployWithBackups(const QStringList &homes,
     return backups;
 }
 
-Result<> createBackupCopyFolders(const BackupSet &backup, const SavedFile &file)
+Result<> createBackupCopyFolders(const BackupSet &backup, const BackupFileRecord &file)
 {
     for (const QString &backupCopyPath :
          {backup.contentBeforeDeploymentPath(file), backup.contentAfterDeploymentPath(file)}) {

@@ -24,6 +24,6 @@ Result<QList<BackupSet>> deployWithBackups(const QStringList &homes,
                                            const BackupFiller &fillBackup);
 
 /// Creates the parent folders for both backup copies of `file`. Fails if one cannot be created.
-Result<> createBackupCopyFolders(const BackupSet &backup, const SavedFile &file);
+Result<> createBackupCopyFolders(const BackupSet &backup, const BackupFileRecord &file);
 
 } // namespace das

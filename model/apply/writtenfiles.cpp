@@ -17,7 +17,7 @@ namespace {
 /// One deployment's change to a file.
 struct DeployedFileChange {
     const BackupSet *backup = nullptr;
-    SavedFile file;
+    BackupFileRecord file;
 };
 
 /// Reads the original, the last deployed and the current content of one file. `revisions` lists the
@@ -55,9 +55,9 @@ Result<DeployedFile> readDeployedFile(const QList<DeployedFileChange> &revisions
                                         file.originalContent);
     }
     if (readResult && file.exists)
-        readResult = readFileIntoBuffer(currentPath, file.current);
+        readResult = readFileIntoBuffer(currentPath, file.contentOnDisk);
     if (readResult && !newestRecord.after.isEmpty())
-        readResult = readFileIntoBuffer(deployedContentPath, file.written);
+        readResult = readFileIntoBuffer(deployedContentPath, file.lastDeployedContent);
     return readResult ? Result<DeployedFile>(file) : tl::unexpected(readResult.error());
 }
 
@@ -65,7 +65,7 @@ Result<DeployedFile> readDeployedFile(const QList<DeployedFileChange> &revisions
 
 Result<QList<DeployedFile>> readDeployedFiles(const QString &home)
 {
-    const AsOwner ownerScope({home});
+    const FolderOwnerScope ownerScope({home});
     const Result<QList<BackupSet>> backups = listBackups(home);
     if (!backups)
         return tl::unexpected(backups.error());
@@ -73,7 +73,7 @@ Result<QList<DeployedFile>> readDeployedFiles(const QString &home)
     for (const BackupSet &backup : *backups) {
         if (backup.state != BackupState::Applied)
             continue;
-        for (const SavedFile &file : backup.files) {
+        for (const BackupFileRecord &file : backup.files) {
             QList<DeployedFileChange> &revisions = revisionsByPath[file.path];
             // If the file was edited by hand between two deployments, treat the edited content as
             // the original and forget the earlier deployments.

@@ -18,9 +18,9 @@ struct DeployedFile {
     /// The Unix permission bits of the original file.
     int originalMode = 0644;
     /// The content from the newest applied deployment. Empty if that deployment removed the file.
-    QByteArray written;
+    QByteArray lastDeployedContent;
     /// The current content. Empty if the file does not exist.
-    QByteArray current;
+    QByteArray contentOnDisk;
     bool isNew = false;    ///< True if a deployment created the file.
     bool exists = true;    ///< True if the file currently exists.
     bool isEdited = false; ///< True if no deployment wrote the current content.

@@ -107,7 +107,7 @@ Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const Secrets &secret
         return failAtPlanSetting(kKeystorePlanKey, bytes.error());
     const QString password = secrets.value(kKeystorePasswordName);
     const KeystoreSurvey survey = surveyKeystore(
-        *bytes, password.startsWith(kPasswordPlaceholderStart) ? QString() : password);
+        *bytes, password.startsWith(kPasswordPlaceholderPrefix) ? QString() : password);
     QList<KeystoreDefect> defects = keystoreDefects(survey);
     if (const std::optional<KeystoreDefect> defect = vaultKeyDefect(survey);
         defect && plan.cluster.secureVault)

@@ -12,7 +12,7 @@ namespace das {
 
 /// The prefix of the placeholders for passwords that are not known yet. A keystore is not tested
 /// with such a placeholder.
-inline constexpr QLatin1StringView kPasswordPlaceholderStart{"@das-setup:"};
+inline constexpr QLatin1StringView kPasswordPlaceholderPrefix{"@das-setup:"};
 
 /// The contents of the plan's keystore file, and the result of inspecting it.
 struct ClusterKey {

@@ -412,7 +412,7 @@ QList<FileEdits> NodeChangeCalculator::applicableEdits(const TemplateVariables &
 
 Result<> NodeChangeCalculator::addKeystoreChanges(NodeChanges &changes)
 {
-    if (m_plan.security.keystore == kNewKeystore)
+    if (m_plan.security.keystore == kKeystoreToBeCreated)
         changes.refusalReason = Text::tr("The cluster's key pair is not created yet");
     if (!m_clusterKey)
         return {};
@@ -514,7 +514,8 @@ QList<NodeChanges> predictStartScriptChanges(const ProductProfile &profile, cons
         changes.nodeId = node.id;
         if (roleProperties.isEmpty())
             continue;
-        const QList<FileEdits> files = collectEditsPerFile(profile, factsFor(profile, plan, node));
+        const QList<FileEdits> files =
+            collectEditsPerFile(profile, templateVariablesFor(profile, plan, node));
         changes.launcherHasRoleFlags =
             std::ranges::any_of(files, [&roleProperties](const FileEdits &file) {
                 return writesRoleProperties(file, roleProperties);
@@ -530,7 +531,7 @@ QStringList missingSecrets(const ClusterPlan &plan, const Secrets &secrets)
         missingPasswordNames.append(kDatabasePasswordName);
     if (plan.deploymentSync.kind == SyncKind::Svn && !secrets.contains(kSvnPasswordName))
         missingPasswordNames.append(kSvnPasswordName);
-    if (plan.security.ownAdminPassword && !secrets.contains(kAdminPasswordName))
+    if (plan.security.hasCustomAdminPassword && !secrets.contains(kAdminPasswordName))
         missingPasswordNames.append(kAdminPasswordName);
     if (hasKeystoreFile(plan) && !secrets.contains(kKeystorePasswordName))
         missingPasswordNames.append(kKeystorePasswordName);

@@ -106,7 +106,7 @@ QStringList unchangedFeatureNotes(const ProductProfile &profile,
         notes.append(Text::tr("proxyPort in catalina-server.xml and the host in the portal's "
                               "designer.json are not changed; reset them if the node is no longer "
                               "behind a load balancer"));
-    const bool hasPlannedTables = installedSettings.purgedTables == purgedTablesOf(profile);
+    const bool hasPlannedTables = installedSettings.purgedTables == plannedPurgedTables(profile);
     if (templateVariables.satisfies(u"eventStore.keepDays purging.hasOwnTables"_s) &&
         !hasPlannedTables)
         notes.append(Text::tr("analytics-config.xml has its own list of tables to purge, which is "
@@ -165,7 +165,7 @@ QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &p
         installedSettings.address == templateVariables.texts.value(u"node.ip"_s))
         return notes;
     QStringList paths;
-    for (const EditTemplate &editRule : profile.settingRules) {
+    for (const EditRule &editRule : profile.settingRules) {
         if (isFileWithNodeAddress(editRule.path))
             paths.append(editRule.path);
     }

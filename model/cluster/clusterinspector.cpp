@@ -36,7 +36,7 @@ NodeOutput runOnThisComputer(const RemoteCommand &command, const CancelCheck &is
                            QString::fromUtf8(shell.readAllStandardError()));
 }
 
-SshAccess sshAccessOf(const ClusterPlan &plan)
+SshAccess plannedSshAccess(const ClusterPlan &plan)
 {
     return {.user = plan.ssh.user,
             .port = plan.ssh.port,
@@ -64,7 +64,7 @@ NodeOutput parseNodeOutput(int exitCode, const QByteArray &output, const QString
     return result;
 }
 
-ClusterInspector::ClusterInspector(const ClusterWork &work, const HostSettings &settings,
+ClusterInspector::ClusterInspector(const DeploymentInput &work, const HostSettings &settings,
                                    SshSession &ssh, CancelCheck isCancelled)
     : m_work(work),
       m_settings(settings),

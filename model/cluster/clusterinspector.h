@@ -10,7 +10,7 @@
 namespace das {
 
 /// Returns the plan's `ssh` key as access settings.
-SshAccess sshAccessOf(const ClusterPlan &plan);
+SshAccess plannedSshAccess(const ClusterPlan &plan);
 
 /// The result of one command of node.sh.
 struct NodeOutput {
@@ -38,7 +38,7 @@ struct NodeCommandLine {
 /// Ansible. The object refers to its constructor's arguments, which must outlive it.
 class ClusterInspector {
 public:
-    ClusterInspector(const ClusterWork &work, const HostSettings &settings, SshSession &ssh,
+    ClusterInspector(const DeploymentInput &work, const HostSettings &settings, SshSession &ssh,
                      CancelCheck isCancelled);
 
     /// Registers a node that is no longer in the plan, under the name KnownNode::displayName().
@@ -80,12 +80,12 @@ private:
     QList<NodeState> runStatus(const QStringList &nodes, const QStringList &options);
     NodeState parseStatusOutput(const QString &name, const NodeOutput &result);
 
-    const ClusterWork &m_work;
+    const DeploymentInput &m_work;
     const HostSettings &m_settings;
     SshSession &m_ssh;
     CancelCheck m_isCancelled;
     NodeScripts m_scripts;
-    FileSums m_sums;
+    FileHashCache m_sums;
     QHash<QString, NodePlan> m_nodes;
     QHash<QString, QString> m_inventoryNames;
     QHash<QString, QString> m_earlierHomes;

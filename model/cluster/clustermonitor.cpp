@@ -12,7 +12,7 @@ namespace {
 
 /// Returns `work`. If the nodes are inspected on this computer, each node's installation folder is
 /// replaced by its local folder.
-ClusterWork withInspectedFolders(ClusterWork work, const HostSettings &settings)
+DeploymentInput withInspectedFolders(DeploymentInput work, const HostSettings &settings)
 {
     if (settings.areOnThisComputer) {
         for (NodePlan &node : work.plan.nodes)
@@ -38,7 +38,7 @@ bool areNodesOnThisComputer(const ClusterPlan &plan, const SshAccess &access)
            folders.size() == plan.nodes.size();
 }
 
-ClusterMonitor::ClusterMonitor(ClusterWork work, MonitorOptions options)
+ClusterMonitor::ClusterMonitor(DeploymentInput work, MonitorOptions options)
     : m_work(withInspectedFolders(std::move(work), options.settings)),
       m_options(std::move(options)),
       m_ssh(m_options.access, m_options.signIn),

@@ -21,21 +21,21 @@ bool areNodesOnThisComputer(const ClusterPlan &plan, const SshAccess &access);
 /// reads only the new part of each log. Use a monitor from one thread only; its functions block.
 class ClusterMonitor {
 public:
-    ClusterMonitor(ClusterWork work, MonitorOptions options);
+    ClusterMonitor(DeploymentInput work, MonitorOptions options);
     Q_DISABLE_COPY_MOVE(ClusterMonitor)
     ~ClusterMonitor() = default;
 
     /// Asks all nodes for their state. A node that cannot be asked has an issue that says why.
     ClusterDiagnosis refresh();
 
-    const ClusterWork &work() const { return m_work; }
+    const DeploymentInput &work() const { return m_work; }
     /// Returns the state that the last refresh has observed.
     const ClusterState &state() const { return m_state; }
     /// Returns the inspector, which runs other commands of node.sh over the same connections.
     ClusterInspector &inspector() { return m_inspector; }
 
 private:
-    ClusterWork m_work;
+    DeploymentInput m_work;
     MonitorOptions m_options;
     SshSession m_ssh;
     ClusterInspector m_inspector;

@@ -221,7 +221,7 @@ ClusterDiagnosis diagnose(const ProductProfile &profile, const ClusterPlan &plan
         if (isObserved(nodeState))
             processes.last() = {nodeState.isRunning(), nodeState.logAge, nodeState.indexId};
     }
-    const QList<NodeVerdict> verdicts = judgeCluster(profile, plan, logs, processes);
+    const QList<NodeVerdict> verdicts = evaluateClusterLogs(profile, plan, logs, processes);
     ClusterDiagnosis diagnosis;
     for (qsizetype i = 0; i < states.size(); ++i)
         diagnosis.nodes.append(diagnoseNode(profile, plan, states[i], logs[i], verdicts[i]));

@@ -55,14 +55,14 @@ Mark combinedHopMark(const QList<EventHop> &hops, HopKind kind)
         const bool isUnfinishedSignIn = hop.kind == HopKind::SignIn && kind == HopKind::Send &&
                                         hop.outcome != HopOutcome::Passed;
         if (hop.kind == kind || isUnfinishedSignIn)
-            marks.append(markOfHop(hop.outcome));
+            marks.append(markForHopOutcome(hop.outcome));
     }
     return combinedMark(marks);
 }
 
 } // namespace
 
-ElementState cardStateOf(const NodeDiagnosis &node)
+ElementState nodeCardState(const NodeDiagnosis &node)
 {
     ElementState state;
     switch (node.state) {
@@ -87,15 +87,15 @@ ElementState cardStateOf(const NodeDiagnosis &node)
     return state;
 }
 
-Mark markOfCluster(const ClusterDiagnosis &diagnosis)
+Mark overallClusterMark(const ClusterDiagnosis &diagnosis)
 {
     QList<Mark> marks;
     for (const NodeDiagnosis &node : diagnosis.nodes)
-        marks.append(cardStateOf(node).mark);
+        marks.append(nodeCardState(node).mark);
     return marks.isEmpty() ? Mark::Unknown : combinedMark(marks);
 }
 
-Mark markOfHop(HopOutcome outcome)
+Mark markForHopOutcome(HopOutcome outcome)
 {
     switch (outcome) {
     case HopOutcome::Running:
@@ -118,7 +118,7 @@ TopologyState observedTopologyState(const ClusterPlan &plan, const ClusterDiagno
     const QStringList boxIds = nodeBoxIds(plan);
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
         const NodeDiagnosis *node = diagnosis.find(plan.nodes[i].id);
-        state.elements[boxIds[i]] = cardStateOf(node == nullptr ? NodeDiagnosis() : *node);
+        state.elements[boxIds[i]] = nodeCardState(node == nullptr ? NodeDiagnosis() : *node);
     }
     state.elements[kPublishFlow].mark = combinedHopMark(hops, HopKind::Send);
     state.elements[kStoreFlow].mark = combinedHopMark(hops, HopKind::Store);

@@ -10,12 +10,12 @@
 namespace das {
 
 /// Returns the state of a node's card. Only a working node without warnings has Mark::Passed.
-ElementState cardStateOf(const NodeDiagnosis &node);
+ElementState nodeCardState(const NodeDiagnosis &node);
 
 /// Returns the mark of the whole cluster. It is Mark::Passed only if every node has that mark.
-Mark markOfCluster(const ClusterDiagnosis &diagnosis);
+Mark overallClusterMark(const ClusterDiagnosis &diagnosis);
 
-Mark markOfHop(HopOutcome outcome);
+Mark markForHopOutcome(HopOutcome outcome);
 
 /// Returns the state of the drawing for a running cluster. A node that is missing from `diagnosis`
 /// is marked as unknown. Services have no mark, because a diagnosis does not contact them. The test

@@ -93,7 +93,7 @@ void checkEditedFiles(const NodeState &state, QList<Issue> &issues)
 {
     QMap<QString, QString> deployedHashes;
     for (const AppliedBackup &backup : state.history.backups) {
-        for (const SavedFile &file : backup.files)
+        for (const BackupFileRecord &file : backup.files)
             deployedHashes.insert(file.path, file.after);
     }
     QStringList edited;

@@ -27,7 +27,7 @@ bool haveNodesLocalAddresses(const ClusterPlan &plan)
     });
 }
 
-Result<> controlServer(const ClusterWork &work, MonitorOptions options, const QString &node,
+Result<> controlServer(const DeploymentInput &work, MonitorOptions options, const QString &node,
                        NodeControl command)
 {
     options.settings.installsService = false;
@@ -46,7 +46,7 @@ Result<> controlServer(const ClusterWork &work, MonitorOptions options, const QS
     return {};
 }
 
-Result<QString> readServerLog(const ClusterWork &work, const MonitorOptions &options,
+Result<QString> readServerLog(const DeploymentInput &work, const MonitorOptions &options,
                               const QString &node, int maxLines)
 {
     constexpr qsizetype kMaxLineLength = 2000;

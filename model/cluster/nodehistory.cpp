@@ -130,7 +130,7 @@ struct ReportedBackup {
     Record record = {};
 };
 
-SavedFile parseSavedFile(const QString &line)
+BackupFileRecord parseSavedFile(const QString &line)
 {
     const auto hash = [&line](int field) { return line.section(u' ', field, field).remove(u'-'); };
     return {hash(0), hash(1), line.section(u' ', 2)};

@@ -43,7 +43,7 @@ struct NodeIdentity {
 /// A backup on a node that has not been restored, with its deployment record.
 struct AppliedBackup {
     QString name; ///< The folder name, such as "20261122T101500Z-101".
-    QList<SavedFile> files = {};
+    QList<BackupFileRecord> files = {};
     /// The ID of the deployment, which sorts by time. Empty if the backup was made by hand.
     QString deployment = {};
     /// The command that starts the server with these files, or empty if it is unknown.

@@ -47,7 +47,7 @@ Result<QString> writeStepFiles(const AnsibleStep &step, const QString &prefix,
                              {u"arguments"_s, QJsonArray::fromStringList(step.arguments)},
                              {u"pack"_s, step.pack},
                              {u"needs_terminal"_s, connection.sudoNeedsTerminal}};
-    return zipOf(step.bundle, lastZip)
+    return createZipInMemory(step.bundle, lastZip)
         .and_then([&](const Zip &zip) {
             lastZip = zip;
             return writeFile(bundle, zip.bytes, kPrivateFileMode);

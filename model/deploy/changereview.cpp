@@ -54,7 +54,8 @@ QList<FileChange> fileChangesSince(const QList<FileChange> &deployed, QList<File
 
 /// Replaces the edits in `changes`, which are relative to the original files, by edits relative to
 /// the current files in the node's folder. The planned file contents do not change.
-void describeEditsOfFolder(NodeChanges &changes, const NodeStart &source, const ClusterWork &work)
+void describeEditsOfFolder(NodeChanges &changes, const NodeSource &source,
+                           const DeploymentInput &work)
 {
     const Result<NodeChanges> current = openPack(source.path).and_then([&](const auto &folder) {
         return computeChanges(*work.profile, work.plan, source.node, work.secrets, *folder);
@@ -68,10 +69,11 @@ void describeEditsOfFolder(NodeChanges &changes, const NodeStart &source, const 
 }
 
 /// Returns `work` with a plan that was deployed earlier. Jars that no longer exist are left out.
-ClusterWork withEarlierPlan(const ClusterPlan &plan, ClusterWork work, const Secrets &secrets)
+DeploymentInput withEarlierPlan(const ClusterPlan &plan, DeploymentInput work,
+                                const Secrets &secrets)
 {
     work.secrets = secrets;
-    if (work.plan.security.ownAdminPassword && !plan.security.ownAdminPassword)
+    if (work.plan.security.hasCustomAdminPassword && !plan.security.hasCustomAdminPassword)
         work.secrets.remove(kAdminPasswordName);
     work.plan = plan;
     const auto isMissingFile = [](const QString &jar) { return !QFileInfo::exists(jar); };
@@ -85,10 +87,10 @@ ClusterWork withEarlierPlan(const ClusterPlan &plan, ClusterWork work, const Sec
 
 } // namespace
 
-ChangeReview::ChangeReview(ClusterWork work, const QStringList &replacedPasswords)
+ChangeReview::ChangeReview(DeploymentInput work, const QStringList &replacedPasswords)
     : m_work(std::move(work)),
       m_previousSecrets(m_work.secrets),
-      m_sources(startsAsTheyAre(m_work)),
+      m_sources(currentNodeSources(m_work)),
       m_records(deploymentRecords(m_work.plan))
 {
     m_work.isPreview = true;
@@ -98,12 +100,14 @@ ChangeReview::ChangeReview(ClusterWork work, const QStringList &replacedPassword
 
 void ChangeReview::selectNode(const QString &nodeId)
 {
-    m_sources.removeIf([&nodeId](const NodeStart &source) { return source.node.id != nodeId; });
+    m_sources.removeIf([&nodeId](const NodeSource &source) { return source.node.id != nodeId; });
 }
 
 void ChangeReview::selectNodesWithOwnFiles()
 {
-    const auto needsPack = [this](const NodeStart &source) { return source.path == m_work.source; };
+    const auto needsPack = [this](const NodeSource &source) {
+        return source.path == m_work.source;
+    };
     if (!std::ranges::all_of(m_sources, needsPack))
         m_sources.removeIf(needsPack);
 }
@@ -125,7 +129,7 @@ std::optional<FolderMove> ChangeReview::move(qsizetype index) const
     const NodePlan &node = m_sources[index].node;
     switch (baseline(index)) {
     case Baseline::Folder:
-        return localMoveOf(m_sources[index], m_work.plan);
+        return localFolderMove(m_sources[index], m_work.plan);
     case Baseline::Snapshot:
         return moveSinceSnapshot(node);
     case Baseline::LastDeployment:
@@ -164,13 +168,13 @@ const DeploymentRecord *ChangeReview::lastDeploymentOf(const NodePlan &node) con
 
 NodeChanges ChangeReview::pendingSubset(const NodeChanges &changes, qsizetype index) const
 {
-    const NodeStart &source = m_sources[index];
+    const NodeSource &source = m_sources[index];
     NodeChanges pending = changes;
     if (baseline(index) == Baseline::LastDeployment) {
         const DeploymentRecord &record = *lastDeploymentOf(source.node);
-        const ClusterWork previous = withEarlierPlan(record.plan, m_work, m_previousSecrets);
-        Result<NodeChanges> deployed =
-            WorkChanges(previous).of({*previous.plan.node(source.node.id), source.path});
+        const DeploymentInput previous = withEarlierPlan(record.plan, m_work, m_previousSecrets);
+        Result<NodeChanges> deployed = DeploymentChangeCalculator(previous).changesFor(
+            {*previous.plan.node(source.node.id), source.path});
         if (deployed && record.keystoreHash != planKeystoreHash(record.plan))
             deployed->files.removeIf(
                 [](const FileChange &file) { return file.path.endsWith(".jks"_L1); });

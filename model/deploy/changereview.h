@@ -23,7 +23,7 @@ class ChangeReview {
 public:
     /// `replacedPasswords` names the passwords of `work` that the nodes do not have yet. Only
     /// Baseline::LastDeployment needs this, because deployment records contain no passwords.
-    explicit ChangeReview(ClusterWork work, const QStringList &replacedPasswords = {});
+    explicit ChangeReview(DeploymentInput work, const QStringList &replacedPasswords = {});
 
     /// Limits the review to the node with the ID `nodeId`.
     void selectNode(const QString &nodeId);
@@ -31,7 +31,7 @@ public:
     void selectNodesWithOwnFiles();
     /// Returns the reviewed nodes in plan order, each with the path of its pack, folder or
     /// snapshot.
-    const QList<NodeStart> &sources() const { return m_sources; }
+    const QList<NodeSource> &sources() const { return m_sources; }
     /// Returns the baseline of the node at `index` in sources().
     Baseline baseline(qsizetype index) const;
     /// Returns the move of the node at `index`, if its baseline is from another installation
@@ -47,9 +47,9 @@ private:
     const DeploymentRecord *lastDeploymentOf(const NodePlan &node) const;
     NodeChanges pendingSubset(const NodeChanges &changes, qsizetype index) const;
 
-    ClusterWork m_work;
+    DeploymentInput m_work;
     Secrets m_previousSecrets;
-    QList<NodeStart> m_sources;
+    QList<NodeSource> m_sources;
     QList<DeploymentRecord> m_records;
 };
 

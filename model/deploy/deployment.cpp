@@ -112,7 +112,7 @@ Result<QStringList> templatesOfNewNodes(const DeploymentRun &run, const ClusterP
     return templates;
 }
 
-Result<ClusterWork> findCurrentSources(DeploymentRun &run)
+Result<DeploymentInput> findCurrentSources(DeploymentRun &run)
 {
     const auto currentSources = [&run] {
         return run.canContinue() ? withCurrentSources(run.work, run.state, run.ssh.folder().path())
@@ -121,10 +121,10 @@ Result<ClusterWork> findCurrentSources(DeploymentRun &run)
     return nodesNeedingSnapshots(run.work, run.state)
         .and_then([&run](const QStringList &nodes) { return takeSnapshots(run, nodes); })
         .and_then(currentSources)
-        .and_then([&](const ClusterWork &sources) {
+        .and_then([&](const DeploymentInput &sources) {
             return templatesOfNewNodes(run, sources.plan).and_then([&](const QStringList &nodes) {
                 return nodes.isEmpty() || !run.canContinue()
-                           ? Result<ClusterWork>(sources)
+                           ? Result<DeploymentInput>(sources)
                            : takeSnapshots(run, nodes, true).and_then(currentSources);
             });
         });
@@ -139,9 +139,9 @@ Result<> scheduleChanges(DeploymentRun &run)
         run.schedule = scheduleUndo(run.work.plan, run.state, testsPasswords);
         return {};
     }
-    const Result<ClusterWork> sources = findCurrentSources(run);
+    const Result<DeploymentInput> sources = findCurrentSources(run);
     if (!sources || !run.canContinue())
-        return sources.map([](const ClusterWork &) {});
+        return sources.map([](const DeploymentInput &) {});
     return pendingChanges(*sources, run.state)
         .and_then([&](const QList<PendingChanges> &allPending) {
             for (const PendingChanges &pending : allPending)
@@ -169,7 +169,7 @@ void checkPrerequisites(DeploymentRun &run, const NodePlan &node, const QStringL
                   Text::tr("Add the driver's jar to the plan, or download it with --fetch-jars")});
 }
 
-QStringList jarNamesInPack(const ClusterWork &work)
+QStringList jarNamesInPack(const DeploymentInput &work)
 {
     const Result<std::unique_ptr<PackSource>> pack = openPack(work.source);
     return pack ? (*pack)->fileNames(work.profile->driverFolder) +
@@ -197,7 +197,7 @@ QList<NodeCommandLine> hostCheckCommands(const DeploymentRun &run)
     QList<NodeCommandLine> checks;
     for (const Wave &wave : run.schedule.waves) {
         for (const auto &[node, action] : wave) {
-            const QString restoreTo = restoreTargetOf(action);
+            const QString restoreTo = restoreTargetBackup(action);
             if (!restoreTo.isEmpty())
                 checks.append({node, {u"undo"_s, u"--check"_s, u"--to"_s, restoreTo}});
             else if (std::holds_alternative<InstallFiles>(action) ||
@@ -522,7 +522,7 @@ Result<> runPhases(DeploymentRun &run, std::span<const Phase> phases)
 
 } // namespace
 
-Result<DeploymentResult> deploy(const ClusterWork &work, const DeploymentOptions &options)
+Result<DeploymentResult> deploy(const DeploymentInput &work, const DeploymentOptions &options)
 {
     const bool changesNodes =
         options.kind == DeploymentKind::Deploy || options.kind == DeploymentKind::Undo;

@@ -96,6 +96,6 @@ Result<QString> findAnsible();
 ///
 /// Problems with a node are reported in the result. The function itself fails for problems on this
 /// computer, such as an unreadable product pack or a missing Ansible.
-Result<DeploymentResult> deploy(const ClusterWork &work, const DeploymentOptions &options);
+Result<DeploymentResult> deploy(const DeploymentInput &work, const DeploymentOptions &options);
 
 } // namespace das

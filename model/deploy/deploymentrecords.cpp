@@ -105,7 +105,7 @@ bool hasAdminPasswordAlready(const ClusterPlan &plan, const ProductProfile &prof
         return customAdminPassword(files).has_value();
     };
     const auto hasSetPassword = [](const DeploymentRecord &record) {
-        return record.plan.security.ownAdminPassword;
+        return record.plan.security.hasCustomAdminPassword;
     };
     return std::ranges::any_of(plan.nodes, hasOwnPassword) ||
            std::ranges::any_of(deploymentRecords(plan), hasSetPassword);

@@ -4,7 +4,7 @@
 
 namespace das {
 
-DeploymentRun::DeploymentRun(ClusterWork clusterWork, const DeploymentOptions &runOptions,
+DeploymentRun::DeploymentRun(DeploymentInput clusterWork, const DeploymentOptions &runOptions,
                              SshAccess access, HostSettings hostSettings)
     : work(std::move(clusterWork)),
       options(runOptions),

@@ -10,12 +10,12 @@ namespace das {
 
 /// The state of one call of deploy(), which its phases share. It refers to the options.
 struct DeploymentRun {
-    DeploymentRun(ClusterWork clusterWork, const DeploymentOptions &runOptions, SshAccess access,
-                  HostSettings hostSettings);
+    DeploymentRun(DeploymentInput clusterWork, const DeploymentOptions &runOptions,
+                  SshAccess access, HostSettings hostSettings);
     Q_DISABLE_COPY_MOVE(DeploymentRun)
     ~DeploymentRun() = default;
 
-    ClusterWork work;
+    DeploymentInput work;
     const DeploymentOptions &options;
     HostSettings settings;
     SshSession ssh;

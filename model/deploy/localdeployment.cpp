@@ -36,7 +36,7 @@ Result<QList<PorcelainLine>> runLocalCommand(const ProductProfile &profile, cons
     return parsePorcelain(result.output);
 }
 
-Result<> checkLocalFolders(const ClusterWork &work, const QList<LocalFolder> &folders)
+Result<> checkLocalFolders(const DeploymentInput &work, const QList<LocalFolder> &folders)
 {
     QHash<QString, QString> nodeIdByFolder;
     for (const auto &[changes, needsPack, previousHome] : folders) {
@@ -60,7 +60,7 @@ Result<> checkLocalFolders(const ClusterWork &work, const QList<LocalFolder> &fo
 
 /// Unpacks the product pack, and gives the new folder the owner of the node's previous folder. A
 /// node can only move between folders of one user, which matters if root unpacks the pack.
-Result<> unpackLocalFolder(const ClusterWork &work, const LocalFolder &folder,
+Result<> unpackLocalFolder(const DeploymentInput &work, const LocalFolder &folder,
                            const CancelCheck &isCancelled)
 {
     const QString &home = folder.changes.home;
@@ -85,7 +85,7 @@ QList<BackupSet> listAppliedBackups(const QString &home)
 }
 
 /// Moves the node, and adds the plan to the backup of that move, because its undo needs the plan.
-Result<> moveLocalNode(const ClusterWork &work, const LocalFolder &folder, QStringList &notes)
+Result<> moveLocalNode(const DeploymentInput &work, const LocalFolder &folder, QStringList &notes)
 {
     const NodePlan &node = *work.plan.node(folder.changes.nodeId);
     const Result<QList<PorcelainLine>> output = runLocalCommand(
@@ -94,7 +94,7 @@ Result<> moveLocalNode(const ClusterWork &work, const LocalFolder &folder, QStri
         return tl::unexpected(output.error());
     for (const QString &file : porcelainValues(*output, "update_notes"_L1))
         notes.append(node.id + u": "_s + updateNotesMessage(file));
-    const AsOwner ownerScope({node.home});
+    const FolderOwnerScope ownerScope({node.home});
     const QList<BackupSet> backups = listAppliedBackups(node.home);
     return backups.isEmpty()
                ? Result<>()
@@ -112,7 +112,7 @@ struct LastMove {
 /// and also changes files leaves two backups with the same plan, so both are examined.
 std::optional<LastMove> lastMoveTo(const QString &home)
 {
-    const AsOwner ownerScope({home});
+    const FolderOwnerScope ownerScope({home});
     QList<BackupSet> backups = listAppliedBackups(home);
     const auto readBackupFile = [](const BackupSet &backup, const QString &name) {
         return readRegularFile(backup.folder() + u'/' + name).value_or(QByteArray());
@@ -156,7 +156,7 @@ Result<> checkNodeHasNotMoved(const QString &home)
     const Result<RecognisedPack> recognised =
         openPack(home).and_then([](const auto &pack) { return recognisePack(*pack, {}); });
     const QString successor = recognised && recognised->profile != nullptr
-                                  ? successorOfHome(*recognised->profile, home)
+                                  ? findFolderMovedTo(*recognised->profile, home)
                                   : QString();
     if (successor.isEmpty())
         return {};
@@ -165,14 +165,14 @@ Result<> checkNodeHasNotMoved(const QString &home)
 
 } // namespace
 
-std::optional<FolderMove> localMoveOf(const NodeStart &source, const ClusterPlan &plan)
+std::optional<FolderMove> localFolderMove(const NodeSource &source, const ClusterPlan &plan)
 {
     if (source.node.localFolder == plan.node(source.node.id)->localFolder)
         return std::nullopt;
     return FolderMove{source.node.localFolder, source.node.home};
 }
 
-Result<LocalResult> deployLocally(const ClusterWork &work, const QList<LocalFolder> &folders,
+Result<LocalResult> deployLocally(const DeploymentInput &work, const QList<LocalFolder> &folders,
                                   const Progress &progress)
 {
     if (const Result<> checked = checkLocalFolders(work, folders); !checked)
@@ -218,7 +218,7 @@ Result<RestoreOutcome> undoLocally(const QStringList &homes, EditedFilePolicy ed
         if (const Result<> undone = undoLocalMove(home, move, editedFilePolicy); !undone)
             return tl::unexpected(undone.error());
         outcome->homes.append(
-            {.home = move.previousHome, .backup = {}, .files = {}, .leftHome = home});
+            {.home = move.previousHome, .backup = {}, .files = {}, .movedBackFromHome = home});
     }
     return outcome;
 }

@@ -24,15 +24,16 @@ struct LocalResult {
     QStringList notes;        ///< Messages for the user, each beginning with its node ID.
 };
 
-/// Returns the move of a node that startsAsTheyAre() has found in another folder than its `home`.
-std::optional<FolderMove> localMoveOf(const NodeStart &source, const ClusterPlan &plan);
+/// Returns the move of a node that currentNodeSources() has found in another folder than its
+/// `home`.
+std::optional<FolderMove> localFolderMove(const NodeSource &source, const ClusterPlan &plan);
 
 /// Unpacks the product pack where it is missing, moves nodes one at a time, and then writes the
 /// changes to all folders or to none.
 ///
 /// Fails before the first change if the pack is needed and is not a zip, or if the server of a
 /// moving node runs. After a later failure, unpacked folders remain and moved nodes stay moved.
-Result<LocalResult> deployLocally(const ClusterWork &work, const QList<LocalFolder> &folders,
+Result<LocalResult> deployLocally(const DeploymentInput &work, const QList<LocalFolder> &folders,
                                   const Progress &progress = {});
 
 /// Undoes the last deployment like restoreHomes(). If that deployment has moved a node, the node

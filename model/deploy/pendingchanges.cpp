@@ -24,7 +24,7 @@ QHash<QString, FileRevisions> revisionsByPath(const NodeHistory &history)
 {
     QHash<QString, FileRevisions> revisions;
     for (const AppliedBackup &backup : history.backups) {
-        for (const SavedFile &file : backup.files) {
+        for (const BackupFileRecord &file : backup.files) {
             FileRevisions &known = revisions[file.path];
             if (known.deployed.isEmpty() || known.deployed.last() != file.before)
                 known = {file.before, {}};
@@ -66,7 +66,7 @@ HashComparison compareHashes(const NodeChanges &bundle, const NodeState &state)
     return result;
 }
 
-bool startsFromNodes(const ClusterWork &work)
+bool startsFromNodes(const DeploymentInput &work)
 {
     return work.source.isEmpty() || std::ranges::any_of(work.plan.nodes, [](const NodePlan &node) {
                return !node.snapshot.isEmpty() || !node.templateNodeId.isEmpty();
@@ -75,12 +75,13 @@ bool startsFromNodes(const ClusterWork &work)
 
 /// Returns true if `node` starts from its snapshot rather than from the product pack.
 Result<bool> startsFromSnapshot(const NodePlan &node, const NodeState &state,
-                                const ClusterWork &work, WorkChanges &packChanges)
+                                const DeploymentInput &work,
+                                DeploymentChangeCalculator &packChanges)
 {
     if (!startsFromNodes(work)) {
         if (!state.snapshot)
             return false;
-        return packChanges.of({node, work.source}).map([&state](const NodeChanges &bundle) {
+        return packChanges.changesFor({node, work.source}).map([&state](const NodeChanges &bundle) {
             return compareHashes(bundle, state).hasEditedFiles;
         });
     }
@@ -161,13 +162,14 @@ QStringList dropUnchangedFiles(NodeChanges &bundle, const NodeChanges &edits)
 }
 
 Result<PendingChanges> computeNodePendingChanges(NodeChanges bundle, NodePlan node,
-                                                 const NodeState &state, const ClusterWork &work)
+                                                 const NodeState &state,
+                                                 const DeploymentInput &work)
 {
     node.templateNodeId.clear();
     // The snapshot belongs to a configured node, which gets a new administrator's password only if
     // the plan asks for one.
     ClusterPlan plan = work.plan;
-    plan.security.ownAdminPassword |= std::ranges::any_of(bundle.files, setsAdminPassword);
+    plan.security.hasCustomAdminPassword |= std::ranges::any_of(bundle.files, setsAdminPassword);
     const Result<NodeChanges> edits =
         state.snapshot ? computeChanges(*work.profile, plan, node, work.secrets, *state.snapshot)
                        : NodeChanges();
@@ -199,9 +201,9 @@ bool PendingChanges::hasEffect(EditEffect effect) const
     return std::ranges::find(files, effect, &PendingFileChange::effect) != files.end();
 }
 
-Result<QStringList> nodesNeedingSnapshots(const ClusterWork &work, const ClusterState &state)
+Result<QStringList> nodesNeedingSnapshots(const DeploymentInput &work, const ClusterState &state)
 {
-    WorkChanges packChanges(work);
+    DeploymentChangeCalculator packChanges(work);
     const bool needsAll = startsFromNodes(work);
     QStringList ids;
     for (const NodePlan &node : work.plan.nodes) {
@@ -209,7 +211,7 @@ Result<QStringList> nodesNeedingSnapshots(const ClusterWork &work, const Cluster
         if (nodeState == nullptr || !nodeState->isInstalled)
             continue;
         if (!needsAll) {
-            const Result<NodeChanges> bundle = packChanges.of({node, work.source});
+            const Result<NodeChanges> bundle = packChanges.changesFor({node, work.source});
             if (!bundle)
                 return tl::unexpected(bundle.error());
             const HashComparison comparison = compareHashes(*bundle, *nodeState);
@@ -222,11 +224,11 @@ Result<QStringList> nodesNeedingSnapshots(const ClusterWork &work, const Cluster
     return ids;
 }
 
-Result<ClusterWork> withCurrentSources(ClusterWork work, const ClusterState &state,
-                                       const QString &folder)
+Result<DeploymentInput> withCurrentSources(DeploymentInput work, const ClusterState &state,
+                                           const QString &folder)
 {
-    const ClusterWork planned = work;
-    WorkChanges packChanges(planned);
+    const DeploymentInput planned = work;
+    DeploymentChangeCalculator packChanges(planned);
     int fileCount = 0;
     for (NodePlan &node : work.plan.nodes) {
         const NodeState *nodeState = state.find(node.id);
@@ -248,16 +250,16 @@ Result<ClusterWork> withCurrentSources(ClusterWork work, const ClusterState &sta
     return work;
 }
 
-Result<QList<PendingChanges>> pendingChanges(const ClusterWork &work, const ClusterState &state)
+Result<QList<PendingChanges>> pendingChanges(const DeploymentInput &work, const ClusterState &state)
 {
-    WorkChanges changes(work);
+    DeploymentChangeCalculator changes(work);
     QList<PendingChanges> allPending;
-    for (const NodeStart &source : startsOfBundles(work)) {
+    for (const NodeSource &source : bundleSources(work)) {
         const NodeState *nodeState = state.find(source.node.id);
         if (nodeState == nullptr)
             continue;
         const Result<PendingChanges> pending =
-            changes.of(source).and_then([&](const NodeChanges &bundle) {
+            changes.changesFor(source).and_then([&](const NodeChanges &bundle) {
                 return computeNodePendingChanges(bundle, source.node, *nodeState, work);
             });
         if (!pending)

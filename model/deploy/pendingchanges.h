@@ -29,16 +29,17 @@ struct PendingChanges {
 /// Returns the IDs of the nodes whose file hashes are not enough for pendingChanges(): their files
 /// were edited, they run and will change, or the plan does not start from a product pack. Fails if
 /// the changes cannot be computed.
-Result<QStringList> nodesNeedingSnapshots(const ClusterWork &work, const ClusterState &state);
+Result<QStringList> nodesNeedingSnapshots(const DeploymentInput &work, const ClusterState &state);
 
 /// Returns `work` with the correct source for each node. A node whose files were edited or imported
 /// uses its snapshot in `state`, which is saved in `folder`. Other nodes use the product pack.
 /// Fails if a node has lost its configuration, or needs a pack that the plan does not name.
-Result<ClusterWork> withCurrentSources(ClusterWork work, const ClusterState &state,
-                                       const QString &folder);
+Result<DeploymentInput> withCurrentSources(DeploymentInput work, const ClusterState &state,
+                                           const QString &folder);
 
 /// Returns the pending changes of each plan node that `state` contains, in the order of the plan.
 /// `work` is the result of withCurrentSources(). Fails if the changes cannot be computed.
-Result<QList<PendingChanges>> pendingChanges(const ClusterWork &work, const ClusterState &state);
+Result<QList<PendingChanges>> pendingChanges(const DeploymentInput &work,
+                                             const ClusterState &state);
 
 } // namespace das

@@ -511,7 +511,7 @@ UndoneNodes sortForUndo(ScheduleBuilder &builder, const ClusterState &state)
 
 } // namespace
 
-QString restoreTargetOf(const NodeAction &action)
+QString restoreTargetBackup(const NodeAction &action)
 {
     return std::visit(
         [](const auto &typedAction) {

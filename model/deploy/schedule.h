@@ -25,7 +25,7 @@ struct StopServer {};
 /// Stops the server, changes its files and starts it, as one job on the host.
 struct RestartServer {
     /// The nodes that take over this node's roles during the restart.
-    QStringList mustBeRunning = {};
+    QStringList takeoverNodeIds = {};
     /// The name of the last backup that is kept when files are restored, or "-" to restore all
     /// backups. If it is empty, the pending files are installed instead.
     QString restoreTo = {};
@@ -52,7 +52,7 @@ using NodeAction = std::variant<LockNode, InstallFiles, StartServer, StopServer,
                                 RejoinIndexer, RestoreFiles, RemoveNode, AwaitTakeover>;
 
 /// Returns the last backup that stays if `action` restores files, and otherwise an empty string.
-QString restoreTargetOf(const NodeAction &action);
+QString restoreTargetBackup(const NodeAction &action);
 
 struct NodeStep {
     QString node; ///< The name of the node, as in NodeState::node.

@@ -294,8 +294,8 @@ bool areTakeoverNodesRunning(DeploymentRun &run, const NodeStep &step)
     const auto *restart = std::get_if<RestartServer>(&step.action);
     if (restart == nullptr)
         return true;
-    run.inspect(restart->mustBeRunning);
-    for (const QString &takeoverNode : restart->mustBeRunning) {
+    run.inspect(restart->takeoverNodeIds);
+    for (const QString &takeoverNode : restart->takeoverNodeIds) {
         if (const NodeState &state = *run.state.find(takeoverNode);
             !state.failure && !state.isRunning())
             run.fail(step.node,

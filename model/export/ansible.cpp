@@ -55,7 +55,7 @@ QStringList playbookFiles()
 }
 
 // resources/ansible/action_plugins/das_node.py replaces the placeholders.
-const QString kPasswordPlaceholderTemplate = kPasswordPlaceholderStart + u"%1:\"@"_s;
+const QString kPasswordPlaceholderTemplate = kPasswordPlaceholderPrefix + u"%1:\"@"_s;
 constexpr QByteArrayView kPlaceholderStart = "@das-setup:";
 
 QByteArray hashPlaceholder(const QString &path)
@@ -95,7 +95,7 @@ QList<BundleFile> bundleWithPlaceholders(NodeBundles &bundles, const NodePlan &n
 
 class AnsibleExport {
 public:
-    AnsibleExport(const ClusterWork &work, const QString &folder, OtherPlanFiles otherPlan)
+    AnsibleExport(const DeploymentInput &work, const QString &folder, OtherPlanFiles otherPlan)
         : m_profile(*work.profile),
           m_plan(work.plan),
           m_stage(folder, work, otherPlan),
@@ -104,19 +104,19 @@ public:
         stageFixedFiles();
     }
 
-    Result<> stageBundles(ClusterWork work, const Progress &progress)
+    Result<> stageBundles(DeploymentInput work, const Progress &progress)
     {
         // A node with a snapshot keeps its optional passwords unless new ones were entered.
-        ClusterWork snapshotWork = work;
+        DeploymentInput snapshotWork = work;
         snapshotWork.secrets = passwordPlaceholders(m_plan);
         for (const QString &name : optionalSecretNames(m_plan)) {
             if (!work.secrets.contains(name) && !work.isPreview)
                 snapshotWork.secrets.remove(name);
         }
         work.secrets = passwordPlaceholders(m_plan);
-        WorkChanges changesFromPack(work);
-        WorkChanges changesFromSnapshots(snapshotWork);
-        const QList<NodeStart> starts = startsOfBundles(work);
+        DeploymentChangeCalculator changesFromPack(work);
+        DeploymentChangeCalculator changesFromSnapshots(snapshotWork);
+        const QList<NodeSource> starts = bundleSources(work);
         for (qsizetype i = 0; i < m_hosts.size() && m_stage.check(); ++i) {
             const NodePlan &node = m_plan.nodes[i];
             if (progress && !progress(int(i)))
@@ -124,7 +124,7 @@ public:
             Result<NodeChanges> changes =
                 (node.snapshot.isEmpty() && node.templateNodeId.isEmpty() ? changesFromPack
                                                                           : changesFromSnapshots)
-                    .of(starts[i]);
+                    .changesFor(starts[i]);
             if (!changes)
                 return tl::unexpected(changes.error());
             if (Result<> staged = stageNode(node, m_hosts[i], *changes); !staged)
@@ -137,10 +137,10 @@ public:
         return m_stage.check();
     }
 
-    Result<WrittenExport> place()
+    Result<ExportResult> place()
     {
         return m_stage.place().map([this](const QStringList &paths) {
-            return WrittenExport{paths, notesOfNodes(m_changes)};
+            return ExportResult{paths, notesOfNodes(m_changes)};
         });
     }
 
@@ -173,18 +173,18 @@ private:
 
     void stageClusterFolder()
     {
-        for (BundleFile file : clusterFolder(m_profile, m_plan, m_changes)) {
+        for (BundleFile file : clusterFolderFiles(m_profile, m_plan, m_changes)) {
             if (file.path == u"RUNBOOK.md"_s)
                 file.bytes.insert(file.bytes.indexOf("\n\n") + 1, kRunbookNote);
             add(u"cluster/"_s + file.path, file.bytes);
         }
-        m_stage.markOutdated(u"cluster/"_s, kDatabasesFiles);
+        m_stage.markOutdated(u"cluster/"_s, kCreationSqlFilePattern);
     }
 
     Result<> stageNode(const NodePlan &node, const QString &host, const NodeChanges &changes)
     {
         QList<BundleFile> files = bundleWithPlaceholders(m_bundles, node, changes);
-        Result<Zip> zip = zipOf(files, m_previousZip);
+        Result<Zip> zip = createZipInMemory(files, m_previousZip);
         if (!zip)
             return tl::unexpected(zip.error());
         m_previousZip = std::move(*zip);
@@ -210,7 +210,7 @@ private:
 
 } // namespace
 
-Result<> checkRollout(const ClusterPlan &plan)
+Result<> checkAnsibleSupport(const ClusterPlan &plan)
 {
     if (isStandalone(plan)) // Its address would lead to this computer.
         return fail(Text::tr("%1 is a standalone server without an address; create a bundle, or "
@@ -236,10 +236,10 @@ Result<> writeAnsibleEngine(const QString &folder)
     return {};
 }
 
-Result<WrittenExport> writeAnsible(const ClusterWork &work, const QString &folder,
-                                   const Progress &progress, OtherPlanFiles otherPlan)
+Result<ExportResult> writeAnsible(const DeploymentInput &work, const QString &folder,
+                                  const Progress &progress, OtherPlanFiles otherPlan)
 {
-    if (const Result<> supported = checkRollout(work.plan); !supported)
+    if (const Result<> supported = checkAnsibleSupport(work.plan); !supported)
         return tl::unexpected(supported.error());
     AnsibleExport rollout(work, folder, otherPlan);
     return rollout.stageBundles(work, progress).and_then([&] { return rollout.place(); });

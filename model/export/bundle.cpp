@@ -62,7 +62,7 @@ Result<> checkSpace(const StagedFolder &stage, const WholePack &pack, qsizetype 
 /// Writes bundles one after another. Each worker thread has its own writer.
 class BundleWriter {
 public:
-    BundleWriter(const ClusterWork &work, const std::optional<WholePack> &pack)
+    BundleWriter(const DeploymentInput &work, const std::optional<WholePack> &pack)
         : m_pack(pack),
           m_bundles(*work.profile, work.plan)
     {
@@ -74,7 +74,7 @@ public:
         if (m_pack)
             return copyZip(m_pack->zip, m_bundles.filesFor(node, changes, m_pack->topFolder), path,
                            isCancelled);
-        Result<Zip> zip = zipOf(m_bundles.filesFor(node, changes), m_previousZip);
+        Result<Zip> zip = createZipInMemory(m_bundles.filesFor(node, changes), m_previousZip);
         if (!zip)
             return tl::unexpected(zip.error());
         m_previousZip = std::move(*zip);
@@ -125,9 +125,9 @@ QStringList notesOfNodes(const QList<NodeChanges> &changes)
     return notes;
 }
 
-Result<WrittenExport> writeBundles(const ClusterWork &work, const QString &folder,
-                                   const Progress &progress, BundleKind kind,
-                                   OtherPlanFiles otherPlan)
+Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &folder,
+                                  const Progress &progress, BundleKind kind,
+                                  OtherPlanFiles otherPlan)
 {
     std::optional<WholePack> pack;
     if (kind == BundleKind::WholePack) {
@@ -165,13 +165,13 @@ Result<WrittenExport> writeBundles(const ClusterWork &work, const QString &folde
     const auto newTask = [&]() -> NodeTask {
         return [&, writer = std::make_shared<BundleWriter>(work, pack)](
                    int index, const NodeChanges &changes,
-                   const CancelCheck &isCancelled) -> Result<JobEnd> {
+                   const CancelCheck &isCancelled) -> Result<JobCompletion> {
             return writer->write(nodes[index], changes, paths->at(index), isCancelled).map([&] {
-                return JobEnd([&retained, changes] { retained.add(changes); });
+                return JobCompletion([&retained, changes] { retained.add(changes); });
             });
         };
     };
-    const Result<> written = forEachNode(work, startsOfBundles(work), newTask, progress);
+    const Result<> written = forEachNode(work, bundleSources(work), newTask, progress);
     isStopped = !written;
     const Result<> integrity = integrityCheck.valid() ? integrityCheck.get() : Result<>();
     if (!written)
@@ -182,12 +182,12 @@ Result<WrittenExport> writeBundles(const ClusterWork &work, const QString &folde
             pack ? checkPackUnchanged(*pack, retained.originalFiles) : Result<>();
         !unchanged)
         return tl::unexpected(unchanged.error());
-    for (const BundleFile &file : clusterFolder(*work.profile, work.plan, retained.changes))
+    for (const BundleFile &file : clusterFolderFiles(*work.profile, work.plan, retained.changes))
         stage.add(kClusterFolder + u'/' + file.path, file.bytes, kPublicFileMode);
     stage.markOutdated({}, u"*.zip"_s); // These are the bundles of nodes that left the plan.
-    stage.markOutdated(kClusterFolder + u'/', kDatabasesFiles);
+    stage.markOutdated(kClusterFolder + u'/', kCreationSqlFilePattern);
     return stage.place().map([&](const QStringList &placed) {
-        return WrittenExport{placed, notesOfMoves(work.plan) + notesOfNodes(retained.changes)};
+        return ExportResult{placed, notesOfMoves(work.plan) + notesOfNodes(retained.changes)};
     });
 }
 

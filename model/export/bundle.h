@@ -47,7 +47,7 @@ private:
     const ClusterPlan &m_plan;
     QByteArray m_hosts;
     NodeScripts m_scripts;
-    FileSums m_sums;
+    FileHashCache m_sums;
 };
 
 /// Returns the files of a bundle that node.sh installs, at their paths in the bundle.
@@ -59,11 +59,11 @@ QList<BundleFile> nodeBundle(const ProductProfile &profile, const ClusterPlan &p
                              const std::optional<QString> &topFolder = {});
 
 /// Returns the files of an export's folder cluster/, such as the runbook and the SQL scripts.
-QList<BundleFile> clusterFolder(const ProductProfile &profile, const ClusterPlan &plan,
-                                const QList<NodeChanges> &changes);
+QList<BundleFile> clusterFolderFiles(const ProductProfile &profile, const ClusterPlan &plan,
+                                     const QList<NodeChanges> &changes);
 
 /// The result of an export: the paths of the written files, and notes for the administrator.
-struct WrittenExport {
+struct ExportResult {
     QStringList paths;
     QStringList notes; ///< Each note has the form "NODE: text".
 };
@@ -79,9 +79,9 @@ enum class BundleKind : quint8 { ChangedFiles, WholePack };
 /// export leaves nothing behind.
 ///
 /// BundleKind::WholePack fails if the product pack is not a zip, or if a node has a snapshot.
-Result<WrittenExport> writeBundles(const ClusterWork &work, const QString &folder,
-                                   const Progress &progress = {},
-                                   BundleKind kind = BundleKind::ChangedFiles,
-                                   OtherPlanFiles otherPlan = OtherPlanFiles::Refuse);
+Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &folder,
+                                  const Progress &progress = {},
+                                  BundleKind kind = BundleKind::ChangedFiles,
+                                  OtherPlanFiles otherPlan = OtherPlanFiles::Refuse);
 
 } // namespace das

@@ -96,7 +96,7 @@ QByteArray portsCsv(const ProductProfile &profile, const ClusterPlan &plan)
         csvLine({u"from"_s, u"to"_s, u"port"_s, u"why"_s, u"from addresses"_s, u"to addresses"_s}) +
         nodePortLines(profile, plan);
     const FirewallSide allNodes = firewallSideForNodes(plan, plan.nodes);
-    for (const Connection &service : servicesOf(profile, plan)) {
+    for (const NetworkEndpoint &service : serviceEndpoints(profile, plan)) {
         if (!service.host.isEmpty() && allNodes.addresses != QStringList(service.host))
             csv += firewallLine(allNodes, {service.host, {service.host}}, service.port,
                                 service.purpose);
@@ -115,8 +115,8 @@ QByteArray topologyDrawingSvg(const ProductProfile &profile, const ClusterPlan &
 
 } // namespace
 
-QList<BundleFile> clusterFolder(const ProductProfile &profile, const ClusterPlan &originalPlan,
-                                const QList<NodeChanges> &changes)
+QList<BundleFile> clusterFolderFiles(const ProductProfile &profile, const ClusterPlan &originalPlan,
+                                     const QList<NodeChanges> &changes)
 {
     const EnglishTextScope english;
     const ClusterPlan plan = withConnectionsForUrls(originalPlan);
@@ -124,10 +124,10 @@ QList<BundleFile> clusterFolder(const ProductProfile &profile, const ClusterPlan
     QList<BundleFile> files{{u"RUNBOOK.md"_s, runbook(profile, plan, changes).toUtf8()}};
     for (const DatabaseConnection &connection : plan.connections)
         files.append(
-            {databasesFile(plan, connection),
+            {creationSqlFileName(plan, connection),
              createDatabasesSql(profile, planReducedToConnection(plan, connection)).toUtf8()});
     files.append({kDatabasesScript, databasesScript(profile, plan).toUtf8()});
-    if (const QString clients = clientNotes(profile, plan); !clients.isEmpty())
+    if (const QString clients = clientsDocument(profile, plan); !clients.isEmpty())
         files.append({u"clients.md"_s, clients.toUtf8()});
     const auto withCertificate = std::ranges::find_if(
         changes, [](const NodeChanges &node) { return !node.certificatePem.isEmpty(); });

@@ -12,14 +12,15 @@ namespace {
 
 constexpr qsizetype kMaxPeers = 20;
 
-Connection serviceAt(const QString &hostAndPort, const QString &purpose)
+NetworkEndpoint serviceAt(const QString &hostAndPort, const QString &purpose)
 {
     const qsizetype colon = hostAndPort.lastIndexOf(u':');
-    return colon < 0 ? Connection{hostAndPort, {}, purpose}
-                     : Connection{hostAndPort.left(colon), hostAndPort.mid(colon + 1), purpose};
+    return colon < 0
+               ? NetworkEndpoint{hostAndPort, {}, purpose}
+               : NetworkEndpoint{hostAndPort.left(colon), hostAndPort.mid(colon + 1), purpose};
 }
 
-Connection serviceOfUrl(const QString &text, const QString &purpose)
+NetworkEndpoint serviceOfUrl(const QString &text, const QString &purpose)
 {
     const QUrl url(text);
     const int schemePort = url.scheme() == u"https"_s  ? 443
@@ -31,7 +32,7 @@ Connection serviceOfUrl(const QString &text, const QString &purpose)
 
 /// Returns the ports of the HBase region servers and HDFS DataNodes. Nodes connect to them
 /// directly, and they can run on any of the plan's Hadoop hosts.
-QList<Connection> hadoopDataServers(const ProductProfile &profile, const ClusterPlan &plan)
+QList<NetworkEndpoint> hadoopDataServers(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QStringList hosts;
     for (const HostEntry &host : plan.hosts)
@@ -40,7 +41,7 @@ QList<Connection> hadoopDataServers(const ProductProfile &profile, const Cluster
         hosts = {u"every host of Hadoop"_s};
     // If the master uses the default port of HBase before 1.0, the region servers do so too.
     const bool usesLegacyPorts = plan.eventStore.hbaseMaster.endsWith(u":60000"_s);
-    QList<Connection> connections;
+    QList<NetworkEndpoint> connections;
     for (const QString &host : std::as_const(hosts)) {
         connections.append(
             {host, usesLegacyPorts ? u"60020"_s : u"16020"_s, u"HBase region server"_s, false});
@@ -52,9 +53,9 @@ QList<Connection> hadoopDataServers(const ProductProfile &profile, const Cluster
 
 } // namespace
 
-QList<Connection> servicesOf(const ProductProfile &profile, const ClusterPlan &plan)
+QList<NetworkEndpoint> serviceEndpoints(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    QList<Connection> connections;
+    QList<NetworkEndpoint> connections;
     const ClusterPlan expandedPlan = withConnectionsForUrls(plan);
     for (const DatabaseConnection &connection : expandedPlan.connections) {
         for (const DatabaseHost &host : hostsOf(connection))
@@ -75,15 +76,15 @@ QList<Connection> servicesOf(const ProductProfile &profile, const ClusterPlan &p
     return connections;
 }
 
-QList<Connection> peerEndpoints(const ClusterPlan &plan, const FreePorts &ports,
-                                const NodePlan &node)
+QList<NetworkEndpoint> peerEndpoints(const ClusterPlan &plan, const FreePorts &ports,
+                                     const NodePlan &node)
 {
     QSet<QString> ownClusterPortIds;
     for (const EffectivePort &port : ports.portsOf(node)) {
         if (port.peerKind == u"cluster"_s)
             ownClusterPortIds.insert(port.id);
     }
-    QList<Connection> connections;
+    QList<NetworkEndpoint> connections;
     qsizetype peerCount = 0;
     for (const NodePlan &peer : plan.nodes) {
         if (peer.id == node.id || peer.ip.isEmpty())

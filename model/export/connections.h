@@ -9,7 +9,7 @@
 namespace das {
 
 /// A host and port to which nodes connect.
-struct Connection {
+struct NetworkEndpoint {
     QString host;
     QString port;
     QString purpose; ///< The name of the service, such as "HBase master".
@@ -18,12 +18,12 @@ struct Connection {
 };
 
 /// Returns the external services to which every node connects: databases, Hadoop and Subversion.
-QList<Connection> servicesOf(const ProductProfile &profile, const ClusterPlan &plan);
+QList<NetworkEndpoint> serviceEndpoints(const ProductProfile &profile, const ClusterPlan &plan);
 
 /// Returns the ports of other nodes to which `node` connects. These are the cluster ports that both
 /// nodes open: HA between receivers, Spark between analyzers, and Hazelcast between all nodes
 /// (facts: ports, port list). Only the first 20 other nodes are included.
-QList<Connection> peerEndpoints(const ClusterPlan &plan, const FreePorts &ports,
-                                const NodePlan &node);
+QList<NetworkEndpoint> peerEndpoints(const ClusterPlan &plan, const FreePorts &ports,
+                                     const NodePlan &node);
 
 } // namespace das

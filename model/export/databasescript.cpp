@@ -92,7 +92,7 @@ QString databasesScript(const ProductProfile &profile, const ClusterPlan &plan)
     for (const DatabaseConnection &connection : expandedPlan.connections) {
         if (unsupportedJdbcScheme(expandedPlan, connection).isEmpty())
             script += commandsForServer(profile, planReducedToConnection(expandedPlan, connection),
-                                        databasesFile(expandedPlan, connection));
+                                        creationSqlFileName(expandedPlan, connection));
     }
     return script;
 }

@@ -31,7 +31,7 @@ void addOrMergeDatabase(QList<PlannedDatabase> &databases, const PlannedDatabase
 QString tablesComment(const DatabaseType &type, const ProductProfile &profile,
                       TableCreationMethod tables)
 {
-    if (const QString creationNote = tableMaker(tables); !creationNote.isEmpty())
+    if (const QString creationNote = tableCreationNote(tables); !creationNote.isEmpty())
         return creationNote;
     const QString lenientVariant = tableScript(type, profile, tables, false);
     const QString strictVariant = tableScript(type, profile, tables, true);
@@ -131,8 +131,8 @@ QString tableScript(const DatabaseType &type, const ProductProfile &profile,
     return {};
 }
 
-QStringList statementsOf(const ProductProfile &profile, const QString &script,
-                         const QByteArray &text)
+QStringList splitSqlStatements(const ProductProfile &profile, const QString &script,
+                               const QByteArray &text)
 {
     static const QRegularExpression comment(u"^(--|//|REM( |$))"_s,
                                             QRegularExpression::CaseInsensitiveOption);
@@ -154,7 +154,7 @@ QStringList statementsOf(const ProductProfile &profile, const QString &script,
     return statements;
 }
 
-QString tableMaker(TableCreationMethod tables)
+QString tableCreationNote(TableCreationMethod tables)
 {
     switch (tables) {
     case TableCreationMethod::ServerScript:
@@ -179,20 +179,20 @@ QString characterSetOf(const ProductProfile &profile, TableCreationMethod tables
                : u"latin1"_s;
 }
 
-int databasesOfNode(const ClusterPlan &plan)
+int databaseCountPerNode(const ClusterPlan &plan)
 {
     const auto isNeeded = [&plan](const SharedDatabase &shared) { return shared.isNeededBy(plan); };
     return int(std::ranges::count_if(sharedDatabases(), isNeeded)) +
            (plan.databases.local.isEmbedded ? 0 : 1);
 }
 
-int connectionPools(const ProductProfile *profile, const ClusterPlan &plan)
+int connectionPoolCount(const ProductProfile *profile, const ClusterPlan &plan)
 {
     // The index data has a datasource of its own (facts: event store, hdfs).
     const bool hasIndex = profile != nullptr && profile->traits.hasAnalyticsFileSystem &&
                           plan.eventStore.kind == EventStoreKind::Database &&
                           !plan.databases.eventStore.isEmbedded;
-    return databasesOfNode(plan) + (hasIndex ? 1 : 0);
+    return databaseCountPerNode(plan) + (hasIndex ? 1 : 0);
 }
 
 QString createDatabasesSql(const ProductProfile &profile, const ClusterPlan &plan)
@@ -211,7 +211,7 @@ QString createDatabasesSql(const ProductProfile &profile, const ClusterPlan &pla
     return parts.join(u'\n');
 }
 
-QString databasesFile(const ClusterPlan &plan, const DatabaseConnection &connection)
+QString creationSqlFileName(const ClusterPlan &plan, const DatabaseConnection &connection)
 {
     return plan.connections.size() == 1 ? u"create-databases.sql"_s
                                         : u"create-databases-%1.sql"_s.arg(connection.name);

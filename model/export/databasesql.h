@@ -33,12 +33,12 @@ QString tableScript(const DatabaseType &type, const ProductProfile &profile,
 
 /// Splits `text`, the contents of the table script at the path `script`, into statements as the
 /// WSO2 servers do (carbon-kernel v4.4.2 DatabaseCreator.executeSQLScript).
-QStringList statementsOf(const ProductProfile &profile, const QString &script,
-                         const QByteArray &text);
+QStringList splitSqlStatements(const ProductProfile &profile, const QString &script,
+                               const QByteArray &text);
 
 /// Returns an English note on how the tables are created, or an empty string if a script of the
 /// product pack creates them.
-QString tableMaker(TableCreationMethod tables);
+QString tableCreationNote(TableCreationMethod tables);
 
 /// Returns the MySQL character set for a database. Registry and user databases get utf8 if the
 /// product's script supports it and the database server allows long index keys. All others get
@@ -51,19 +51,19 @@ QString characterSetOf(const ProductProfile &profile, TableCreationMethod tables
 inline constexpr int kConnectionsPerPool = 50;
 
 /// Returns the number of databases that each node uses: its local registry and the shared ones.
-int databasesOfNode(const ClusterPlan &plan);
+int databaseCountPerNode(const ClusterPlan &plan);
 
 /// Returns the number of connection pools that each node opens to the plan's databases.
-int connectionPools(const ProductProfile *profile, const ClusterPlan &plan);
+int connectionPoolCount(const ProductProfile *profile, const ClusterPlan &plan);
 
 /// Returns the SQL that creates the databases. A comment on each one says how its tables are
 /// created.
 QString createDatabasesSql(const ProductProfile &profile, const ClusterPlan &plan);
 
 /// Returns the name of the exported SQL file that creates the databases of `connection`.
-QString databasesFile(const ClusterPlan &plan, const DatabaseConnection &connection);
+QString creationSqlFileName(const ClusterPlan &plan, const DatabaseConnection &connection);
 /// A wildcard pattern that matches the names of all exported SQL files that create databases.
-inline const QString kDatabasesFiles = u"create-databases*.sql"_s;
+inline const QString kCreationSqlFilePattern = u"create-databases*.sql"_s;
 
 /// Returns the shell command that runs `sqlFile`, a file with the result of createDatabasesSql().
 QString createDatabasesCommand(const ClusterPlan &plan, const QString &sqlFile);

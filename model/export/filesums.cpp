@@ -4,7 +4,7 @@
 
 namespace das {
 
-QString FileSums::CachedHash::hashFor(const QByteArray &contents)
+QString FileHashCache::CachedHash::hashFor(const QByteArray &contents)
 {
     if (hexDigest.isEmpty() || bytes != contents)
         *this = {contents, sha256Of(contents)};

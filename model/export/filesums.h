@@ -9,7 +9,7 @@ namespace das {
 
 /// Computes the SHA-256 hashes of changed files in hexadecimal, as sha256sum prints them. It caches
 /// the last hash for each path, because consecutive nodes often have identical files.
-class FileSums {
+class FileHashCache {
 public:
     QString before(const FileChange &file) { return m_before[file.path].hashFor(file.before); }
     QString after(const FileChange &file) { return m_after[file.path].hashFor(file.after); }

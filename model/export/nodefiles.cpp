@@ -30,7 +30,7 @@ bool looksLikeAddress(const QString &text)
 }
 
 QByteArray manifestJson(const ProductProfile &profile, const NodePlan &node,
-                        const NodeChanges &changes, FileSums &sums)
+                        const NodeChanges &changes, FileHashCache &sums)
 {
     QJsonArray files;
     for (const FileChange &file : changes.files) {

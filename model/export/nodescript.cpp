@@ -88,10 +88,10 @@ QString linkTableFunction(const ClusterPlan &plan, const NodePlan &node)
     return shellTableFunction("each_link"_L1, "LINK KIND"_L1, lines);
 }
 
-QStringList connectionRows(const QList<Connection> &connections, bool mustBeOpen)
+QStringList connectionRows(const QList<NetworkEndpoint> &connections, bool mustBeOpen)
 {
     QStringList lines;
-    for (const Connection &target : connections) {
+    for (const NetworkEndpoint &target : connections) {
         const bool hasHostName = !target.host.isEmpty() && !target.host.contains(u' ');
         if (target.mustBeOpen == mustBeOpen && hasHostName && !target.port.isEmpty())
             lines.append(shellQuoted(target.host) + u' ' + shellQuoted(target.port) + u' ' +
@@ -101,7 +101,7 @@ QStringList connectionRows(const QList<Connection> &connections, bool mustBeOpen
 }
 
 /// Returns a line "MODE BEFORE AFTER PATH" for each file, with SHA-256 hashes.
-QString fileRows(const QList<FileChange> &files, FileSums &sums)
+QString fileRows(const QList<FileChange> &files, FileHashCache &sums)
 {
     QStringList rows;
     for (const FileChange &file : files)
@@ -203,7 +203,7 @@ NodeScripts::NodeScripts(const ProductProfile &profile, const ClusterPlan &plan)
     : m_profile(profile),
       m_plan(plan),
       m_ports(plan, &profile),
-      m_services(servicesOf(profile, plan)),
+      m_services(serviceEndpoints(profile, plan)),
       m_clusterVariables(productVariables(profile) + moveVariables(profile, plan) +
                          clusterVariables(profile, plan))
 {
@@ -213,7 +213,7 @@ NodeScripts::NodeScripts(const ProductProfile &profile, const ClusterPlan &plan)
 }
 
 QByteArray NodeScripts::scriptFor(const NodePlan &node, const NodeChanges &changes,
-                                  FileSums &sums) const
+                                  FileHashCache &sums) const
 {
     static const QString code =
         scriptParts(kCommonParts + u" secrets fill install snapshot main"_s);
@@ -286,7 +286,7 @@ QString NodeScripts::checkTables(const NodePlan &node) const
     QStringList ownPorts;
     for (const EffectivePort &port : m_ports.portsOf(node))
         ownPorts.append(QString::number(port.number) + u' ' + shellQuoted(port.description));
-    const QList<Connection> connections = m_services + peerEndpoints(m_plan, m_ports, node);
+    const QList<NetworkEndpoint> connections = m_services + peerEndpoints(m_plan, m_ports, node);
     return shellTableFunction("each_port"_L1, "PORT PURPOSE"_L1, ownPorts) +
            shellTableFunction("each_service"_L1, "HOST PORT PURPOSE"_L1,
                               connectionRows(connections, true)) +

@@ -25,7 +25,8 @@ public:
 
     /// Returns the script that installs `changes` on `node`. If `changes` has no files, the script
     /// can still run all other commands.
-    QByteArray scriptFor(const NodePlan &node, const NodeChanges &changes, FileSums &sums) const;
+    QByteArray scriptFor(const NodePlan &node, const NodeChanges &changes,
+                         FileHashCache &sums) const;
     /// Returns a script without the commands `install` and `snapshot`, for a single call over SSH.
     /// A host parses the script whenever it switches users, and this one is much shorter.
     /// `changes` only determines the start command.
@@ -39,7 +40,7 @@ private:
     const ProductProfile &m_profile;
     const ClusterPlan &m_plan;
     FreePorts m_ports;
-    QList<Connection> m_services;
+    QList<NetworkEndpoint> m_services;
     QList<NodePlan> m_firstNodes; ///< The first few nodes in the start order.
     QString m_clusterVariables;
     mutable QString m_snapshotVariables; ///< Computed when the first script needs them.

@@ -134,8 +134,8 @@ const QString kReportStyleSheet =
     "margin: 8pt 0 1pt; break-after: avoid } svg { max-height: 92mm } th { font-size: 7pt } "
     "th, td { padding: 1.5pt 8pt 1.5pt 0 } }\n"_s;
 
-QString reportBody(const ProductProfile *profile, const ClusterPlan &plan, const ReportNotes &notes,
-                   const QString &drawing)
+QString reportBody(const ProductProfile *profile, const ClusterPlan &plan,
+                   const ReportDetails &notes, const QString &drawing)
 {
     const QString name = notes.name.isEmpty() ? plan.cluster.domain : notes.name;
     const SvgTitle title = svgTitle(name, plan, profile, {});
@@ -149,7 +149,7 @@ QString reportBody(const ProductProfile *profile, const ClusterPlan &plan, const
 
 } // namespace
 
-QString writtenTable(const ClusterPlan &plan)
+QString deploymentHistoryHtml(const ClusterPlan &plan)
 {
     const EnglishTextScope english;
     QMap<QString, QStringList> rows; // The keys start with the time, which sorts the rows.
@@ -159,7 +159,7 @@ QString writtenTable(const ClusterPlan &plan)
         for (const BackupSet &backup :
              listBackups(node.folderOnThisComputer()).value_or(QList<BackupSet>())) {
             QStringList files;
-            for (const SavedFile &file : backup.files)
+            for (const BackupFileRecord &file : backup.files)
                 files.append(file.path.section(u'/', -1));
             if (!backup.name.isEmpty())
                 rows.insert(backup.name + node.id,
@@ -172,7 +172,7 @@ QString writtenTable(const ClusterPlan &plan)
 }
 
 QByteArray clusterReport(const ProductProfile *profile, const ClusterPlan &plan,
-                         const ReportNotes &notes)
+                         const ReportDetails &notes)
 {
     const EnglishTextScope english;
     const QString drawing =

@@ -14,7 +14,7 @@
 namespace das {
 
 /// The contents of a report that do not come from the plan.
-struct ReportNotes {
+struct ReportDetails {
     QString name;          ///< The title. If it is empty, the cluster domain is used.
     QString date;          ///< The date to show. Leave it empty for reproducible output.
     QString writes;        ///< The HTML table of past deployments. It may be empty.
@@ -23,12 +23,12 @@ struct ReportNotes {
 
 /// Returns an HTML table of the deployments to those installation folders that are on this
 /// computer. It reads their backups, so do not call it in the GUI thread.
-QString writtenTable(const ClusterPlan &plan);
+QString deploymentHistoryHtml(const ClusterPlan &plan);
 
 /// Returns a self-contained HTML page with the cluster's diagram, nodes, databases and services.
 /// The page is in English, contains no passwords, and can be printed. `profile` is nullptr for an
 /// unknown product.
 QByteArray clusterReport(const ProductProfile *profile, const ClusterPlan &plan,
-                         const ReportNotes &notes);
+                         const ReportDetails &notes);
 
 } // namespace das

@@ -48,8 +48,8 @@ QString databaseRequirements(const ProductProfile &profile, const ClusterPlan &p
     QString lines;
     for (const DatabaseConnection &connection : plan.connections) {
         const ClusterPlan server = planReducedToConnection(plan, connection);
-        const int databases = databasesOfNode(server);
-        const int poolCount = connectionPools(&profile, server);
+        const int databases = databaseCountPerNode(server);
+        const int poolCount = connectionPoolCount(&profile, server);
         if (databases == 0)
             continue;
         const QString limit = unsupportedJdbcScheme(plan, connection).isEmpty()
@@ -124,12 +124,12 @@ QString purgingSection(const ProductProfile &profile, const ClusterPlan &plan)
         return title + u"The plan does not turn on purging, and it is off in the product pack. "
                        "Without it, the event store grows without limit. To delete old events, "
                        "set `eventStore.keepDays` in the plan.\n"_s;
-    const QStringList tables = purgedTablesOf(profile);
+    const QStringList tables = plannedPurgedTables(profile);
     return title +
            u"Every night, the servers delete the records that are older than %1 days. Unless "
            "`analytics-config.xml` has its own list of tables, this applies to %2"_s.arg(
                QString::number(plan.eventStore.keepDays),
-               tables == kAllTables
+               tables == kAllTablesPatternList
                    ? u"all tables, including those with the results of Spark scripts.\n"_s
                    : u"these tables:\n\n- `%1`\n"_s.arg(tables.join(u"`\n- `"_s)));
 }
@@ -238,7 +238,7 @@ QString databasesTable(const ClusterPlan &plan)
                 purposeText += u", on "_s + connection.host;
             if (database.user != connection.user && !connection.type->usesUserAsDatabase)
                 purposeText += u", user "_s + database.user;
-            const QString creationNote = tableMaker(database.tables);
+            const QString creationNote = tableCreationNote(database.tables);
             table +=
                 u"| %1 | %2 | %3 |\n"_s.arg(markdownCode(database.name), markdownText(purposeText),
                                             database.tables == TableCreationMethod::CreatedAtRuntime
@@ -448,7 +448,7 @@ QString keyPairText(const ClusterPlan &plan)
 QString adminPasswordText(const ClusterPlan &plan)
 {
     const QString source =
-        plan.security.ownAdminPassword
+        plan.security.hasCustomAdminPassword
             ? u"The bundles set the administrator's password. The person who created the bundles "
               "has it, as the secret `admin.password`."_s
             : u"Unless the bundles were created with the secret `admin.password`, new nodes have "
@@ -490,7 +490,7 @@ QString certificateRenewalSection()
 
 QString clientSignInText(const ClusterPlan &plan)
 {
-    if (!plan.security.ownAdminPassword)
+    if (!plan.security.hasCustomAdminPassword)
         return {};
     return u"\n"
            "The cluster refuses the default password `admin`, which WSO2's clients and samples "
@@ -512,7 +512,7 @@ QString runbook(const ProductProfile &profile, const ClusterPlan &plan,
            undoSection(plan) + certificateRenewalSection();
 }
 
-QString clientNotes(const ProductProfile &profile, const ClusterPlan &plan)
+QString clientsDocument(const ProductProfile &profile, const ClusterPlan &plan)
 {
     const EnglishTextScope english;
     const QList<RunbookStep> steps = clientSteps(profile, plan) + balancerSteps(profile, plan);

@@ -112,7 +112,7 @@ QString maskingRules()
 {
     QStringList rules;
     for (const ProductProfile &profile : builtInProfiles()) {
-        for (const EditTemplate &setting : profile.settingRules)
+        for (const EditRule &setting : profile.settingRules)
             rules += rulesForSetting(setting.kind, setting.op);
         for (const QString &path : profile.traits.indexNodeIdPaths)
             rules.append(u"id "_s + path);
@@ -137,7 +137,7 @@ QStringList snapshotPaths(const ProductProfile &profile)
         profile.traits.indexNodeIdPaths;
     paths.append(profile.configuration + u"/datasources/*-datasources.xml"_s);
     paths.append(userStoreFolder(profile) + u"/*.xml"_s);
-    for (const EditTemplate &place : profile.settingRules)
+    for (const EditRule &place : profile.settingRules)
         paths.append(place.path);
     return paths;
 }

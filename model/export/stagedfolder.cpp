@@ -37,7 +37,7 @@ QByteArray recordLine(const QString &name, const QByteArray &bytes)
     return sha256Of(bytes).toLatin1() + recordedName(name);
 }
 
-QJsonObject planIdentity(const ClusterWork &work)
+QJsonObject planIdentity(const DeploymentInput &work)
 {
     QJsonArray addresses;
     for (const NodePlan &node : work.plan.nodes)
@@ -165,7 +165,8 @@ void removeAbandoned(const QString &target)
 
 } // namespace
 
-bool containsForeignFiles(const QString &folder, const ClusterWork &work, const QStringList &names)
+bool containsForeignFiles(const QString &folder, const DeploymentInput &work,
+                          const QStringList &names)
 {
     if (const QJsonObject recorded = recordedPlanIdentity(readExportRecord(folder));
         !recorded.isEmpty())
@@ -189,7 +190,8 @@ CreatedFolder::~CreatedFolder()
         QDir().rmdir(folder);
 }
 
-StagedFolder::StagedFolder(const QString &target, const ClusterWork &work, OtherPlanFiles otherPlan)
+StagedFolder::StagedFolder(const QString &target, const DeploymentInput &work,
+                           OtherPlanFiles otherPlan)
     : m_target(QDir::cleanPath(QFileInfo(target).absoluteFilePath())),
       m_createdTarget(m_target),
       m_stagingFolder(m_target + u"/.das-setup-XXXXXX"_s),

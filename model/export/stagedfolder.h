@@ -28,7 +28,8 @@ enum class OtherPlanFiles : quint8 {
 ///
 /// `names` are the files and folders that the export writes. They decide only if `folder` has no
 /// record of the plan that created its contents.
-bool containsForeignFiles(const QString &folder, const ClusterWork &work, const QStringList &names);
+bool containsForeignFiles(const QString &folder, const DeploymentInput &work,
+                          const QStringList &names);
 
 /// Creates a folder and its missing parents. The destructor removes them unless keep() was called.
 class CreatedFolder {
@@ -52,7 +53,7 @@ private:
 class StagedFolder {
 public:
     /// Creates `target` if it does not exist. Call check() to find out whether that succeeded.
-    StagedFolder(const QString &target, const ClusterWork &work,
+    StagedFolder(const QString &target, const DeploymentInput &work,
                  OtherPlanFiles otherPlan = OtherPlanFiles::Refuse);
 
     /// Returns the first error that occurred while preparing the folder or in add().

@@ -30,7 +30,7 @@ QByteArray modificationStamp(const QString &path)
 
 } // namespace
 
-Result<> checkIsNoFolder(const QString &source)
+Result<> checkSourceIsNotFolder(const QString &source)
 {
     if (!QFileInfo(source).isDir())
         return {};
@@ -41,7 +41,7 @@ Result<> checkIsNoFolder(const QString &source)
 
 Result<WholePack> openWholePack(const QString &source)
 {
-    if (const Result<> usable = checkIsNoFolder(source); !usable)
+    if (const Result<> usable = checkSourceIsNotFolder(source); !usable)
         return tl::unexpected(usable.error());
     return findZipTopFolder(source).map([&](const QString &folder) {
         return WholePack{source, folder, QFileInfo(source).size()};

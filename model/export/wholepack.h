@@ -18,7 +18,7 @@ struct WholePack {
 };
 
 /// Fails if `source` is a folder. A whole pack needs a zip, whose compressed entries are copied.
-Result<> checkIsNoFolder(const QString &source);
+Result<> checkSourceIsNotFolder(const QString &source);
 
 Result<WholePack> openWholePack(const QString &source);
 

@@ -57,7 +57,7 @@ ZipSource reusableCompressedSource(const Zip &previous, zip_t *previousArchive,
 
 } // namespace
 
-Result<Zip> zipOf(const QList<BundleFile> &files, const Zip &previous)
+Result<Zip> createZipInMemory(const QList<BundleFile> &files, const Zip &previous)
 {
     zip_error_t error;
     zip_error_init(&error);

@@ -13,6 +13,6 @@ struct Zip {
 /// Creates a zip of `files` in the given order, with their Unix modes. The same input always gives
 /// the same bytes. Files that `previous` also contains are copied from it without compressing them
 /// again.
-Result<Zip> zipOf(const QList<BundleFile> &files, const Zip &previous = {});
+Result<Zip> createZipInMemory(const QList<BundleFile> &files, const Zip &previous = {});
 
 } // namespace das

@@ -84,7 +84,7 @@ std::optional<FolderMove> moveSinceSnapshot(const NodePlan &node)
     return FolderMove{from, node.home};
 }
 
-QString successorOfHome(const ProductProfile &profile, const QString &home)
+QString findFolderMovedTo(const ProductProfile &profile, const QString &home)
 {
     if (!QFileInfo::exists(home + kMovedToMarkerPath))
         return {};
@@ -118,11 +118,11 @@ QString PreviousHomeFinder::previousHomeOf(const NodePlan &node)
         return {};
     if (isUsedInstallationFolder(m_profile, node.home) ||
         QFileInfo::exists(node.home + kMovedToMarkerPath))
-        return successorOfHome(m_profile, node.home);
+        return findFolderMovedTo(m_profile, node.home);
     for (const QString &candidate : candidateFoldersFor(node, origin.home)) {
         if (!isInstallationOfNode(node, candidate))
             continue;
-        const QString folderMovedTo = successorOfHome(m_profile, candidate);
+        const QString folderMovedTo = findFolderMovedTo(m_profile, candidate);
         return folderMovedTo.isEmpty() ? QFileInfo(candidate).canonicalFilePath() : folderMovedTo;
     }
     return {};

@@ -44,7 +44,7 @@ std::optional<FolderMove> moveSinceSnapshot(const NodePlan &node);
 
 /// Returns the installation folder to which the node in `home` has moved, or an empty string if it
 /// has not moved.
-QString successorOfHome(const ProductProfile &profile, const QString &home);
+QString findFolderMovedTo(const ProductProfile &profile, const QString &home);
 
 /// Finds the installation folder on this computer that a node still uses after the plan has given
 /// it a new one. Each folder is read only once. The profile and the plan must outlive this object.

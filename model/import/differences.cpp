@@ -32,7 +32,7 @@ bool wouldEditChangeValue(const ConfigValue &value, const EditOp &op, const QStr
            (op.verb == EditVerb::Uncomment || (op.verb == EditVerb::Set && value.exists));
 }
 
-IssueDraft plannedChangeIssue(const EditTemplate &editRule, const HomeReading &home,
+IssueDraft plannedChangeIssue(const EditRule &editRule, const HomeReading &home,
                               const QString &currentValue, const QString &plannedValue)
 {
     const QString reason = translateProfileText(editRule.op.reason);
@@ -162,7 +162,7 @@ void reportPlannedChanges(ImportState &state)
         const TemplateVariables templateVariables =
             TemplateVariableBuilder(state.profile, state.plan, {}, home.names)
                 .forNode(state.plan.nodes[home.nodeIndex]);
-        for (const EditTemplate &editRule : state.profile.settingRules) {
+        for (const EditRule &editRule : state.profile.settingRules) {
             const QString &id = editRule.op.id;
             const ConfigValue value = home.settingValue(id);
             const bool isUnusedClusterSetting = !home.isClustered &&

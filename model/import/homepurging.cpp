@@ -35,7 +35,8 @@ void checkPurgedTables(ImportState &state, const HomeReading &home)
                         Text::tr("List the tables in purge-include-tables, or set "
                                  "eventStore.keepDays in the plan"),
                         Severity::Warning});
-    else if (tables == kAllTables && purgedTablesOf(state.profile) != kAllTables)
+    else if (tables == kAllTablesPatternList &&
+             plannedPurgedTables(state.profile) != kAllTablesPatternList)
         state.addIssue(
             home, place,
             {u"import.purging.all-tables"_s,
@@ -62,7 +63,7 @@ void importPurging(ImportState &state)
         checkPurgedTables(state, *value.home);
     // Import the purging period only if all nodes purge exactly as a deployment would configure it.
     // Otherwise deploying the plan could delete more records than the nodes do now.
-    const QStringList plannedTables = purgedTablesOf(state.profile);
+    const QStringList plannedTables = plannedPurgedTables(state.profile);
     const auto purgesAsPlanned = [&](const HomeReading &home) {
         return home.names.isPurgingOn && home.names.purgedTables == plannedTables &&
                home.settingValue(u"purging.days"_s).text == majorityDays.text &&

@@ -13,7 +13,7 @@ namespace {
 
 /// Follows the XML path of `editRule` from the root, and adds the outermost element that occurs
 /// more than once to `home.duplicateElements`.
-void findDuplicateElements(PackFiles &files, const EditTemplate &editRule, HomeReading &home)
+void findDuplicateElements(PackFiles &files, const EditRule &editRule, HomeReading &home)
 {
     const XmlPath path = parseXmlPath(editRule.op.location).value_or(XmlPath());
     const ConfigElement documentRoot{&files.document(editRule.path, editRule.kind)};
@@ -38,8 +38,7 @@ void findDuplicateElements(PackFiles &files, const EditTemplate &editRule, HomeR
 
 /// Finds lines of Spark's configuration in which the space between a key and its value is missing,
 /// and adds them to `home.sparkKeysWithoutSeparator`.
-void findSparkKeysWithoutSeparator(PackFiles &files, const EditTemplate &editRule,
-                                   HomeReading &home)
+void findSparkKeysWithoutSeparator(PackFiles &files, const EditRule &editRule, HomeReading &home)
 {
     const ConfigDocument &file = files.document(editRule.path, editRule.kind);
     const QString &key = editRule.op.location;
@@ -99,7 +98,7 @@ Result<HomeReading> readHomeForImport(const OpenedHome &opened, const ProductPro
     home.path = home.snapshot == nullptr ? opened.path : home.snapshot->home;
     const TemplateVariables templateVariables =
         TemplateVariableBuilder(profile, {}, {}, home.names).forNode({});
-    for (const EditTemplate &editRule : profile.settingRules) {
+    for (const EditRule &editRule : profile.settingRules) {
         if (editRule.op.secret || editRule.op.location.contains("${item."_L1))
             continue;
         home.values.insert(editRule.op.id, files.value(editRule, templateVariables));

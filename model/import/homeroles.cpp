@@ -110,7 +110,7 @@ std::optional<Roles> rolesFromJavaOptions(const HomeReading &home, const Product
 {
     const bool isRunning = home.snapshot != nullptr && home.snapshot->isRunning;
     Roles roles = kAllRoles;
-    for (const EditTemplate &editRule : profile.settingRules) {
+    for (const EditRule &editRule : profile.settingRules) {
         if (!editRule.op.id.startsWith("without."_L1))
             continue;
         QStringList values{home.settingValue(editRule.op.id).text};

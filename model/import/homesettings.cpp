@@ -57,7 +57,7 @@ void importSettingForEachNode(ImportState &state, const QString &key, const QStr
 ///
 /// If the plan has no field for the setting, the value can still appear in the import summary and
 /// be compared across the nodes.
-void importSettingForRule(ImportState &state, const EditTemplate &editRule)
+void importSettingForRule(ImportState &state, const EditRule &editRule)
 {
     static const QRegularExpression placeholderRegex(uR"(\A\$\{(\w+)\.(\w+)\}\z)"_s);
     const QRegularExpressionMatch placeholderMatch = placeholderRegex.match(editRule.op.value);
@@ -117,7 +117,7 @@ bool usesInnoDbInAllStores(const ImportState &state)
     const TemplateVariables variables =
         TemplateVariableBuilder(state.profile, plan, {}, names).forNode({});
     bool hasEffect = false;
-    for (const EditTemplate &editRule : state.profile.settingRules) {
+    for (const EditRule &editRule : state.profile.settingRules) {
         if (!editRule.op.id.endsWith(".innoDb"_L1) || !variables.satisfies(editRule.condition))
             continue;
         const NodeValues categories = state.collectNodeValues(editRule.op.id);
@@ -176,7 +176,7 @@ void importSvnCommitterNode(ImportState &state)
 void importSettings(ImportState &state)
 {
     const TemplateVariables productConditionFlags = conditionFlagsFor(state.profile, {}, {});
-    for (const EditTemplate &editRule : state.profile.settingRules) {
+    for (const EditRule &editRule : state.profile.settingRules) {
         if (productConditionFlags.satisfies(
                 editRule.condition.split(u' ').filter(u"product."_s).join(u' ')))
             importSettingForRule(state, editRule);

@@ -224,7 +224,7 @@ Result<ImportedCluster> importHomes(const OpenedHomes &opened)
         readDeployedRoles(*home, planCache);
         state.homes.append(*std::move(home));
     }
-    state.plan.security.ownAdminPassword = planCache.plan.security.ownAdminPassword;
+    state.plan.security.hasCustomAdminPassword = planCache.plan.security.hasCustomAdminPassword;
     omitTieBreakerServer(state);
     const PackSurveys folderSurveys = addNodes(state);
     if (!state.homes.isEmpty()) {

@@ -63,16 +63,16 @@ void reportFileChange(ImportState &state, const HomeReading &home, const FileCha
 
 void reportRemainingChanges(ImportState &state)
 {
-    ClusterWork input{state.plan, {}, {}, &state.profile};
+    DeploymentInput input{state.plan, {}, {}, &state.profile};
     input.isPreview = true;
-    const QList<NodeStart> sources = startsAsTheyAre(input);
+    const QList<NodeSource> sources = currentNodeSources(input);
     input.secrets = choosePasswords(input, sources, {}).secrets;
-    WorkChanges changeCalculator(input);
+    DeploymentChangeCalculator changeCalculator(input);
     for (const HomeReading &home : std::as_const(state.homes)) {
         // Ignore a node whose changes cannot be computed, because a deployment would fail too and
         // change nothing.
         const NodeChanges changes =
-            changeCalculator.of(sources[home.nodeIndex]).value_or(NodeChanges());
+            changeCalculator.changesFor(sources[home.nodeIndex]).value_or(NodeChanges());
         for (const FileChange &file : changes.files) {
             if (changesMoreThanPasswords(file))
                 reportFileChange(state, home, file);

@@ -148,7 +148,7 @@ PackSurveys surveyIgnoringJars(const ClusterPlan &plan, const QString &packPath,
 
 bool needsJars(const ClusterPlan &plan)
 {
-    return !plan.source.endsWith(kPackWithoutServer);
+    return !plan.source.endsWith(kSamplePackFileName);
 }
 
 QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs)

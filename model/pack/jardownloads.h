@@ -7,7 +7,7 @@
 namespace das {
 
 /// The file name of the sample pack in the sandbox and in the wizard's example.
-inline const QString kPackWithoutServer = u"sample-without-server.zip"_s;
+inline const QString kSamplePackFileName = u"sample-without-server.zip"_s;
 
 /// Returns true if the plan's nodes need JDBC drivers and SVN client libraries. They do not if the
 /// plan uses the sample pack, which contains no server.

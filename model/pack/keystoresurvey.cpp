@@ -44,7 +44,7 @@ void readPkcs12Entries(const QByteArray &keystore, const QString &password, Keys
     }
     readKeyEntries(*jksBytes, survey);
     // The conversion to JKS has already decrypted the key with the keystore's password.
-    survey.hasSameKeyPassword = true;
+    survey.keyHasKeystorePassword = true;
 }
 
 void testJksPasswords(const QByteArray &keystore, const QString &password, KeystoreSurvey &survey)
@@ -57,9 +57,9 @@ void testJksPasswords(const QByteArray &keystore, const QString &password, Keyst
         return;
     if (survey.certificate->isWso2Default && password == kDefaultKeystorePassword)
         // WSO2's default keystore is known to use one password for the store and the key.
-        survey.hasSameKeyPassword = true;
+        survey.keyHasKeystorePassword = true;
     else if (const Result<bool> hasSamePassword = hasKeyPassword(keystore, survey.alias, password))
-        survey.hasSameKeyPassword = *hasSamePassword;
+        survey.keyHasKeystorePassword = *hasSamePassword;
 }
 
 KeystoreSurvey inspectKeystore(const QByteArray &keystore, const QString &password,
@@ -101,7 +101,7 @@ QStringList filesNamingOtherKeystore(const ProductProfile &profile, PackFiles &f
         return path.isEmpty() ? text.trimmed() : path;
     };
     QStringList names;
-    for (const EditTemplate &setting : profile.settingRules) {
+    for (const EditRule &setting : profile.settingRules) {
         if (setting.op.value != "${keystore.location}"_L1)
             continue;
         const ConfigValue value = files.value(setting);
@@ -116,7 +116,7 @@ QStringList filesNamingOtherKeystore(const ProductProfile &profile, PackFiles &f
 
 bool hasKeystoreFile(const ClusterPlan &plan)
 {
-    return !plan.security.keystore.isEmpty() && plan.security.keystore != kNewKeystore;
+    return !plan.security.keystore.isEmpty() && plan.security.keystore != kKeystoreToBeCreated;
 }
 
 KeystoreSurvey surveyKeystore(const QByteArray &keystore, const QString &password,
@@ -130,7 +130,7 @@ KeystoreSurvey surveyKeystore(const QByteArray &keystore, const QString &passwor
         cachedSurvey != surveyCache.cend())
         return *cachedSurvey;
     const KeystoreSurvey survey = inspectKeystore(keystore, password, alias);
-    if (survey.hasSameKeyPassword && survey.problem.isEmpty())
+    if (survey.keyHasKeystorePassword && survey.problem.isEmpty())
         surveyCache.insert(cacheKey, survey);
     return survey;
 }
@@ -170,7 +170,7 @@ QList<KeystoreDefect> keystoreDefects(const KeystoreSurvey &survey)
             {Text::tr("The keystore contains several private keys: %1").arg(aliases),
              Text::tr("The receivers ignore the alias, and may present any of the certificates."),
              Text::tr("Remove all keys but one with keytool -delete")});
-    if (!survey.hasSameKeyPassword.value_or(true))
+    if (!survey.keyHasKeystorePassword.value_or(true))
         defects.append(
             {Text::tr("The key password differs from the keystore password"),
              Text::tr("The Thrift receiver has one setting for both, and fails to start with "

@@ -16,9 +16,10 @@ struct ProductProfile;
 
 /// The value of SecurityPlan::keystore until the cluster's key pair has been created. The wizard
 /// creates the key pair late, because its certificate needs the host names of all nodes.
-inline constexpr QLatin1StringView kNewKeystore{"new"};
+inline constexpr QLatin1StringView kKeystoreToBeCreated{"new"};
 
-/// Returns true if the plan refers to a keystore file, rather than to none or to kNewKeystore.
+/// Returns true if the plan refers to a keystore file, rather than to none or to
+/// kKeystoreToBeCreated.
 bool hasKeystoreFile(const ClusterPlan &plan);
 
 /// The result of inspecting a keystore. It contains neither passwords nor private keys.
@@ -33,7 +34,7 @@ struct KeystoreSurvey {
     std::optional<ServerCertificate> certificate = {};
     /// True if the private key has the same password as the keystore. It is nullopt if this was not
     /// tested.
-    std::optional<bool> hasSameKeyPassword = {};
+    std::optional<bool> keyHasKeystorePassword = {};
 
     bool operator==(const KeystoreSurvey &) const = default;
 };

@@ -53,7 +53,7 @@ ConfigValue findJsonValue(const ConfigDocument &document, const QString &path)
     return {leaf->text, {document.file, document.lines.at(leaf->span.begin)}, true};
 }
 
-ConfigValue findSettingValue(const ConfigDocument &document, const EditTemplate &setting,
+ConfigValue findSettingValue(const ConfigDocument &document, const EditRule &setting,
                              const QString &location)
 {
     if (setting.kind == DocumentKind::Xml)
@@ -107,7 +107,7 @@ ConfigValue ConfigElement::value(const QString &path) const
                                        : ConfigValue{.place = match.place()};
 }
 
-ConfigValue PackFiles::value(const EditTemplate &setting, const TemplateVariables &variables)
+ConfigValue PackFiles::value(const EditRule &setting, const TemplateVariables &variables)
 {
     const ConfigDocument &file = document(setting.path, setting.kind, setting.isOptional);
     ConfigValue value =
@@ -122,7 +122,7 @@ ConfigValue PackFiles::value(const EditTemplate &setting, const TemplateVariable
 ConfigValue PackFiles::value(const QString &id)
 {
     const auto matchingSetting = std::ranges::find_if(
-        m_profile.settingRules, [&id](const EditTemplate &setting) { return setting.op.id == id; });
+        m_profile.settingRules, [&id](const EditRule &setting) { return setting.op.id == id; });
     return matchingSetting == m_profile.settingRules.end() ? ConfigValue()
                                                            : value(*matchingSetting);
 }
@@ -160,9 +160,9 @@ QStringList PackFiles::editedFiles()
 {
     NodePlan node;
     node.portOffset = m_profile.traits.portOffset;
-    const TemplateVariables variables = factsFor(m_profile, {}, node);
+    const TemplateVariables variables = templateVariablesFor(m_profile, {}, node);
     QStringList paths;
-    for (const EditTemplate &setting : m_profile.settingRules) {
+    for (const EditRule &setting : m_profile.settingRules) {
         if (!setting.shippedValuePattern || paths.contains(setting.path))
             continue;
         const ConfigValue actualValue = value(setting, variables);

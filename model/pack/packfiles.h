@@ -54,7 +54,7 @@ public:
 
     /// Reads the current value of `setting` from its configuration file. Each ${name} placeholder
     /// in the setting's XML path or property key is replaced by looking up the name in `variables`.
-    ConfigValue value(const EditTemplate &setting, const TemplateVariables &variables = {});
+    ConfigValue value(const EditRule &setting, const TemplateVariables &variables = {});
     /// Returns the current value of the setting that the product profile calls `id`, such as
     /// "mail.host". Returns an empty value if the ID is unknown.
     ConfigValue value(const QString &id);

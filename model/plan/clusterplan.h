@@ -257,7 +257,7 @@ struct SecurityPlan {
     QString keystore;
     /// True if the user must supply a password for the product's administrator (the secret
     /// kAdminPasswordName), so that no new node keeps the default password.
-    bool ownAdminPassword = false;
+    bool hasCustomAdminPassword = false;
     QJsonObject unknownKeys;
 
     bool operator==(const SecurityPlan &) const = default;

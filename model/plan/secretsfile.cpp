@@ -72,7 +72,7 @@ QString generatePassword()
 QStringList generatedPasswordNames(const ClusterPlan &plan)
 {
     QStringList names;
-    if (plan.security.ownAdminPassword)
+    if (plan.security.hasCustomAdminPassword)
         names.append(kAdminPasswordName);
     if (!plan.security.keystore.isEmpty())
         names.append(kKeystorePasswordName);

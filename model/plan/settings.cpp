@@ -338,7 +338,7 @@ constexpr Setting kEventProcessorSettings[]{
 
 constexpr Setting kSecuritySettings[]{
     {.key = "ownAdminLogin"_L1,
-     .accessor = kPlainFieldAccessor<&SecurityPlan::ownAdminPassword>,
+     .accessor = kPlainFieldAccessor<&SecurityPlan::hasCustomAdminPassword>,
      .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "Set the administrator's pass&word"),
      .help = QT_TRANSLATE_NOOP(

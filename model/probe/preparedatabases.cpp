@@ -12,13 +12,13 @@ namespace {
 
 /// Reads the table creation scripts (SQL) that ship in the product pack, the DAS zip file. Fails if
 /// the pack cannot be read.
-Result<TableScriptsByPath> readTableScripts(const ClusterWork &work)
+Result<TableScriptsByPath> readTableScripts(const DeploymentInput &work)
 {
     // `work.source` is the product pack. Without a pack, the nodes are already installed and their
     // tables exist, so no SQL scripts are needed.
     if (work.source.isEmpty())
         return {};
-    const Result<std::unique_ptr<PackSource>> pack = openPackOf(*work.profile, work.source);
+    const Result<std::unique_ptr<PackSource>> pack = openPackOfProduct(*work.profile, work.source);
     if (!pack)
         return tl::unexpected(pack.error());
     const QString folder = work.profile->analyticsFolder();
@@ -54,13 +54,14 @@ QList<ClusterPlan> serverPlansNeedingAdministrator(const ClusterPlan &plan)
     return servers;
 }
 
-bool hasTableScripts(const ClusterWork &work)
+bool hasTableScripts(const DeploymentInput &work)
 {
     return work.profile != nullptr &&
            !readTableScripts(work).value_or(TableScriptsByPath()).isEmpty();
 }
 
-Result<PreparedDatabases> prepareDatabases(const ClusterWork &work, const CancelCheck &isCancelled)
+Result<PreparedDatabases> prepareDatabases(const DeploymentInput &work,
+                                           const CancelCheck &isCancelled)
 {
     const Result<TableScriptsByPath> scripts = readTableScripts(work);
     if (!scripts)
@@ -76,7 +77,7 @@ Result<PreparedDatabases> prepareDatabases(const ClusterWork &work, const Cancel
         });
 }
 
-DatabasePreparation databasePreparationStep(const ClusterWork &work)
+DatabasePreparation databasePreparationStep(const DeploymentInput &work)
 {
     return [work](const CancelCheck &isCancelled) -> Result<QString> {
         const Result<PreparedDatabases> preparationResult = prepareDatabases(work, isCancelled);

@@ -18,16 +18,16 @@ struct PreparedDatabases {
 QList<ClusterPlan> serverPlansNeedingAdministrator(const ClusterPlan &plan);
 
 /// Returns true if the product pack can be read and contains scripts that create tables.
-bool hasTableScripts(const ClusterWork &work);
+bool hasTableScripts(const DeploymentInput &work);
 
 /// Creates the plan's missing databases, and creates the product's tables in empty databases. Skips
 /// servers on which only an administrator can do this. Fails if the product's zip file cannot be
 /// read, a database operation fails or the call is cancelled.
-Result<PreparedDatabases> prepareDatabases(const ClusterWork &work,
+Result<PreparedDatabases> prepareDatabases(const DeploymentInput &work,
                                            const CancelCheck &isCancelled = {});
 
 /// Returns a deployment step that creates the missing databases and tables. The step fails if
 /// prepareDatabases() fails, or if some databases can only be created by an administrator.
-DatabasePreparation databasePreparationStep(const ClusterWork &work);
+DatabasePreparation databasePreparationStep(const DeploymentInput &work);
 
 } // namespace das

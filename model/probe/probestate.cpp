@@ -132,7 +132,7 @@ QString diagramElementId(const ProbeReport &report, const ClusterPlan &plan,
         return kHdfsBox;
     if (report.where.startsWith("nodes/"_L1))
         return nodeIds.value(report.where.section(u'/', 1, 1).toInt());
-    return boxOfKey(report.where, plan);
+    return boxIdForPlanKey(report.where, plan);
 }
 
 } // namespace

@@ -22,7 +22,7 @@ struct NodeDatabaseAccess {
     bool hasNodeSpecificUrl = false; ///< True if the node overrides the JDBC URL of this database.
 };
 
-QList<NodeDatabaseAccess> databasesOfNode(const ClusterPlan &plan, const NodePlan &node)
+QList<NodeDatabaseAccess> databaseCountPerNode(const ClusterPlan &plan, const NodePlan &node)
 {
     const Database localRegistry = localRegistryDatabase(plan, node);
     QList<NodeDatabaseAccess> databases{
@@ -205,7 +205,7 @@ void addDatabaseVariables(TemplateVariables &variables, const ClusterPlan &plan,
                           const NodePlan &node, const Secrets &secrets,
                           const InstalledSettings &installedSettings)
 {
-    for (const NodeDatabaseAccess &nodeDatabase : databasesOfNode(plan, node)) {
+    for (const NodeDatabaseAccess &nodeDatabase : databaseCountPerNode(plan, node)) {
         const DatasourceInfo datasource =
             installedSettings.datasourcesByDatabaseKey.value(nodeDatabase.key);
         addPasswordVariables(variables, nodeDatabase, datasource,

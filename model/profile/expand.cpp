@@ -68,7 +68,7 @@ QString fillPlaceholders(const QString &text, const TemplateVariables &variables
 QList<EditOp> expandEdits(const FileEditRules &file, const TemplateVariables &variables)
 {
     QList<EditOp> ops;
-    for (const EditTemplate &editRule : file.edits) {
+    for (const EditRule &editRule : file.edits) {
         if (!variables.satisfies(editRule.condition))
             continue;
         const QList<TextMap> variablesPerIteration =

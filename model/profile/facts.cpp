@@ -157,7 +157,7 @@ void addAdministratorVariables(TemplateVariables &variables, const ClusterPlan &
     variables.texts[u"admin.password"_s] = secrets.value(kAdminPasswordName);
     variables.flags[u"admin.setsPassword"_s] =
         secrets.contains(kAdminPasswordName) &&
-        (plan.security.ownAdminPassword || !administrator.belongsToExistingCluster);
+        (plan.security.hasCustomAdminPassword || !administrator.belongsToExistingCluster);
     variables.flags[u"admin.isInVault"_s] = administrator.isInVault;
     variables.flags[u"admin.isUsedByDataApi"_s] = administrator.isUsedByDataApi;
 }
@@ -309,8 +309,8 @@ TemplateVariables TemplateVariableBuilder::forNode(const NodePlan &node) const
     return variables;
 }
 
-TemplateVariables factsFor(const ProductProfile &profile, const ClusterPlan &plan,
-                           const NodePlan &node)
+TemplateVariables templateVariablesFor(const ProductProfile &profile, const ClusterPlan &plan,
+                                       const NodePlan &node)
 {
     return TemplateVariableBuilder(profile, plan, {}, defaultInstalledSettings(profile))
         .forNode(node);

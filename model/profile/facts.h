@@ -52,11 +52,12 @@ private:
 
 /// Returns the template variables for a new node, whose files are still the original files of the
 /// product pack. The variables contain no passwords.
-TemplateVariables factsFor(const ProductProfile &profile, const ClusterPlan &plan,
-                           const NodePlan &node);
+TemplateVariables templateVariablesFor(const ProductProfile &profile, const ClusterPlan &plan,
+                                       const NodePlan &node);
 
 /// Returns only the boolean template variables that depend on the product, the cluster-wide
-/// settings and the node's roles. This is much cheaper than factsFor() for a plan with many nodes.
+/// settings and the node's roles. This is much cheaper than templateVariablesFor() for a plan with
+/// many nodes.
 TemplateVariables conditionFlagsFor(const ProductProfile &profile, const ClusterPlan &plan,
                                     const NodePlan &node);
 

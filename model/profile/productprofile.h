@@ -16,7 +16,7 @@ namespace das {
 
 /// A profile's rule for changing, or only reading, one setting in a configuration file. The rule's
 /// texts may contain ${name} placeholders.
-struct EditTemplate {
+struct EditRule {
     EditOp op;
     /// The condition under which the rule applies: space-separated flag names from
     /// TemplateVariables::flags, each optionally negated with "!". All of them must be true. Empty
@@ -52,11 +52,11 @@ struct FileEditRules {
     /// The path of the file, relative to the installation folder.
     QString path;
     DocumentKind kind = DocumentKind::Xml;
-    /// The condition under which the file is edited, in the syntax of EditTemplate::condition.
+    /// The condition under which the file is edited, in the syntax of EditRule::condition.
     QString condition;
     /// True if the file may be missing from a product pack without causing an error.
     bool optional = false;
-    QList<EditTemplate> edits = {};
+    QList<EditRule> edits = {};
     /// True if a missing file is created: the edits are then applied to an empty file.
     bool isCreatedIfMissing = false;
 };
@@ -77,7 +77,7 @@ struct FileCopyRule {
 struct PortTemplate {
     QString id;
     int number = 0;
-    /// The condition under which the port is open, in the syntax of EditTemplate::condition.
+    /// The condition under which the port is open, in the syntax of EditRule::condition.
     QString condition;
     /// The condition under which the port offset is added to the number. Empty means always.
     QString portOffsetCondition;
@@ -175,7 +175,7 @@ struct ProductProfile {
     QList<FileCopyRule> copyRules;
     /// A flat list of the edit rules of all `files`, plus the rules that only read a setting. Each
     /// condition includes the condition of the rule's file. Read-only rules have no `op.reason`.
-    QList<EditTemplate> settingRules;
+    QList<EditRule> settingRules;
 
     /// Returns the folder of the analytics server, relative to the installation folder. It is
     /// "wso2/analytics" for Enterprise Integrator and empty otherwise (facts: versions, folders).

@@ -210,9 +210,9 @@ private:
     }
 
     /// Parses the XML attributes that edit rules and read-only rules have in common.
-    EditTemplate readCommonRuleAttributes(const QDomElement &element)
+    EditRule readCommonRuleAttributes(const QDomElement &element)
     {
-        EditTemplate setting;
+        EditRule setting;
         setting.op.id = readUniqueId(element);
         setting.op.location = element.attribute(u"at"_s);
         setting.op.secret = m_xml.readBoolAttribute(element, u"secret"_s);
@@ -230,7 +230,7 @@ private:
         m_xml.checkAttributes(element, {u"id"_s, u"file"_s, u"at"_s},
                               kOptionalRuleAttributeNames + QStringList{u"optional"_s});
         const QString file = element.attribute(u"file"_s);
-        EditTemplate setting = readCommonRuleAttributes(element);
+        EditRule setting = readCommonRuleAttributes(element);
         setting.path = m_profile.configuration + u'/' + file;
         setting.isOptional = m_xml.readBoolAttribute(element, u"optional"_s);
         if (file == "${product.launcher}"_L1) { // Settings in the start script are Java options.
@@ -276,7 +276,7 @@ private:
                               kOptionalRuleAttributeNames + QStringList{u"after"_s, u"when"_s,
                                                                         u"for-each"_s, u"once"_s,
                                                                         u"effect"_s});
-        EditTemplate edit = readCommonRuleAttributes(element);
+        EditRule edit = readCommonRuleAttributes(element);
         edit.op.verb = verb;
         edit.op.value = takesXmlFragment ? m_xml.readCdata(element) : element.attribute(u"value"_s);
         edit.op.precedingSiblingPath = element.attribute(u"after"_s);
@@ -345,7 +345,7 @@ private:
         return name;
     }
 
-    void checkXmlPathSyntax(const QDomElement &element, const EditTemplate &edit)
+    void checkXmlPathSyntax(const QDomElement &element, const EditRule &edit)
     {
         if (edit.kind != DocumentKind::Xml)
             return;
@@ -356,7 +356,7 @@ private:
         }
     }
 
-    void checkPlaceholders(const QDomElement &element, const EditTemplate &edit)
+    void checkPlaceholders(const QDomElement &element, const EditRule &edit)
     {
         const TemplateVariables &exampleVariables = exampleTemplateVariables();
         const QString textWithPlaceholders =

@@ -4,11 +4,11 @@
 
 namespace das {
 
-QStringList purgedTablesOf(const ProductProfile &profile)
+QStringList plannedPurgedTables(const ProductProfile &profile)
 {
     static const QRegularExpression tableElement(u"<table>([^<]+)</table>"_s);
     QStringList tables;
-    for (const EditTemplate &rule : profile.settingRules) {
+    for (const EditRule &rule : profile.settingRules) {
         if (rule.op.id != "purging.tables"_L1)
             continue;
         for (const QRegularExpressionMatch &match : tableElement.globalMatch(rule.op.value))
@@ -19,7 +19,7 @@ QStringList purgedTablesOf(const ProductProfile &profile)
 
 bool isCustomPurgedTableList(const QStringList &tables)
 {
-    return !tables.isEmpty() && tables != kAllTables;
+    return !tables.isEmpty() && tables != kAllTablesPatternList;
 }
 
 } // namespace das

@@ -6,11 +6,11 @@ namespace das {
 
 /// The default list of tables to purge in analytics-config.xml. Its one regular expression matches
 /// every table.
-inline const QStringList kAllTables{u".*"_s};
+inline const QStringList kAllTablesPatternList{u".*"_s};
 
 /// Returns regular expressions for the tables from which old records are deleted if the plan sets
 /// EventStorePlan::keepDays (facts: event store, purged tables).
-QStringList purgedTablesOf(const ProductProfile &profile);
+QStringList plannedPurgedTables(const ProductProfile &profile);
 
 /// Returns true if `tables` is a customized list of tables to purge. A deployment keeps such a
 /// list, because adding tables would delete records that the user wants to keep.

@@ -39,7 +39,7 @@ Result<const ProductProfile *> profileOfSandboxPack(const QString &path)
 }
 
 /// Fails with the first error of the plan, such as a space in the path of the sandbox.
-Result<> checkSandboxPlan(const ClusterWork &work)
+Result<> checkSandboxPlan(const DeploymentInput &work)
 {
     for (const Issue &issue : validate(work.plan, work.profile)) {
         if (issue.severity == Severity::Error)
@@ -119,7 +119,7 @@ Result<> Sandbox::lockFolder()
 Result<> Sandbox::createPlan()
 {
     const Result<QString> pack = m_options.pack.isEmpty()
-                                     ? writeSamplePack(m_options.folder, kPackWithoutServer)
+                                     ? writeSamplePack(m_options.folder, kSamplePackFileName)
                                      : QFileInfo(m_options.pack).absoluteFilePath();
     return pack.and_then(profileOfSandboxPack).map([&](const ProductProfile *profile) {
         m_work.profile = profile;
@@ -153,7 +153,8 @@ Result<> Sandbox::readPlan()
 
 Result<> Sandbox::addJars()
 {
-    const Result<std::unique_ptr<PackSource>> pack = openPackOf(*m_work.profile, m_work.source);
+    const Result<std::unique_ptr<PackSource>> pack =
+        openPackOfProduct(*m_work.profile, m_work.source);
     if (!pack)
         return tl::unexpected(pack.error());
     m_packContainsServer = hasLauncherJars(**pack);
@@ -179,7 +180,7 @@ Result<> Sandbox::writePlanAndSecrets()
     QJsonObject secrets =
         QJsonDocument::fromJson(readFile(secretsFile()).value_or(QByteArray())).object();
     QStringList names{kDatabasePasswordName, kSvnPasswordName};
-    if (m_work.plan.security.ownAdminPassword)
+    if (m_work.plan.security.hasCustomAdminPassword)
         names.append(kAdminPasswordName);
     for (const QString &name : std::as_const(names)) {
         if (secrets.value(name).toString().isEmpty())

@@ -43,7 +43,7 @@ public:
     /// Fails if the database server or the Subversion server has ended.
     Result<> checkServers();
 
-    const ClusterWork &work() const { return m_work; }
+    const DeploymentInput &work() const { return m_work; }
     QString secretsFile() const { return m_options.folder + u"/secrets.json"_s; }
     /// Returns false for a pack such as the sample pack, whose nodes cannot be started.
     bool packContainsServer() const { return m_packContainsServer; }
@@ -60,7 +60,7 @@ private:
     Result<> unpackNodes();
 
     SandboxOptions m_options;
-    ClusterWork m_work;
+    DeploymentInput m_work;
     bool m_packContainsServer = false;
     // The members are destroyed from the last to the first, so the nodes stop before their servers.
     std::optional<QLockFile> m_lock;

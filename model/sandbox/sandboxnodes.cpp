@@ -30,11 +30,11 @@ SandboxNodes::~SandboxNodes()
     m_watchdog.waitForFinished(-1);
 }
 
-Result<> SandboxNodes::watch(const ClusterWork &work, const QString &scriptFolder)
+Result<> SandboxNodes::watch(const DeploymentInput &work, const QString &scriptFolder)
 {
     m_scriptFolder = scriptFolder;
     const NodeScripts scripts(*work.profile, work.plan);
-    FileSums sums;
+    FileHashCache sums;
     QStringList arguments{u"-c"_s, kWatchdogScript, u"das-setup-sandbox"_s};
     for (const NodePlan &node : work.plan.nodes) {
         if (const Result<> written =

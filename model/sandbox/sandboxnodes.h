@@ -19,7 +19,7 @@ public:
     Q_DISABLE_COPY_MOVE(SandboxNodes)
 
     /// Writes each node's node.sh to `scriptFolder`, and starts the process that stops the nodes.
-    Result<> watch(const ClusterWork &work, const QString &scriptFolder);
+    Result<> watch(const DeploymentInput &work, const QString &scriptFolder);
     /// Checks that `node` can run on this computer, starts its server, and waits until it has
     /// started. Call watch() first.
     Result<> start(const NodePlan &node, const CancelCheck &isCancelled) const;

@@ -51,7 +51,7 @@ ClusterPlan sandboxPlan(const ProductProfile &profile, const QString &folder)
     ClusterPlan plan = samplePlan(Pattern::MinimumHa, profile.id);
     plan.name = u"Sandbox"_s;
     plan.cluster.domain = u"sandbox.domain"_s;
-    plan.security.ownAdminPassword = true;
+    plan.security.hasCustomAdminPassword = true;
     plan.connection().host = kSandboxServerAddress;
     plan.connection().port = 0;
     plan.connection().user = u"das"_s;

@@ -33,7 +33,7 @@ QString sandboxSqlString(QString text)
 }
 
 /// Returns the statements that create the user, with all privileges on every database.
-QByteArray databaseUserSql(const ClusterWork &work)
+QByteArray databaseUserSql(const DeploymentInput &work)
 {
     return u"CREATE OR REPLACE USER %1 IDENTIFIED BY %2;\nGRANT ALL ON `%`.* TO %1;\n"_s
         .arg(sandboxSqlString(work.plan.connection().user),
@@ -68,8 +68,8 @@ Result<> checkSandboxPrograms()
                     .arg(programs.join(u", "_s), u"sudo apt install "_s + packages.join(u' ')));
 }
 
-Result<> startSandboxDatabase(LocalServer &server, const QString &folder, const ClusterWork &work,
-                              const CancelCheck &isCancelled)
+Result<> startSandboxDatabase(LocalServer &server, const QString &folder,
+                              const DeploymentInput &work, const CancelCheck &isCancelled)
 {
     const QString dataFolder = folder + u"/mariadb"_s;
     const QString userFile = folder + u"/user.sql"_s;
@@ -84,8 +84,8 @@ Result<> startSandboxDatabase(LocalServer &server, const QString &folder, const 
     return started;
 }
 
-Result<> startSandboxSubversion(LocalServer &server, const QString &folder, const ClusterWork &work,
-                                const CancelCheck &isCancelled)
+Result<> startSandboxSubversion(LocalServer &server, const QString &folder,
+                                const DeploymentInput &work, const CancelCheck &isCancelled)
 {
     const QString root = folder + u"/svn"_s;
     const QString repository = root + u"/artifacts"_s;

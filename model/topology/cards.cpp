@@ -60,7 +60,7 @@ DiagramBox cardBox(const Card &card, const QRectF &rect)
                    .label = cardLabel(card)};
     for (const QString &detail : {card.address, card.roles, card.state.issue}) {
         if (!detail.isEmpty())
-            box.details.append(drawable(detail));
+            box.details.append(toDrawableText(detail));
     }
     if (card.state.mark >= Mark::Warning) {
         box.fill = card.state.mark == Mark::Error ? ColourRole::ErrorTint : ColourRole::WarningTint;
@@ -79,7 +79,8 @@ void addBadges(TopologyDiagram &diagram, const Card &card, const QRectF &cardRec
     qreal right = cardRect.right() - kCardRightMargin;
     for (const Badge &badge : card.state.badges) {
         const qreal availableWidth = right - cardRect.left() - 3 * kPadding;
-        const qreal width = std::min(textWidth(drawable(badge.text), kFontSize), availableWidth);
+        const qreal width =
+            std::min(textWidth(toDrawableText(badge.text), kFontSize), availableWidth);
         if (availableWidth < 3 * kFontSize)
             return;
         const QRectF rect(right - width - 2 * kPadding, cardRect.top() - kHeight / 2 - 3,
@@ -124,8 +125,8 @@ QSizeF cardSize(const QList<Card> &cards, CardStyle style)
         card.state = {};
         hasRolesLine = hasRolesLine || (card.showsRoles && style == CardStyle::Full);
         for (const CardLine &line : cardLines(card, style))
-            widestText = std::max(
-                widestText, textWidth(drawable(line.text), line.style.pixelSize, line.style.bold));
+            widestText = std::max(widestText, textWidth(toDrawableText(line.text),
+                                                        line.style.pixelSize, line.style.bold));
     }
     return {std::clamp(std::ceil(metrics.textIndent + widestText + kCardRightMargin + 1),
                        metrics.minimumWidth, metrics.maximumWidth),
@@ -159,7 +160,7 @@ QString cardLabel(const Card &card)
     for (const Badge &badge : card.state.badges)
         parts.append(badge.text);
     parts.removeAll(QString());
-    return drawable(parts.join(", "_L1));
+    return toDrawableText(parts.join(", "_L1));
 }
 
 } // namespace das

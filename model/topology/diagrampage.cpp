@@ -49,7 +49,8 @@ DiagramPage diagramPage(const TopologyDiagram &diagram, const SvgTitle &title)
 {
     const QSizeF availableSize(kDiagramPageSize.width() - 2 * kMargin,
                                kDiagramPageSize.height() - 2 * kMargin - kTitleHeight);
-    const QString origin = elidedMiddle(drawable(title.origin), availableSize.width() / 2, 12);
+    const QString origin =
+        elidedMiddle(toDrawableText(title.origin), availableSize.width() / 2, 12);
     const qreal nameWidth = availableSize.width() - textWidth(origin, 12) - kMargin;
     DiagramPage page;
     page.scale = std::min({kMaxScale, availableSize.width() / diagram.bounds.width(),
@@ -59,8 +60,8 @@ DiagramPage diagramPage(const TopologyDiagram &diagram, const SvgTitle &title)
         diagram.bounds.center() * page.scale;
     constexpr TextStyle kNameStyle{20, true};
     constexpr TextStyle kSubtitleStyle{12, false, ColourRole::Secondary};
-    const QString name = elidedMiddle(drawable(title.name), nameWidth, 20, true);
-    const QString summary = elidedMiddle(drawable(title.summary), availableSize.width(), 12);
+    const QString name = elidedMiddle(toDrawableText(title.name), nameWidth, 20, true);
+    const QString summary = elidedMiddle(toDrawableText(title.summary), availableSize.width(), 12);
     page.title = {{name, {kMargin, kMargin + 20}, TextAnchor::Left, kNameStyle},
                   {summary, {kMargin, kMargin + 41}, TextAnchor::Left, kSubtitleStyle},
                   {origin,

@@ -9,7 +9,7 @@ void addText(TopologyDiagram &diagram, const QString &boxId, const QString &text
 {
     constexpr qreal kHalfCapitalHeight = 0.36;
     const QString elidedText =
-        elidedMiddle(drawable(text), place.width, style.pixelSize, style.bold);
+        elidedMiddle(toDrawableText(text), place.width, style.pixelSize, style.bold);
     if (elidedText.isEmpty())
         return;
     const QPointF baseline = place.middle + QPointF(0, style.pixelSize * kHalfCapitalHeight);

@@ -110,7 +110,7 @@ QString elidedMiddle(const QString &text, qreal width, qreal pixelSize, bool bol
     return head + u'…' + tail;
 }
 
-QString drawable(const QString &text)
+QString toDrawableText(const QString &text)
 {
     // The conversion to UTF-8 and back replaces unpaired surrogates with U+FFFD.
     QString sanitized = QString::fromUtf8(text.simplified().toUtf8());

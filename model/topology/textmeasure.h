@@ -14,6 +14,6 @@ QString elidedMiddle(const QString &text, qreal width, qreal pixelSize, bool bol
 
 /// Returns `text` as one line, with a replacement for each character that cannot be drawn: control
 /// characters, unpaired surrogates, and marks that change the direction of the following text.
-QString drawable(const QString &text);
+QString toDrawableText(const QString &text);
 
 } // namespace das

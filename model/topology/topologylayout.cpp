@@ -227,8 +227,8 @@ QString describeGroups(const ClusterGroups &groups)
             sentences.append(u"%1: %2."_s.arg(group->title, labels.join("; "_L1)));
     }
     if (groups.loadBalancer)
-        sentences.append(
-            u"%1: %2."_s.arg(groups.loadBalancer->name, drawable(groups.loadBalancer->address)));
+        sentences.append(u"%1: %2."_s.arg(groups.loadBalancer->name,
+                                          toDrawableText(groups.loadBalancer->address)));
     return sentences.join(u' ');
 }
 

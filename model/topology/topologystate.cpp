@@ -57,7 +57,7 @@ QString eventStoreBox(const ClusterPlan &plan)
     return databaseBox(plan, withConnectionsForUrls(plan).databases.eventStore.connection);
 }
 
-QString boxOfKey(const QString &where, const ClusterPlan &plan)
+QString boxIdForPlanKey(const QString &where, const ClusterPlan &plan)
 {
     return findBoxForKey(where, plan,
                          where.startsWith("nodes/"_L1) ? nodeBoxIds(plan) : QStringList());

@@ -68,7 +68,7 @@ QStringList nodeBoxIds(const ClusterPlan &plan);
 
 /// Returns the ID of the card that shows the issues of the plan key `where`, or an empty string if
 /// the key concerns the whole cluster.
-QString boxOfKey(const QString &where, const ClusterPlan &plan);
+QString boxIdForPlanKey(const QString &where, const ClusterPlan &plan);
 
 /// Returns the state before any connection test: errors and warnings mark their nodes and services,
 /// and the other services are not tested.

@@ -89,8 +89,9 @@ void SvgWriter::page(const TopologyDiagram &diagram, const SvgTitle &title)
 {
     m_xml.writeStartDocument();
     begin(kDiagramPageSize, {{"width"_L1, u"297mm"_s}, {"height"_L1, u"210mm"_s}});
-    m_xml.writeTextElement("title"_L1, drawable(title.name));
-    m_xml.writeTextElement("desc"_L1, drawable(title.summary) + u". "_s + diagram.description);
+    m_xml.writeTextElement("title"_L1, toDrawableText(title.name));
+    m_xml.writeTextElement("desc"_L1,
+                           toDrawableText(title.summary) + u". "_s + diagram.description);
     rect({0, 0, kDiagramPageSize.width(), kDiagramPageSize.height()},
          {{"fill"_L1, colour(ColourRole::Canvas)}});
     const DiagramPage page = diagramPage(diagram, title);

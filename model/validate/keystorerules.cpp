@@ -79,7 +79,7 @@ KeystoreDefects findMissingHostNameDefects(const RuleInput &input, const Keystor
 
 KeystoreDefects findSkippedKeystoreChecks(const RuleInput & /*input*/, const KeystoreSurvey &survey)
 {
-    if (survey.hasSameKeyPassword || !keystoreDefects(survey).isEmpty())
+    if (survey.keyHasKeystorePassword || !keystoreDefects(survey).isEmpty())
         return {};
     const Result<QString> keytool = findKeytool();
     return {{survey.certificate ? Text::tr("The password of the key is not tested")
@@ -101,7 +101,7 @@ void checkPlannedKeystore(const RuleInput &input, Issues &issues)
 
 void checkKeyPairIsCreated(const RuleInput &input, Issues &issues)
 {
-    if (input.plan.security.keystore == kNewKeystore)
+    if (input.plan.security.keystore == kKeystoreToBeCreated)
         issues.add(kKeystoreSettingKey, Text::tr("The cluster's key pair is not created yet"), {},
                    manualFix(createKeyPairInstruction()));
 }

@@ -34,7 +34,7 @@ void addIssueForAffectedNodes(const RuleInput &input, Issues &issues, Predicate 
 Fix customAdminPasswordFix()
 {
     return {Text::tr("Set security/ownAdminLogin, so that a password is generated"),
-            [](ClusterPlan &plan) { plan.security.ownAdminPassword = true; }};
+            [](ClusterPlan &plan) { plan.security.hasCustomAdminPassword = true; }};
 }
 
 /// Reports a plan in which all nodes are new and would keep the administrator's default password.
@@ -49,7 +49,7 @@ void checkPlanKeepsDefaultAdminPassword(const RuleInput &input, Issues &issues)
                    ? isUnconfiguredWithDefaultPassword(*home)
                    : input.packs.source && isUnconfiguredWithDefaultPassword(*input.packs.source);
     };
-    if (!input.plan.security.ownAdminPassword && !input.plan.nodes.isEmpty() &&
+    if (!input.plan.security.hasCustomAdminPassword && !input.plan.nodes.isEmpty() &&
         std::ranges::all_of(input.plan.nodes, getsDefaultPassword))
         issues.add(u"security/ownAdminLogin"_s,
                    Text::tr("The plan keeps the default administrator password, admin"),

@@ -297,7 +297,7 @@ void checkTooFewKeepDays(const RuleInput &input, Issues &issues)
 void checkAllTablesArePurged(const RuleInput &input, Issues &issues)
 {
     if (input.plan.eventStore.keepDays > 1 && input.profile != nullptr &&
-        purgedTablesOf(*input.profile) == kAllTables)
+        plannedPurgedTables(*input.profile) == kAllTablesPatternList)
         issues.add(u"eventStore/keepDays"_s,
                    Text::tr("Purging also deletes the old results of your Spark scripts"),
                    Text::tr("It applies to all tables, unless analytics-config.xml lists others."),

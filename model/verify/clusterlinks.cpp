@@ -41,13 +41,13 @@ bool ClusterLinks::areJoined(qsizetype a, qsizetype b) const
 const LogMember *ClusterLinks::findLeaveLine(qsizetype a, qsizetype b) const
 {
     const LogMember *line = lastLineAbout(a, b);
-    return line != nullptr && !line->isIn ? line : nullptr;
+    return line != nullptr && !line->isInCluster ? line : nullptr;
 }
 
 const LogMember *ClusterLinks::findJoinLine(qsizetype a, qsizetype b) const
 {
     const LogMember *line = lastLineAbout(a, b);
-    return line != nullptr && line->isIn ? line : nullptr;
+    return line != nullptr && line->isInCluster ? line : nullptr;
 }
 
 QList<LogMember> ClusterLinks::unplannedMembers(qsizetype a) const
@@ -56,7 +56,7 @@ QList<LogMember> ClusterLinks::unplannedMembers(qsizetype a) const
     if (!m_nodes[a])
         return unplanned;
     for (const LogMember &member : m_nodes[a]->members) {
-        if (member.isIn && nodeAt(member.address) < 0 && nodeAt(member.name) < 0)
+        if (member.isInCluster && nodeAt(member.address) < 0 && nodeAt(member.name) < 0)
             unplanned.append(member);
     }
     return unplanned;
@@ -125,7 +125,7 @@ void ClusterLinks::pairByLostMembers()
         if (!m_nodes[a] || hasEnded(a))
             continue;
         for (const LogMember &member : m_nodes[a]->members) {
-            if (member.isIn)
+            if (member.isInCluster)
                 continue;
             if (const qsizetype witness = firstWitnesses.value(member.id, a); witness != a)
                 m_pairs.insert(NodePair(a, witness));

@@ -106,9 +106,9 @@ void VerdictInput::addIssue(const FileLocation &place, const QString &message,
                    .place = place});
 }
 
-QList<NodeVerdict> judgeCluster(const ProductProfile &profile, const ClusterPlan &plan,
-                                const QList<Result<LogFacts>> &nodes,
-                                const ProcessObservations &processes)
+QList<NodeVerdict> evaluateClusterLogs(const ProductProfile &profile, const ClusterPlan &plan,
+                                       const QList<Result<LogFacts>> &nodes,
+                                       const ProcessObservations &processes)
 {
     Q_ASSERT(nodes.size() == plan.nodes.size());
     const ClusterLinks links(plan, nodes, processes);

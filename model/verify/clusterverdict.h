@@ -28,9 +28,9 @@ struct NodeVerdict {
 
 /// Returns one verdict for each node of `plan`. `nodes` has the facts of each node's log in the
 /// same order, or the reason why the node has no log.
-QList<NodeVerdict> judgeCluster(const ProductProfile &profile, const ClusterPlan &plan,
-                                const QList<Result<LogFacts>> &nodes,
-                                const ProcessObservations &processes = {});
+QList<NodeVerdict> evaluateClusterLogs(const ProductProfile &profile, const ClusterPlan &plan,
+                                       const QList<Result<LogFacts>> &nodes,
+                                       const ProcessObservations &processes = {});
 
 /// Returns the IDs of all checks. Logged errors have other IDs.
 QStringList verdictIds();

@@ -152,7 +152,7 @@ const QList<KnownError> &knownErrors()
     return rows;
 }
 
-const KnownError *knownErrorOf(const LogEvent &event, bool isStarted)
+const KnownError *findKnownError(const LogEvent &event, bool isStarted)
 {
     const QStringView logger = QStringView(event.logger).mid(event.logger.lastIndexOf(u'.') + 1);
     static const SignTable signs;

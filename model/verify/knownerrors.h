@@ -58,6 +58,6 @@ const QList<KnownError> &knownErrors();
 
 /// Returns the first row that matches `event`, or nullptr. `isStarted` tells whether the server had
 /// completed its start when it logged the event.
-const KnownError *knownErrorOf(const LogEvent &event, bool isStarted);
+const KnownError *findKnownError(const LogEvent &event, bool isStarted);
 
 } // namespace das

@@ -52,10 +52,10 @@ void recordMemberChange(LogFacts &facts, const LogEvent &event, const Match &mat
     if (!name.isEmpty())
         member.name = name + address.mid(address.lastIndexOf(u':'));
     member.id = match.captured(2);
-    member.isIn = match.captured(1) == "joined"_L1;
+    member.isInCluster = match.captured(1) == "joined"_L1;
     member.fact = factFromEvent(event, address);
     insertBounded(facts.members, address, member);
-    if (!member.isIn && facts.groupLeader.value == address)
+    if (!member.isInCluster && facts.groupLeader.value == address)
         facts.groupLeader = {}; // Not every node logs the next leader.
 }
 
@@ -174,8 +174,8 @@ const FactRow kFactRows[] = {
     {"CarbonCoreActivator", "^Starting WSO2 Carbon", nullptr, recordRunStart},
     {"StartupFinalizerServiceComponent", "^WSO2 Carbon started in (\\d+) sec", &LogFacts::started},
     {"StartupFinalizerServiceComponent AppDeployerServiceComponent",
-     "^Waiting for required OSGi services: (.*?),?$", &LogFacts::waitsFor},
-    {"CarbonServerManager", "^Waiting for required (.*)$", &LogFacts::waitsFor},
+     "^Waiting for required OSGi services: (.*?),?$", &LogFacts::awaitedServices},
+    {"CarbonServerManager", "^Waiting for required (.*)$", &LogFacts::awaitedServices},
     {"CarbonServerManager", "^Shutdown hook triggered", &LogFacts::stopped},
     {"CarbonServerManager", "^Halting JVM", &LogFacts::stopped},
     {"HttpsTransportListener", "^(HTTPS) port *: (\\d+)", nullptr, recordOpenPort},
@@ -313,7 +313,7 @@ void collectFromRows(LogFacts &facts, const LogEvent &event, const QString &logg
 void collectError(LogFacts &facts, const LogEvent &event)
 {
     const KnownError *known =
-        knownErrorOf(event, facts.started.isKnown() && event.time >= facts.started.time);
+        findKnownError(event, facts.started.isKnown() && event.time >= facts.started.time);
     if (known != nullptr)
         addLoggedError(facts.errors, known, event);
     else if (event.level >= LogLevel::Error)

@@ -22,10 +22,10 @@ struct LogFact {
 
 /// The last "Member joined" or "Member left" line about another node.
 struct LogMember {
-    QString address;   ///< The cluster address, such as "10.0.0.5:4000".
-    QString name;      ///< "host:4000" if the other node announced a host name, otherwise empty.
-    QString id;        ///< The Hazelcast member ID, which changes when the other node restarts.
-    bool isIn = false; ///< True if the member has joined, and false if it has left.
+    QString address; ///< The cluster address, such as "10.0.0.5:4000".
+    QString name;    ///< "host:4000" if the other node announced a host name, otherwise empty.
+    QString id;      ///< The Hazelcast member ID, which changes when the other node restarts.
+    bool isInCluster = false; ///< True if the member has joined, and false if it has left.
     LogFact fact;
 
     bool operator==(const LogMember &) const = default;
@@ -46,7 +46,7 @@ struct LogFacts {
     LogFact run;     ///< The line "Starting WSO2 Carbon...". It is unknown if the log begins later.
     LogFact started; ///< The line that ends the start. Its value is the duration in seconds.
     LogFact stopped;
-    LogFact waitsFor; ///< The OSGi services for which the start last waited.
+    LogFact awaitedServices; ///< The OSGi services for which the start last waited.
     /// Set while the start waits for the leader of a group (facts: clustering, lost leader flag).
     LogFact leaderWait;
     QMap<QString, int> ports; ///< The ports that the server has opened, by EffectivePort::id.

@@ -56,7 +56,7 @@ LogFacts NodeLog::facts() const
     return facts;
 }
 
-QStringList logFilesOf(const QString &current)
+QStringList findLogFiles(const QString &current)
 {
     const QFileInfo info(current);
     const QRegularExpression rotated(u'^' + QRegularExpression::escape(info.fileName()) +

@@ -30,7 +30,7 @@ private:
 
 /// Returns the existing files of a log, oldest first: those that the product has renamed to
 /// `wso2carbon.log.YYYY-MM-DD` at midnight, and then `current` (facts: logs, file).
-QStringList logFilesOf(const QString &current);
+QStringList findLogFiles(const QString &current);
 
 /// Returns the path of the node's log on this computer, or an empty string if the plan gives the
 /// node no installation folder.

@@ -83,7 +83,8 @@ bool isStuck(const VerdictInput &input)
         return wait.isKnown() && input.ageOf(wait) > kMaxServiceWaitSeconds;
     };
     return isLeaderFlagLost(input) || input.ageOf(facts.run) > kMaxStartSeconds ||
-           hasWaitedLong(facts.waitsFor) || std::ranges::any_of(facts.waitingTasks, hasWaitedLong);
+           hasWaitedLong(facts.awaitedServices) ||
+           std::ranges::any_of(facts.waitingTasks, hasWaitedLong);
 }
 
 /// Adds the services or task servers for which the start waits. Returns false if there are none.
@@ -93,12 +94,12 @@ bool addAwaitedServices(const VerdictInput &input)
     if (!facts.waitingTasks.isEmpty()) {
         const Issue waiting = taskServerWaitIssue(facts);
         input.addIssue(waiting.place, waiting.message, waiting.fix.label);
-    } else if (facts.waitsFor.isKnown()) {
-        input.addIssue(facts.waitsFor.place,
-                       Text::tr("The server waits for %1").arg(facts.waitsFor.value),
+    } else if (facts.awaitedServices.isKnown()) {
+        input.addIssue(facts.awaitedServices.place,
+                       Text::tr("The server waits for %1").arg(facts.awaitedServices.value),
                        Text::tr("Find the first error above this line"));
     }
-    return !facts.waitingTasks.isEmpty() || facts.waitsFor.isKnown();
+    return !facts.waitingTasks.isEmpty() || facts.awaitedServices.isKnown();
 }
 
 void checkStartNotStuck(const VerdictInput &input)

@@ -41,13 +41,13 @@ QStringList customUserStoresAt(const QString &path, const ProductProfile &profil
 
 } // namespace
 
-WorkChanges::WorkChanges(const ClusterWork &input)
+DeploymentChangeCalculator::DeploymentChangeCalculator(const DeploymentInput &input)
     : m_input(input),
       m_calculator(*input.profile, input.plan, input.secrets)
 {
 }
 
-Result<NodeChanges> WorkChanges::of(const NodeStart &nodeSource)
+Result<NodeChanges> DeploymentChangeCalculator::changesFor(const NodeSource &nodeSource)
 {
     Result<NodeChanges> changes = nodeSource.path == nodeSource.node.folderOnThisComputer()
                                       ? changesForInstallationFolder(nodeSource.node)
@@ -63,7 +63,7 @@ Result<NodeChanges> WorkChanges::of(const NodeStart &nodeSource)
 
 /// Returns the reason to refuse a new node that would lack the custom user stores of an existing
 /// node, or an empty string if the node may be deployed.
-QString WorkChanges::userStoreRefusalReason(const NodeStart &nodeSource)
+QString DeploymentChangeCalculator::userStoreRefusalReason(const NodeSource &nodeSource)
 {
     const ProductProfile &profile = *m_input.profile;
     if (!nodeSource.node.templateNodeId.isEmpty())
@@ -88,7 +88,7 @@ QString WorkChanges::userStoreRefusalReason(const NodeStart &nodeSource)
         .arg(nodeSource.node.id, m_nodeWithUserStores->id, userStores.join(u", "_s));
 }
 
-Result<NodeChanges> WorkChanges::changesForInstallationFolder(const NodePlan &node)
+Result<NodeChanges> DeploymentChangeCalculator::changesForInstallationFolder(const NodePlan &node)
 {
     if (!node.snapshot.isEmpty() && node.localFolder.isEmpty()) {
         // Check the snapshot's host, because this computer may have an unrelated folder with the
@@ -99,14 +99,15 @@ Result<NodeChanges> WorkChanges::changesForInstallationFolder(const NodePlan &no
                             .arg(node.id, snapshot->host));
     }
     m_pack.reset();
-    return openPackOf(*m_input.profile, node.folderOnThisComputer())
+    return openPackOfProduct(*m_input.profile, node.folderOnThisComputer())
         .and_then([&](const auto &home) { return changesOfHome(m_calculator, node, *home); });
 }
 
-Result<NodeChanges> WorkChanges::changesForPack(const NodeStart &nodeSource)
+Result<NodeChanges> DeploymentChangeCalculator::changesForPack(const NodeSource &nodeSource)
 {
     if (!m_pack || m_packPath != nodeSource.path) {
-        Result<std::unique_ptr<PackSource>> pack = openPackOf(*m_input.profile, nodeSource.path);
+        Result<std::unique_ptr<PackSource>> pack =
+            openPackOfProduct(*m_input.profile, nodeSource.path);
         if (!pack)
             return tl::unexpected(pack.error());
         m_packPath = nodeSource.path;
@@ -116,7 +117,8 @@ Result<NodeChanges> WorkChanges::changesForPack(const NodeStart &nodeSource)
     return m_calculator.changesFor(nodeSource.node);
 }
 
-Result<std::optional<Error>> refusalOf(const PackSource &pack, const ProductProfile &profile)
+Result<std::optional<Error>> findProductMismatch(const PackSource &pack,
+                                                 const ProductProfile &profile)
 {
     const Result<RecognisedPack> recognisedPack = recognisePack(pack, profile.id);
     if (!recognisedPack)
@@ -132,12 +134,13 @@ Result<std::optional<Error>> refusalOf(const PackSource &pack, const ProductProf
     return std::nullopt;
 }
 
-Result<std::unique_ptr<PackSource>> openPackOf(const ProductProfile &profile, const QString &path)
+Result<std::unique_ptr<PackSource>> openPackOfProduct(const ProductProfile &profile,
+                                                      const QString &path)
 {
     Result<std::unique_ptr<PackSource>> pack = openPack(path);
     if (!pack)
         return pack;
-    const Result<std::optional<Error>> mismatchError = refusalOf(**pack, profile);
+    const Result<std::optional<Error>> mismatchError = findProductMismatch(**pack, profile);
     if (!mismatchError)
         return tl::unexpected(mismatchError.error());
     if (*mismatchError)
@@ -145,9 +148,9 @@ Result<std::unique_ptr<PackSource>> openPackOf(const ProductProfile &profile, co
     return pack;
 }
 
-QList<NodeStart> startsOfBundles(const ClusterWork &input)
+QList<NodeSource> bundleSources(const DeploymentInput &input)
 {
-    QList<NodeStart> nodeSources;
+    QList<NodeSource> nodeSources;
     for (const NodePlan &node : input.plan.nodes)
         nodeSources.append({node, node.snapshot.isEmpty() ? input.source : node.snapshot});
     return nodeSources;
@@ -165,9 +168,9 @@ bool needsUnpacking(const NodePlan &node)
     return !node.localFolder.isEmpty() && isMissingOrEmpty(node.localFolder);
 }
 
-QList<NodeStart> startsAsTheyAre(const ClusterWork &input)
+QList<NodeSource> currentNodeSources(const DeploymentInput &input)
 {
-    QList<NodeStart> nodeSources = startsOfBundles(input);
+    QList<NodeSource> nodeSources = bundleSources(input);
     std::optional<PreviousHomeFinder> previousHomeFinder;
     if (input.profile != nullptr)
         previousHomeFinder.emplace(*input.profile, input.plan);
@@ -185,9 +188,9 @@ QList<NodeStart> startsAsTheyAre(const ClusterWork &input)
     return nodeSources;
 }
 
-bool haveOwnPasswords(const QList<NodeStart> &nodeSources, const ProductProfile &profile)
+bool allNodesHavePasswords(const QList<NodeSource> &nodeSources, const ProductProfile &profile)
 {
-    return std::ranges::all_of(nodeSources, [&profile](const NodeStart &nodeSource) {
+    return std::ranges::all_of(nodeSources, [&profile](const NodeSource &nodeSource) {
         const bool isConfiguredExternally =
             nodeSource.path == nodeSource.node.snapshot ||
             (nodeSource.path == nodeSource.node.folderOnThisComputer() &&
@@ -196,13 +199,14 @@ bool haveOwnPasswords(const QList<NodeStart> &nodeSources, const ProductProfile 
     });
 }
 
-Result<> forEachNode(const ClusterWork &input, const QList<NodeStart> &nodes,
+Result<> forEachNode(const DeploymentInput &input, const QList<NodeSource> &nodes,
                      const std::function<NodeTask()> &createTask, const Progress &progress)
 {
     return runJobs(static_cast<int>(nodes.size()), progress, [&]() -> JobWorker {
-        return [&nodes, task = createTask(), changes = std::make_shared<WorkChanges>(input)](
+        return [&nodes, task = createTask(),
+                changes = std::make_shared<DeploymentChangeCalculator>(input)](
                    int job, const CancelCheck &isCancelled) {
-            return changes->of(nodes[job]).and_then([&](const NodeChanges &node) {
+            return changes->changesFor(nodes[job]).and_then([&](const NodeChanges &node) {
                 return task(job, node, isCancelled);
             });
         };

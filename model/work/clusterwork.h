@@ -22,7 +22,7 @@ namespace das {
 
 /// Everything from which the configuration of a cluster's nodes is computed. The struct holds
 /// copies, so it can be passed to a worker thread.
-struct ClusterWork {
+struct DeploymentInput {
     ClusterPlan plan; ///< The plan, with absolute paths of jars and snapshots.
     Secrets secrets;
     QString source; ///< The absolute path of the product pack.
@@ -35,15 +35,17 @@ struct ClusterWork {
 
 /// Returns the error to show if `pack` does not contain the product of `profile`, or nullopt if it
 /// does. Fails if the pack cannot be read.
-Result<std::optional<Error>> refusalOf(const PackSource &pack, const ProductProfile &profile);
+Result<std::optional<Error>> findProductMismatch(const PackSource &pack,
+                                                 const ProductProfile &profile);
 
 /// Opens a product pack, snapshot or installation folder. Fails if it cannot be read or does not
 /// contain the product of `profile`.
-Result<std::unique_ptr<PackSource>> openPackOf(const ProductProfile &profile, const QString &path);
+Result<std::unique_ptr<PackSource>> openPackOfProduct(const ProductProfile &profile,
+                                                      const QString &path);
 
 /// A node and the path of the product pack, snapshot or installation folder from which its current
 /// files are read.
-struct NodeStart {
+struct NodeSource {
     NodePlan node;
     QString path;
 };
@@ -57,37 +59,37 @@ bool needsUnpacking(const NodePlan &node);
 
 /// Returns the source from which each node's bundle is computed: the node's snapshot if it has one,
 /// and otherwise the product pack.
-QList<NodeStart> startsOfBundles(const ClusterWork &input);
+QList<NodeSource> bundleSources(const DeploymentInput &input);
 /// Returns the most current source of each node's files. This is the node's installation folder if
 /// it is on this computer, and otherwise its snapshot or the product pack. A snapshot takes
 /// precedence over NodePlan::home, unless that folder was deployed to after the snapshot was taken.
 ///
 /// If a node has yet to move to a new installation folder, its `localFolder` in the result is the
 /// folder that it still uses.
-QList<NodeStart> startsAsTheyAre(const ClusterWork &input);
+QList<NodeSource> currentNodeSources(const DeploymentInput &input);
 
 /// Returns true if all nodes already have their passwords, because their files are edited and come
 /// from a snapshot or from a folder that DAS Setup has not deployed to. Passwords that the user
 /// does not enter then stay unchanged.
-bool haveOwnPasswords(const QList<NodeStart> &nodeSources, const ProductProfile &profile);
+bool allNodesHavePasswords(const QList<NodeSource> &nodeSources, const ProductProfile &profile);
 
 /// Computes the file changes for one node after another, and reuses an opened pack between them.
 /// Use each instance from one thread. The constructor's argument must outlive the instance.
-class WorkChanges {
+class DeploymentChangeCalculator {
 public:
-    explicit WorkChanges(const ClusterWork &input);
+    explicit DeploymentChangeCalculator(const DeploymentInput &input);
 
     /// Returns the file changes for one node. Fails if its files cannot be opened or belong to
     /// another product, or if NodeChangeCalculator::changesFor() fails. Except in a preview, it
     /// also fails if the changes have a refusal reason.
-    Result<NodeChanges> of(const NodeStart &nodeSource);
+    Result<NodeChanges> changesFor(const NodeSource &nodeSource);
 
 private:
     Result<NodeChanges> changesForInstallationFolder(const NodePlan &node);
-    Result<NodeChanges> changesForPack(const NodeStart &nodeSource);
-    QString userStoreRefusalReason(const NodeStart &nodeSource);
+    Result<NodeChanges> changesForPack(const NodeSource &nodeSource);
+    QString userStoreRefusalReason(const NodeSource &nodeSource);
 
-    const ClusterWork &m_input;
+    const DeploymentInput &m_input;
     NodeChangeCalculator m_calculator;
     /// The opened product pack or snapshot. It is reset when an installation folder is read.
     std::unique_ptr<PackSource> m_pack;
@@ -98,13 +100,13 @@ private:
 
 /// Processes the changes of the node at `index`, possibly in parallel with other nodes. The
 /// returned callbacks are called one at a time, in the order of the nodes.
-using NodeTask = std::function<Result<JobEnd>(int index, const NodeChanges &changes,
-                                              const CancelCheck &isCancelled)>;
+using NodeTask = std::function<Result<JobCompletion>(int index, const NodeChanges &changes,
+                                                     const CancelCheck &isCancelled)>;
 
 /// Computes the changes of each node and passes them to a task. `createTask` is called once per
 /// thread to create that task. The changes are not kept, so memory use does not grow with the
 /// number of nodes. Progress, cancellation and failures are handled as in runJobs().
-Result<> forEachNode(const ClusterWork &input, const QList<NodeStart> &nodes,
+Result<> forEachNode(const DeploymentInput &input, const QList<NodeSource> &nodes,
                      const std::function<NodeTask()> &createTask, const Progress &progress = {});
 
 } // namespace das

@@ -86,7 +86,7 @@ void relativizeKeystorePath(ClusterPlan &plan, const QDir &planFolder)
 {
     const QFileInfo keystore(plan.security.keystore);
     if (keystore.isAbsolute() && keystore.path() == planFolder.absolutePath() &&
-        keystore.fileName() != kNewKeystore)
+        keystore.fileName() != kKeystoreToBeCreated)
         plan.security.keystore = keystore.fileName();
 }
 
@@ -143,8 +143,8 @@ QString certificateImportCommand(const ClusterPlan &plan, const QString &certifi
         shellQuoted(plan.cluster.domain), shellQuoted(certificateFile));
 }
 
-Result<KeyPair> provideKeyPair(const ClusterPlan &plan, const QString &planFile,
-                               const QString &password, CertificateRenewal renewal)
+Result<KeyPair> ensureKeyPairExists(const ClusterPlan &plan, const QString &planFile,
+                                    const QString &password, CertificateRenewal renewal)
 {
     const auto saveBesidePlan = [&planFile](const QByteArray &keystore) {
         return saveKeyPair(unusedKeystorePath(planFile), keystore);

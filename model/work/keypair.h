@@ -56,8 +56,8 @@ struct KeyPair {
 /// The function runs keytool, and blocks for a few seconds. It fails without changing a keystore if
 /// keytool is missing, if readClusterKey() fails, or if a certificate of an authority is to be
 /// renewed.
-Result<KeyPair> provideKeyPair(const ClusterPlan &plan, const QString &planFile,
-                               const QString &password, CertificateRenewal renewal);
+Result<KeyPair> ensureKeyPairExists(const ClusterPlan &plan, const QString &planFile,
+                                    const QString &password, CertificateRenewal renewal);
 
 /// Returns instructions for replacing a certificate that is about to expire or lacks a host name.
 QString renewalInstruction(const ServerCertificate &certificate);

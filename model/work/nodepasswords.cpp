@@ -15,7 +15,7 @@ namespace das {
 
 namespace {
 
-const QString kMissingPasswordPlaceholder = kPasswordPlaceholderStart + u"not-given-yet"_s;
+const QString kMissingPasswordPlaceholder = kPasswordPlaceholderPrefix + u"not-given-yet"_s;
 
 /// The values that installation folders have for each password name. An empty value stands for a
 /// password that cannot be read, such as one in Secure Vault.
@@ -24,7 +24,7 @@ using PasswordValuesByName = QMap<QString, QSet<QString>>;
 /// Adds to `foundPasswords` the passwords that an installation folder has for the plan's database
 /// and Subversion users.
 void collectFolderPasswords(PasswordValuesByName &foundPasswords, const NodePlan &node,
-                            const PackSource &folder, const ClusterWork &input)
+                            const PackSource &folder, const DeploymentInput &input)
 {
     const ClusterPlan &plan = input.plan;
     PackFiles files(folder, *input.profile);
@@ -54,10 +54,10 @@ void collectFolderPasswords(PasswordValuesByName &foundPasswords, const NodePlan
 
 /// Returns the passwords that are readable and identical in all installation folders on this
 /// computer.
-Secrets readInstalledPasswords(const ClusterWork &input)
+Secrets readInstalledPasswords(const DeploymentInput &input)
 {
     PasswordValuesByName foundPasswords;
-    for (const auto &[node, path] : startsAsTheyAre(input)) {
+    for (const auto &[node, path] : currentNodeSources(input)) {
         if (path.isEmpty() || path != node.folderOnThisComputer())
             continue;
         if (const Result<std::unique_ptr<PackSource>> folder = openPack(path))
@@ -75,7 +75,7 @@ Secrets readInstalledPasswords(const ClusterWork &input)
 class PasswordSufficiencyCheck {
 public:
     /// `input` must contain all passwords, because it serves as the reference for comparisons.
-    PasswordSufficiencyCheck(ClusterWork input, const QList<NodeStart> &sources)
+    PasswordSufficiencyCheck(DeploymentInput input, const QList<NodeSource> &sources)
         : m_input(std::move(input)),
           m_sources(sources)
     {
@@ -86,32 +86,32 @@ public:
     /// refused for the lack of a password.
     bool isSufficient(const Secrets &secrets) const
     {
-        ClusterWork reducedInput = m_input;
+        DeploymentInput reducedInput = m_input;
         reducedInput.secrets = secrets;
-        WorkChanges withFewerPasswords(reducedInput);
-        WorkChanges withAllPasswords(m_input);
-        return std::ranges::all_of(m_sources, [&](const NodeStart &source) {
-            const Result<NodeChanges> changes = withFewerPasswords.of(source);
+        DeploymentChangeCalculator withFewerPasswords(reducedInput);
+        DeploymentChangeCalculator withAllPasswords(m_input);
+        return std::ranges::all_of(m_sources, [&](const NodeSource &source) {
+            const Result<NodeChanges> changes = withFewerPasswords.changesFor(source);
             if (changes && changes->refusalReason.isEmpty())
                 return true;
             if (!changes)
                 return false;
-            const Result<NodeChanges> changesWithAllPasswords = withAllPasswords.of(source);
+            const Result<NodeChanges> changesWithAllPasswords = withAllPasswords.changesFor(source);
             return changesWithAllPasswords &&
                    changesWithAllPasswords->refusalReason == changes->refusalReason;
         });
     }
 
 private:
-    ClusterWork m_input;
-    QList<NodeStart> m_sources;
+    DeploymentInput m_input;
+    QList<NodeSource> m_sources;
 };
 
 /// Returns true if DAS Setup has deployed to one of the installation folders. The next deployment
 /// there starts from the original files, so an omitted password would revert to its original value.
-bool hasDeployedFolder(const QList<NodeStart> &sources)
+bool hasDeployedFolder(const QList<NodeSource> &sources)
 {
-    return std::ranges::any_of(sources, [](const NodeStart &source) {
+    return std::ranges::any_of(sources, [](const NodeSource &source) {
         return !source.path.isEmpty() && source.path == source.node.folderOnThisComputer() &&
                !readDeployedFiles(source.path).value_or(QList<DeployedFile>()).isEmpty();
     });
@@ -131,7 +131,7 @@ QStringList addPasswordPlaceholders(Secrets &secrets, const ClusterPlan &plan)
 
 } // namespace
 
-std::optional<QString> deployedAdminPassword(const ClusterWork &input)
+std::optional<QString> deployedAdminPassword(const DeploymentInput &input)
 {
     const QString path = input.profile->configuration + u"/user-mgt.xml"_s;
     for (const NodePlan &node : input.plan.nodes) {
@@ -153,7 +153,7 @@ std::optional<QString> deployedAdminPassword(const ClusterWork &input)
     return std::nullopt;
 }
 
-DeploymentPasswords choosePasswords(const ClusterWork &input, const QList<NodeStart> &sources,
+DeploymentPasswords choosePasswords(const DeploymentInput &input, const QList<NodeSource> &sources,
                                     const QStringList &replacedNames)
 {
     Secrets installedPasswords = readInstalledPasswords(input);
@@ -165,7 +165,7 @@ DeploymentPasswords choosePasswords(const ClusterWork &input, const QList<NodeSt
         if (const std::optional<QString> password = deployedAdminPassword(input))
             installedPasswords.insert(kAdminPasswordName, *password);
     }
-    ClusterWork withAllPasswords = input;
+    DeploymentInput withAllPasswords = input;
     withAllPasswords.secrets.insert(installedPasswords);
     DeploymentPasswords chosenPasswords;
     chosenPasswords.missing = addPasswordPlaceholders(withAllPasswords.secrets, input.plan);
@@ -197,7 +197,7 @@ DeploymentPasswords choosePasswords(const ClusterWork &input, const QList<NodeSt
         }
         if (installedPasswords.contains(name) &&
             input.secrets.value(name, installedPasswords[name]) != installedPasswords[name])
-            chosenPasswords.differing.append(name);
+            chosenPasswords.keptDespiteDifferentEntry.append(name);
     }
     return chosenPasswords;
 }

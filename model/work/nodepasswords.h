@@ -17,19 +17,19 @@ struct DeploymentPasswords {
     QStringList kept;    ///< The names of the passwords that the nodes keep.
     /// The names of the kept passwords for which the user has entered a different value than the
     /// nodes have.
-    QStringList differing;
+    QStringList keptDespiteDifferentEntry;
 };
 
 /// Returns the administrator's password that a deployment has written into a node's folder on this
 /// computer. Without it, the next deployment would restore the default password.
-std::optional<QString> deployedAdminPassword(const ClusterWork &input);
+std::optional<QString> deployedAdminPassword(const DeploymentInput &input);
 
 /// Returns the passwords for configuring the nodes from `sources`.
 ///
 /// `input.secrets` contains the passwords that the user has entered. An entered password is used
 /// only if `replacedNames` lists it, or if the nodes need a password that neither their files nor
 /// their installation folders on this computer supply.
-DeploymentPasswords choosePasswords(const ClusterWork &input, const QList<NodeStart> &sources,
+DeploymentPasswords choosePasswords(const DeploymentInput &input, const QList<NodeSource> &sources,
                                     const QStringList &replacedNames);
 
 } // namespace das

@@ -60,7 +60,7 @@ private slots:
     {
         LocalPair pair;
         QVERIFY(pair.run(u"check"_s).out.contains("warning  security.admin-password"));
-        pair.plan.security.ownAdminPassword = true;
+        pair.plan.security.hasCustomAdminPassword = true;
         QVERIFY(!pair.run(u"check"_s).out.contains("security.admin-password"));
         const QString file = pair.path(u"pair.secrets.json"_s);
         QCOMPARE(pair.run(u"diff"_s).exitCode, int(ExitIssuesFound));
@@ -79,7 +79,7 @@ private slots:
     void nothing_is_deployed_if_the_password_cannot_be_saved()
     {
         LocalPair pair;
-        pair.plan.security.ownAdminPassword = true;
+        pair.plan.security.hasCustomAdminPassword = true;
         QVERIFY(QFile::link(pair.path(u"missing/file"_s), pair.path(u"pair.secrets.json"_s)));
         const QByteArray original = pair.file(kUserFile);
         QCOMPARE(pair.deploy().exitCode, int(ExitUsage));
@@ -127,7 +127,7 @@ private slots:
         qputenv(kAdminPasswordVariable, "only for the test event ${");
         QCOMPARE(pair.run(u"diff"_s).exitCode, int(ExitDone));
 
-        pair.plan.security.ownAdminPassword = true;
+        pair.plan.security.hasCustomAdminPassword = true;
         qunsetenv(kAdminPasswordVariable);
         QVERIFY(pair.deploy().err.contains("the cluster has one already"));
         qputenv(kAdminPasswordVariable, kPassword);
@@ -139,7 +139,7 @@ private slots:
     {
         LocalPair pair;
         pair.plan.cluster.secureVault = true;
-        pair.plan.security.ownAdminPassword = true;
+        pair.plan.security.hasCustomAdminPassword = true;
         qputenv(kAdminPasswordVariable, kPassword);
         QCOMPARE(pair.deploy().exitCode, int(ExitDone));
         // These edits imitate what ciphertool.sh does.
@@ -158,7 +158,7 @@ private slots:
     void exported_playbook_takes_the_password_from_its_vault()
     {
         LocalPair pair;
-        pair.plan.security.ownAdminPassword = true;
+        pair.plan.security.hasCustomAdminPassword = true;
         const CliRun run = pair.run(u"ansible"_s, {u"--out"_s, pair.path(u"ansible"_s)});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         for (const QString &name : {u"vault.yml"_s, u"plan.yml"_s})

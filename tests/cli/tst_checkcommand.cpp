@@ -65,7 +65,7 @@ void TestCheckCommand::sample_prints_the_default_plan()
     const Run result = run({u"sample"_s});
     QCOMPARE(result.exitCode, int(ExitDone));
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
-    plan.security.ownAdminPassword = true;
+    plan.security.hasCustomAdminPassword = true;
     QCOMPARE(result.out, planToJson(plan));
     QCOMPARE(result.err, QByteArray());
 }
@@ -76,7 +76,7 @@ void TestCheckCommand::sample_accepts_pattern_and_product()
         run({u"sample"_s, u"--pattern"_s, u"minimum-ha"_s, u"--product"_s, u"wso2das-3.1.0"_s});
     QCOMPARE(result.exitCode, int(ExitDone));
     ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
-    plan.security.ownAdminPassword = true;
+    plan.security.hasCustomAdminPassword = true;
     QCOMPARE(result.out, planToJson(plan));
 }
 

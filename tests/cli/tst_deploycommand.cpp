@@ -171,7 +171,7 @@ private slots:
     void queued_host_check_gets_the_current_time()
     {
         const test::FakeNodes nodes;
-        ClusterWork deploymentInput{m_plan, {}, {}, profileById(m_plan.product)};
+        DeploymentInput deploymentInput{m_plan, {}, {}, profileById(m_plan.product)};
         while (deploymentInput.plan.nodes.size() <= 20) {
             NodePlan node = m_plan.nodes.last();
             node.id = u"extra%1"_s.arg(deploymentInput.plan.nodes.size());

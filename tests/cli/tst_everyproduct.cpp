@@ -87,7 +87,7 @@ private slots:
         const CliRun run = runCliCommand({u"sample"_s, u"--product"_s, u"wso2ei-6.1.1"_s});
         QCOMPARE(run.exitCode, int(ExitDone));
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2ei-6.1.1"_s);
-        plan.security.ownAdminPassword = true;
+        plan.security.hasCustomAdminPassword = true;
         QCOMPARE(run.out, planToJson(plan));
     }
 

@@ -412,7 +412,7 @@ private slots:
         useKeystore(u"expired.p12"_s);
         qunsetenv(kKeystorePasswordVariable);
         QVERIFY(keyIssues().contains("keystore.untested The contents of the keystore are not"_L1));
-        m_plan.security.keystore = kNewKeystore;
+        m_plan.security.keystore = kKeystoreToBeCreated;
         savePlan();
         QVERIFY(keyIssues().startsWith("error keystore.pending"_L1));
         QVERIFY_EXIT(run(u"deploy --local"_s), ExitUsage);

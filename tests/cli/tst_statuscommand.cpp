@@ -58,7 +58,7 @@ class TestStatusCommand : public QObject {
     std::unique_ptr<ClusterMonitor> createMonitor() const
     {
         return std::make_unique<ClusterMonitor>(
-            ClusterWork{m_plan, {}, {}, profileById(m_plan.product)},
+            DeploymentInput{m_plan, {}, {}, profileById(m_plan.product)},
             MonitorOptions{.settings = {.areOnThisComputer = true}});
     }
 

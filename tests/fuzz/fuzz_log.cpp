@@ -46,7 +46,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     LogFacts facts;
     for (const LogEvent &event : events) {
         collectFact(facts, event);
-        knownErrorOf(event, false);
+        findKnownError(event, false);
     }
     NodeLog node;
     node.beginFile(u"file"_s);

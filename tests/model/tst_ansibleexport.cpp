@@ -69,7 +69,7 @@ class TestAnsibleExport : public QObject {
     static const ProductProfile &profile() { return *profileById(kSamplePackProductId); }
     QString outputFolder() const { return m_folder.filePath(u"out"_s); }
 
-    Result<WrittenExport> writeExport(const Progress &progress = {}) const
+    Result<ExportResult> writeExport(const Progress &progress = {}) const
     {
         return writeAnsible(
             {m_plan, {}, test::projectRootFolder() + u"/resources/samplepack"_s, &profile()},
@@ -90,7 +90,7 @@ private slots:
 
     void result_lists_exactly_the_written_files()
     {
-        const Result<WrittenExport> written = writeExport();
+        const Result<ExportResult> written = writeExport();
         QVERIFY_OK(written);
         QStringList expected;
         for (const QString &name : readAllFiles(outputFolder()).keys()) {

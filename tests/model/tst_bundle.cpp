@@ -58,7 +58,7 @@ class TestBundle : public QObject {
 
     QTemporaryDir m_pack;
     ClusterPlan m_plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
-    ClusterWork m_input;
+    DeploymentInput m_input;
     QList<NodeChanges> m_changes;
 
     static const ProductProfile &profile() { return *profileById(u"wso2das-3.0.0"); }
@@ -86,10 +86,10 @@ private slots:
     {
         const QTemporaryDir folder;
         const QString outputFolder = folder.filePath(u"new/out"_s);
-        const Result<WrittenExport> written = writeBundles(m_input, outputFolder);
+        const Result<ExportResult> written = writeBundles(m_input, outputFolder);
         QVERIFY_OK(written);
         QCOMPARE(written->paths.size(),
-                 m_plan.nodes.size() + clusterFolder(profile(), m_plan, m_changes).size());
+                 m_plan.nodes.size() + clusterFolderFiles(profile(), m_plan, m_changes).size());
         for (const NodePlan &node : m_plan.nodes)
             QCOMPARE(fileMode(outputFolder + u'/' + node.id + u".zip"_s), 0600U);
         for (const QString &path : written->paths)
@@ -110,10 +110,10 @@ private slots:
         const QString runbook = folder.filePath(u"cluster/RUNBOOK.md"_s);
         const QByteArray editedRunbook = *readFile(runbook) + "Ask Ana for the keys.\n";
         QVERIFY_OK(writeFile(runbook, editedRunbook, kPublicFileMode));
-        ClusterWork changed = m_input;
+        DeploymentInput changed = m_input;
         // The domain appears in every generated file except the SQL.
         changed.plan.cluster.domain = u"other"_s;
-        const Result<WrittenExport> written = writeBundles(changed, folder.path());
+        const Result<ExportResult> written = writeBundles(changed, folder.path());
         QVERIFY_OK(written);
         QCOMPARE(written->paths.filter(u"~"_s), QStringList{runbook + u'~'});
         QCOMPARE(*readFile(runbook + u'~'), editedRunbook);
@@ -131,11 +131,11 @@ private slots:
         const QString copy = folder.filePath(u"copy.zip"_s);
         QVERIFY(QFile::copy(staleBundle, copy));
         const QByteArray bytes = *readFile(staleBundle);
-        ClusterWork renamed = m_input;
+        DeploymentInput renamed = m_input;
         renamed.plan.nodes.last().id = u"renamed"_s;
         renamed.plan.connections.append(renamed.plan.connection());
         renamed.plan.connections.last().name = u"second"_s;
-        const Result<WrittenExport> written = writeBundles(renamed, folder.path());
+        const Result<ExportResult> written = writeBundles(renamed, folder.path());
         QVERIFY_OK(written);
         const QString sql = folder.filePath(u"cluster/create-databases.sql"_s);
         QCOMPARE(written->paths.filter(u"~"_s), (QStringList{staleBundle + u'~', sql + u'~'}));
@@ -205,7 +205,7 @@ private slots:
     void duplicate_node_names_are_refused()
     {
         const QTemporaryDir folder;
-        ClusterWork work = m_input;
+        DeploymentInput work = m_input;
         work.plan.nodes.append(m_plan.nodes.first());
         QVERIFY_ERROR(writeBundles(work, folder.filePath(u"out"_s)), u"duplicate node name"_s);
         QCOMPARE(folderEntries(folder.path()), QStringList());
@@ -232,7 +232,7 @@ private slots:
     void node_id_cannot_escape_the_output_folder()
     {
         const QTemporaryDir folder;
-        ClusterWork work = m_input;
+        DeploymentInput work = m_input;
         work.plan.nodes.first().id = u"../x"_s;
         QVERIFY_ERROR(writeBundles(work, folder.filePath(u"out"_s)), u"is not a valid node name"_s);
         QCOMPARE(folderEntries(folder.path()), QStringList());
@@ -380,7 +380,7 @@ private slots:
             runbook(profile(), plan, {}).toUtf8() +
             bundleFileContent(nodeBundle(profile(), plan, plan.nodes.first(), {}),
                               u"das-setup/README.md"_s) +
-            bundleFileContent(clusterFolder(profile(), plan, {}), u"ports.csv"_s);
+            bundleFileContent(clusterFolderFiles(profile(), plan, {}), u"ports.csv"_s);
         QVERIFY(texts.contains("- DB2 on "));
         QVERIFY(texts.contains("- Copy DB2 JDBC to "));
         for (const QByteArray &line : texts.split('\n'))
@@ -390,7 +390,7 @@ private slots:
 
     void passwords_appear_only_in_the_product_files()
     {
-        QList<BundleFile> files = clusterFolder(profile(), m_plan, m_changes);
+        QList<BundleFile> files = clusterFolderFiles(profile(), m_plan, m_changes);
         for (const NodeChanges &changes : m_changes) {
             QList<BundleFile> setupFiles =
                 nodeBundle(profile(), m_plan, *m_plan.node(changes.nodeId), changes);
@@ -408,7 +408,7 @@ private slots:
     void runbook_verifies_the_log_of_every_node()
     {
         const QByteArray runbook =
-            bundleFileContent(clusterFolder(profile(), m_plan, m_changes), u"RUNBOOK.md"_s);
+            bundleFileContent(clusterFolderFiles(profile(), m_plan, m_changes), u"RUNBOOK.md"_s);
         QVERIFY(
             runbook.contains("das-setup status PLAN \\\n  --logs receiver1=receiver1.log \\\n"));
         QCOMPARE(runbook.count("  --logs "), m_plan.nodes.size());
@@ -431,14 +431,14 @@ private slots:
     void runbook_starts_the_nodes_in_order()
     {
         const QByteArray runbook =
-            bundleFileContent(clusterFolder(profile(), m_plan, m_changes), u"RUNBOOK.md"_s);
+            bundleFileContent(clusterFolderFiles(profile(), m_plan, m_changes), u"RUNBOOK.md"_s);
         const qsizetype receivers = runbook.indexOf("### Start the receivers");
         const qsizetype analyzers = runbook.indexOf("### Start the analyzers");
         const qsizetype indexers = runbook.indexOf("### Start the indexers");
         QVERIFY2(receivers > 0 && receivers < analyzers && analyzers < indexers,
                  runbook.constData());
         const QByteArray script =
-            bundleFileContent(clusterFolder(profile(), m_plan, m_changes), u"databases.sh"_s);
+            bundleFileContent(clusterFolderFiles(profile(), m_plan, m_changes), u"databases.sh"_s);
         QVERIFY(script.contains("sql_mode=''"));
         QVERIFY(!script.contains("mysql5.7.sql"));
     }
@@ -448,7 +448,7 @@ private slots:
         ClusterPlan plan = m_plan;
         plan.nodes[1].portOffset = 1;
         const auto portsCsv = [](const ClusterPlan &cluster) {
-            return bundleFileContent(clusterFolder(profile(), cluster, {}), u"ports.csv"_s);
+            return bundleFileContent(clusterFolderFiles(profile(), cluster, {}), u"ports.csv"_s);
         };
         const QByteArray csv = portsCsv(m_plan);
         QVERIFY(csv.startsWith(R"("from","to","port","why",)"));

@@ -33,7 +33,7 @@ ClusterPlan sevenNodePlan()
 
 QList<NodeVerdict> judgeLogs(const ClusterPlan &plan, const LogCluster &cluster)
 {
-    return judgeCluster(*profileById(plan.product), plan, cluster.parsedLogs());
+    return evaluateClusterLogs(*profileById(plan.product), plan, cluster.parsedLogs());
 }
 
 NodeVerdict verdictForNode(const QList<NodeVerdict> &verdicts, const QString &node)
@@ -97,7 +97,7 @@ private slots:
         cluster.startAll();
         QList<Result<LogFacts>> logs = cluster.parsedLogs();
         logs.last()->groupLeader.value = plan.nodes[1].ip + u":4000"_s;
-        QCOMPARE(errorsAndWarnings(judgeCluster(*profileById(plan.product), plan, logs)),
+        QCOMPARE(errorsAndWarnings(evaluateClusterLogs(*profileById(plan.product), plan, logs)),
                  QStringList());
     }
 

@@ -59,13 +59,13 @@ private slots:
     void only_a_running_node_without_issues_passes()
     {
         QFETCH(const NodeDiagnosis, node);
-        QTEST(cardStateOf(node).mark, "mark");
-        QTEST(markOfCluster({{nodeWithState(ServerState::Running), node}}), "mark");
+        QTEST(nodeCardState(node).mark, "mark");
+        QTEST(overallClusterMark({{nodeWithState(ServerState::Running), node}}), "mark");
     }
 
     void marks_are_unknown_without_a_diagnosis()
     {
-        QCOMPARE(markOfCluster({}), Mark::Unknown);
+        QCOMPARE(overallClusterMark({}), Mark::Unknown);
         const TopologyState state = observedTopologyState(twoNodePlan(), {}, {});
         QCOMPARE(state.element(u"node:node2"_s).mark, Mark::Unknown);
         QCOMPARE(state.element(kDatabaseBox).mark, Mark::None);
@@ -75,9 +75,9 @@ private slots:
     {
         NodeDiagnosis node = nodeWithState(ServerState::Running);
         node.receiverDuty = Duty::Standby;
-        QCOMPARE(cardStateOf(node).badges.value(0).text, u"Standby"_s);
+        QCOMPARE(nodeCardState(node).badges.value(0).text, u"Standby"_s);
         node.state = ServerState::Stopped;
-        QVERIFY(cardStateOf(node).badges.isEmpty());
+        QVERIFY(nodeCardState(node).badges.isEmpty());
     }
 
     void arrows_show_how_far_the_event_has_come()

@@ -101,7 +101,7 @@ class TestFullPack : public QObject {
         return changes;
     }
 
-    Result<WrittenExport> writeFullPacks(const QString &zip, const Progress &progress = {}) const
+    Result<ExportResult> writeFullPacks(const QString &zip, const Progress &progress = {}) const
     {
         return writeBundles({m_plan,
                              {{kDatabasePasswordName, u"db"_s}, {kSvnPasswordName, u"svn"_s}},
@@ -237,7 +237,7 @@ private slots:
 
     void second_run_gives_the_same_bytes()
     {
-        const Result<WrittenExport> written = writeFullPacks(m_unusualZip);
+        const Result<ExportResult> written = writeFullPacks(m_unusualZip);
         QVERIFY_OK(written);
         const QStringList &paths = written->paths;
         QList<QByteArray> first;
@@ -354,7 +354,7 @@ private slots:
             DAS_SKIP_UNPRIVILEGED("only root can mount a small disk");
         const auto unmount = qScopeGuard([&] { ::umount(mountPoint.constData()); });
         int progressCallCount = 0;
-        const Result<WrittenExport> written = writeFullPacks(
+        const Result<ExportResult> written = writeFullPacks(
             m_largeZip, [&progressCallCount](int) { return ++progressCallCount > 0; });
         QVERIFY_ERROR(written, u"not enough disk space: 8.4 MB free, 42."_s);
         QCOMPARE(progressCallCount, 0);
@@ -391,7 +391,7 @@ private slots:
             QVERIFY(QDir().mkpath(source));
         else
             QVERIFY_OK(writeFile(source, bytes, kPublicFileMode));
-        const Result<WrittenExport> written = writeFullPacks(source);
+        const Result<ExportResult> written = writeFullPacks(source);
         QVERIFY_ERROR(written, message);
         QVERIFY(written.error().text().contains(source));
         QCOMPARE(folderEntries(m_folder->path()), QStringList{u"source"_s});
@@ -410,7 +410,7 @@ private slots:
                 isChanged = writeFile(source, modifiedPack, kPublicFileMode).has_value();
             return true;
         };
-        const Result<WrittenExport> written = writeFullPacks(source, modifySource);
+        const Result<ExportResult> written = writeFullPacks(source, modifySource);
         QVERIFY_ERROR(written, source + u"/wso2das-3.0.0/repository/conf/carbon.xml"_s);
         QCOMPARE(folderEntries(m_folder->path()), QStringList{u"source"_s});
     }

@@ -59,7 +59,7 @@ Result<> writeGeneratedFiles(const ClusterPlan &plan, const Secrets &secrets, co
             return written;
         changes.append(*computed);
     }
-    QList<BundleFile> files = clusterFolder(profile, plan, changes);
+    QList<BundleFile> files = clusterFolderFiles(profile, plan, changes);
     files += {{u"inventory.yml"_s, ansibleInventory(plan)},
               {u"all.yml"_s, ansibleGroupVars(profile, plan)},
               {u"vault.yml"_s, ansibleVault(plan)}};

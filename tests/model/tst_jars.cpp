@@ -323,7 +323,8 @@ private:
         QDir().mkpath(path.section(u'/', 0, -2));
         QByteArray bytes;
         if (!manifest.isEmpty())
-            bytes = zipOf({{u"META-INF/MANIFEST.MF"_s, manifest}, {u"com/x/Y.class"_s, "x"}})
+            bytes = createZipInMemory(
+                        {{u"META-INF/MANIFEST.MF"_s, manifest}, {u"com/x/Y.class"_s, "x"}})
                         .value_or(Zip())
                         .bytes;
         if (!writeFile(path, bytes, kPublicFileMode))

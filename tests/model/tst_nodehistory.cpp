@@ -37,7 +37,8 @@ private slots:
         QCOMPARE(history.backups[0].deployment, u"20260101T100000000Z"_s);
         QCOMPARE(history.backups[0].startCommand, u"sh bin/wso2server.sh start"_s);
         QVERIFY(history.backups[0].previousServer.isEmpty());
-        QCOMPARE(history.backups[0].files, (QList<SavedFile>{{{}, u"11"_s, u"lib/a b.jar"_s}}));
+        QCOMPARE(history.backups[0].files,
+                 (QList<BackupFileRecord>{{{}, u"11"_s, u"lib/a b.jar"_s}}));
         QCOMPARE(history.backups[1].startCommand, u"sh bin/wso2server.sh -indexerNode start"_s);
         QVERIFY(!history.backups[1].previousServer.isEmpty());
         QCOMPARE(history.lastFinished, u"20260202T100000000Z"_s);

@@ -81,10 +81,10 @@ private slots:
         QTest::newRow("OSGi services")
             << infoLine(u"a.AppDeployerServiceComponent"_s,
                         u"Waiting for required OSGi services: a.B,c.D,"_s)
-            << &LogFacts::waitsFor << u"a.B,c.D"_s;
+            << &LogFacts::awaitedServices << u"a.B,c.D"_s;
         QTest::newRow("delayed") << infoLine(u"a.CarbonServerManager"_s,
                                              u"Waiting for required Listener: https"_s)
-                                 << &LogFacts::waitsFor << u"Listener: https"_s;
+                                 << &LogFacts::awaitedServices << u"Listener: https"_s;
         QTest::newRow("stopped") << infoLine(u"a.CarbonServerManager"_s, u"Halting JVM"_s)
                                  << &LogFacts::stopped << QString();
         QTest::newRow("no clustering")
@@ -179,9 +179,9 @@ private slots:
             infoLine(kWkaLogger, u"Member left [id-1]: /10.0.0.5:4000"_s) +
             infoLine(kWkaLogger, u"WKA member Host:10.0.0.5, Port: 4000 left cluster."_s));
         QCOMPARE(facts.members.keys(), (QStringList{u"10.0.0.5:4000"_s, u"10.0.0.6:4001"_s}));
-        QVERIFY(!facts.members[u"10.0.0.5:4000"_s].isIn);
+        QVERIFY(!facts.members[u"10.0.0.5:4000"_s].isInCluster);
         QCOMPARE(facts.members[u"10.0.0.5:4000"_s].fact.place.line, 3);
-        QVERIFY(facts.members[u"10.0.0.6:4001"_s].isIn);
+        QVERIFY(facts.members[u"10.0.0.6:4001"_s].isInCluster);
         QCOMPARE(facts.members[u"10.0.0.6:4001"_s].name, u"das-2:4001"_s);
         QCOMPARE(facts.members[u"10.0.0.6:4001"_s].id, u"id-2"_s);
     }
@@ -287,12 +287,12 @@ private slots:
               u"wso2carbon.log.bak"_s, u"wso2carbon.log.2016-09-20.gz"_s, u"wso2carbon-x.log"_s,
               u"xwso2carbon.log.2016-09-20"_s})
             writeLogFile(name, "x\n");
-        QCOMPARE(logFilesOf(current),
+        QCOMPARE(findLogFiles(current),
                  (QStringList{pathInFolder(u"wso2carbon.log.2016-09-20"_s),
                               pathInFolder(u"wso2carbon.log.2016-09-21"_s), current}));
         QFile::remove(current);
-        QCOMPARE(logFilesOf(current).size(), 2);
-        QCOMPARE(logFilesOf(pathInFolder(u"none/wso2carbon.log"_s)), QStringList());
+        QCOMPARE(findLogFiles(current).size(), 2);
+        QCOMPARE(findLogFiles(pathInFolder(u"none/wso2carbon.log"_s)), QStringList());
     }
 
     void run_spanning_rotated_files_is_read_completely()
@@ -303,7 +303,7 @@ private slots:
                      infoLine(kHazelcastLogger, u"Cluster domain: d"_s));
         writeLogFile(u"wso2carbon.log"_s,
                      infoLine(kWkaLogger, u"Member joined [id-1]: /10.0.0.5:4000"_s));
-        const Result<LogFacts> facts = readLog(logFilesOf(pathInFolder(u"wso2carbon.log"_s)));
+        const Result<LogFacts> facts = readLog(findLogFiles(pathInFolder(u"wso2carbon.log"_s)));
         QVERIFY_OK(facts);
         QCOMPARE(facts->started.value, u"3"_s);
         QCOMPARE(facts->run.place, (FileLocation{pathInFolder(u"wso2carbon.log.2016-09-20"_s), 1}));
@@ -374,7 +374,7 @@ private slots:
         log.close();
 
         [[maybe_unused]] const long before = peakMemoryKiB();
-        const Result<LogFacts> facts = readLog(logFilesOf(log.fileName()));
+        const Result<LogFacts> facts = readLog(findLogFiles(log.fileName()));
         QVERIFY_OK(facts);
         QCOMPARE(facts->started.value, u"4"_s);
         QCOMPARE(facts->unknownErrors.value(0).count, chunkCount);

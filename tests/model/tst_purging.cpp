@@ -66,7 +66,7 @@ private slots:
             if (!families.contains(profile.id.section(u'-', 0, 0)))
                 continue;
             const QRegularExpression purgedTablePattern(
-                QRegularExpression::anchoredPattern(purgedTablesOf(profile).join(u'|')));
+                QRegularExpression::anchoredPattern(plannedPurgedTables(profile).join(u'|')));
             QVERIFY2(rawTable.contains(purgedTablePattern) &&
                          !keptTable.contains(purgedTablePattern),
                      qPrintable(profile.id));

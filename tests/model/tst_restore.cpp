@@ -106,7 +106,7 @@ private slots:
         deployConfig("one\n", false);
         const uid_t owner = 54321;
         QCOMPARE(::chown(qPrintable(homes().first()), owner, owner), 0);
-        QCOMPARE(::chown(qPrintable(fileToCopyOwnerFrom(homes().first())), owner, owner), 0);
+        QCOMPARE(::chown(qPrintable(ownerReferenceFilePath(homes().first())), owner, owner), 0);
         // Capabilities belong to a thread, so the other tests keep theirs.
         const auto restoreWithoutSetuid = [this]() -> Result<RestoreOutcome> {
             __user_cap_header_struct header{_LINUX_CAPABILITY_VERSION_3, 0};

@@ -116,7 +116,7 @@ private slots:
         changeFileOnAllNodes({u"carbon.xml"_s});
         QCOMPARE(describeWaves(currentSchedule()),
                  u"lock r1 r2 i1, restart i1, restart r2, restart r1"_s);
-        QCOMPARE(std::get<RestartServer>(currentSchedule().waves[2][0].action).mustBeRunning,
+        QCOMPARE(std::get<RestartServer>(currentSchedule().waves[2][0].action).takeoverNodeIds,
                  QStringList{u"r1"_s});
         QVERIFY(currentSchedule().announcements[0].text.contains("no other node takes over"_L1));
     }
@@ -244,7 +244,7 @@ private slots:
         addSecondBackup(1);
         const Schedule undo = scheduleUndo(m_plan, m_state, true);
         QCOMPARE(describeWaves(undo), u"lock r1 r2 i1, restart r2"_s);
-        QCOMPARE(restoreTargetOf(undo.waves[1][0].action), u"20260101T100005Z-101"_s);
+        QCOMPARE(restoreTargetBackup(undo.waves[1][0].action), u"20260101T100005Z-101"_s);
     }
 
     void undo_of_the_first_deployment_removes_all_nodes()

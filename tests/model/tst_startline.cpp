@@ -176,7 +176,8 @@ private slots:
             plan.nodes.append(makeNode(u"n%1"_s.arg(plan.nodes.size()), roles));
         const ProductProfile &profile = *profileById(u"wso2das-3.1.0"_s);
         for (const NodePlan &node : plan.nodes)
-            QCOMPARE(factsFor(profile, plan, node).texts[u"tasks.serverCount"_s], count);
+            QCOMPARE(templateVariablesFor(profile, plan, node).texts[u"tasks.serverCount"_s],
+                     count);
     }
 
     void committing_node_starts_first_and_nodes_are_grouped_by_role()

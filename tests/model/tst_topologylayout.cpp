@@ -217,7 +217,7 @@ private slots:
                 layoutPlan(plan, {makeIssue(Severity::Error, u"nodes/2"_s)});
             QCOMPARE(firstLayoutViolation(diagram, plan), QString());
             for (const DiagramText &diagramText : diagram.texts)
-                QCOMPARE(drawable(diagramText.text), diagramText.text);
+                QCOMPARE(toDrawableText(diagramText.text), diagramText.text);
         }
     }
 

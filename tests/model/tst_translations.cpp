@@ -233,10 +233,10 @@ private slots:
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
         const ProductProfile *profile = profileById(plan.product);
         QVERIFY(profile != nullptr);
-        const QList<BundleFile> english = clusterFolder(*profile, plan, {});
+        const QList<BundleFile> english = clusterFolderFiles(*profile, plan, {});
         const QString sql = createDatabasesSql(*profile, plan);
         useLanguage(u"de"_s);
-        const QList<BundleFile> german = clusterFolder(*profile, plan, {});
+        const QList<BundleFile> german = clusterFolderFiles(*profile, plan, {});
         const QString germanSql = createDatabasesSql(*profile, plan);
         const QString germanAfterExport = QCoreApplication::translate("profile", "Thrift events");
         useLanguage(u"en"_s);

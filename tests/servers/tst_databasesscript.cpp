@@ -36,7 +36,7 @@ class TestDatabasesScript : public QObject {
         const QString name = plan.connection().type->tableScriptBaseName + u".sql"_s;
         for (const QString &script : {name, u"metrics/"_s + name})
             createFile(scriptsFolder + script, "CREATE TABLE t (id INT);\n");
-        for (const BundleFile &file : clusterFolder(profile, plan, {}))
+        for (const BundleFile &file : clusterFolderFiles(profile, plan, {}))
             createFile(folder.filePath(u"cluster/"_s + file.path), file.bytes);
 
         QProcess script;
@@ -61,7 +61,7 @@ private slots:
         server.configurePlan(plan, u"root"_s);
         runScript(plan, test::MariaDbServer::kRootPassword);
         for (const PlannedDatabase &database : plannedDatabases(plan)) {
-            const bool areTablesCreatedByScript = tableMaker(database.tables).isEmpty();
+            const bool areTablesCreatedByScript = tableCreationNote(database.tables).isEmpty();
             QCOMPARE(server.rows(u"SHOW TABLES FROM `%1`"_s.arg(database.name)).size(),
                      areTablesCreatedByScript ? 1 : 0);
         }
@@ -78,7 +78,7 @@ private slots:
         runScript(plan, test::PostgresProcess::kRootPassword);
         const QString countQuery = u"SELECT count(*) FROM pg_tables WHERE tablename = 't'"_s;
         for (const PlannedDatabase &database : plannedDatabases(plan)) {
-            const bool areTablesCreatedByScript = tableMaker(database.tables).isEmpty();
+            const bool areTablesCreatedByScript = tableCreationNote(database.tables).isEmpty();
             const QByteArray queryOutput = server.run({countQuery}, database.name).trimmed();
             QCOMPARE(queryOutput.split('\n').last(),
                      QByteArray(areTablesCreatedByScript ? "1" : "0"));

@@ -143,9 +143,9 @@ private slots:
 
     void stop_takes_effect_after_the_current_server_start()
     {
-        const ClusterWork work{m_cluster.plan, secretsFromEnvironment(),
-                               m_cluster.path(u"sample/wso2das-3.0.0-sample.zip"_s),
-                               profileById(m_cluster.plan.product)};
+        const DeploymentInput work{m_cluster.plan, secretsFromEnvironment(),
+                                   m_cluster.path(u"sample/wso2das-3.0.0-sample.zip"_s),
+                                   profileById(m_cluster.plan.product)};
         bool hasStarted = false;
         const Result<DeploymentResult> result =
             deploy(work, {.settingsFile = m_cluster.path(u"settings.yml"_s),

@@ -100,7 +100,7 @@ private slots:
         m_node.id = u"receiver 1%"_s;
         m_node.roles = Role::Receiver;
         const ClusterPlan plan;
-        FileSums sums;
+        FileHashCache sums;
         createExecutableFile(
             u"/srv/node.sh"_s,
             NodeScripts(*profileById(kSamplePackProductId), plan).scriptFor(m_node, {}, sums));

@@ -119,11 +119,11 @@ FakeNodes::~FakeNodes()
     qputenv("PATH", m_originalPath);
 }
 
-void FakeNodes::expectDeployment(const ClusterWork &work) const
+void FakeNodes::expectDeployment(const DeploymentInput &work) const
 {
-    WorkChanges changes(work);
+    DeploymentChangeCalculator changes(work);
     for (const NodePlan &node : work.plan.nodes) {
-        const NodeChanges bundle = changes.of({node, work.source}).value();
+        const NodeChanges bundle = changes.changesFor({node, work.source}).value();
         QByteArray lines;
         for (const FileChange &file : bundle.files)
             lines += u"file=%1  %2\n"_s.arg(sha256Of(file.after), file.path).toUtf8();

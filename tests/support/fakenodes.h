@@ -17,7 +17,7 @@ public:
     Q_DISABLE_COPY_MOVE(FakeNodes)
 
     /// Sets the files and the backup that the fake nodes report after their installation.
-    void expectDeployment(const ClusterWork &work) const;
+    void expectDeployment(const DeploymentInput &work) const;
     /// Simulates running servers that have not read their files yet. Call expectDeployment() first.
     void runWithOutdatedFiles(const ClusterPlan &plan) const;
     /// Simulates a node that belongs to the cluster, although `plan` no longer has it.

@@ -80,7 +80,7 @@ void SshCluster::enablePreDeploymentChecks()
 {
     // The connections are never accepted, so the queue must hold all connections of a test.
     constexpr int kListenBacklogSize = 1000;
-    for (const Connection &endpoint : servicesOf(*profileById(plan.product), plan)) {
+    for (const NetworkEndpoint &endpoint : serviceEndpoints(*profileById(plan.product), plan)) {
         const auto service = m_fakeServiceListeners.emplace_back(std::make_shared<QTcpServer>());
         service->setListenBacklogSize(kListenBacklogSize);
         // Two services may share a port. The second listen() then fails, which is harmless.

@@ -239,7 +239,7 @@ private slots:
         table.setModel(&model);
         table.setItemDelegateForColumn(DeployModel::StateColumn, new StateDelegate(&table));
         table.show();
-        model.setWriting(1);
+        model.setRowInProgress(1);
         QVERIFY(QTest::qWaitForWindowExposed(&table));
         PaintCounter counter;
         table.viewport()->installEventFilter(&counter);

@@ -47,13 +47,14 @@ private slots:
     void svg_and_png_are_the_same_bytes_each_time()
     {
         const DiagramSheet sheet = createDiagramSheet(planWithManyNodes());
-        QCOMPARE(exported(ExportFormat::Svg, sheet), exported(ExportFormat::Svg, sheet));
-        QCOMPARE(exported(ExportFormat::Png, sheet), exported(ExportFormat::Png, sheet));
+        QCOMPARE(renderExport(ExportFormat::Svg, sheet), renderExport(ExportFormat::Svg, sheet));
+        QCOMPARE(renderExport(ExportFormat::Png, sheet), renderExport(ExportFormat::Png, sheet));
     }
 
     void svg_is_well_formed()
     {
-        QXmlStreamReader xml(exported(ExportFormat::Svg, createDiagramSheet(planWithManyNodes())));
+        QXmlStreamReader xml(
+            renderExport(ExportFormat::Svg, createDiagramSheet(planWithManyNodes())));
         while (!xml.atEnd())
             xml.readNext();
         QVERIFY2(!xml.hasError(), qPrintable(xml.errorString()));
@@ -61,8 +62,8 @@ private slots:
 
     void png_is_double_size_on_a_white_background()
     {
-        const QImage image =
-            QImage::fromData(exported(ExportFormat::Png, createDiagramSheet(planWithManyNodes())));
+        const QImage image = QImage::fromData(
+            renderExport(ExportFormat::Png, createDiagramSheet(planWithManyNodes())));
         QCOMPARE(image.size(), QSize(2246, 1588));
         QCOMPARE(image.pixelColor(2, 2), QColor(Qt::white));
         bool hasNonWhitePixel = false;

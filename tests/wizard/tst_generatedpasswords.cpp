@@ -18,7 +18,7 @@ namespace {
 ClusterPlan planWithOwnPassword()
 {
     ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
-    plan.security.ownAdminPassword = true;
+    plan.security.hasCustomAdminPassword = true;
     return plan;
 }
 

@@ -369,15 +369,15 @@ private slots:
         QStringList homes;
         for (const NodePlan &node : fixture.plan.nodes)
             homes.append(node.home);
-        markHomesUnderWay(homes);
+        markFoldersInProgress(homes);
         HomeRestore restore;
-        restore.offerLeftBehind(fixture.driver.dialogs());
+        restore.offerRestoreAfterInterruption(fixture.driver.dialogs());
         QVERIFY(fixture.driver.dialogs().confirmations.value(0).contains(u"7 nodes"_s));
         QTRY_VERIFY(!restore.isRunning());
         QTRY_COMPARE_WITH_TIMEOUT(fixture.differenceFromSnapshot(), QString(),
                                   test::kBackgroundWorkTimeoutMs);
         fixture.driver.dialogs().shownTexts.clear();
-        restore.offerLeftBehind(fixture.driver.dialogs());
+        restore.offerRestoreAfterInterruption(fixture.driver.dialogs());
         QVERIFY(fixture.driver.dialogs().shownTexts.isEmpty());
     }
 

@@ -86,10 +86,10 @@ private slots:
 
     void turning_off_or_undoing_creates_no_second_key()
     {
-        KeyPairFixture fixture(kNewKeystore);
+        KeyPairFixture fixture(kKeystoreToBeCreated);
         QVERIFY(fixture.requestReview());
         fixture.screen.session.undoStack().undo();
-        QCOMPARE(fixture.keystore(), kNewKeystore);
+        QCOMPARE(fixture.keystore(), kKeystoreToBeCreated);
         QVERIFY(fixture.requestReview());
         auto *box = fixture.screen.find<QCheckBox>("ownKeyPairCheck");
         box->click();
@@ -101,7 +101,7 @@ private slots:
 
     void renewal_adds_the_name_of_a_changed_node()
     {
-        KeyPairFixture fixture(kNewKeystore);
+        KeyPairFixture fixture(kKeystoreToBeCreated);
         QVERIFY(fixture.requestReview());
         fixture.screen.session.update(
             {}, [](ClusterPlan &plan) { plan.nodes[0].hostName = u"new.example.com"_s; });
@@ -114,8 +114,8 @@ private slots:
     {
         KeyPairFixture fixture({});
         const Result<KeyPair> ownKeyPair =
-            provideKeyPair(fixture.screen.session.plan(), fixture.path(u"own"_s), u"Own-Secret"_s,
-                           CertificateRenewal::Keep);
+            ensureKeyPairExists(fixture.screen.session.plan(), fixture.path(u"own"_s),
+                                u"Own-Secret"_s, CertificateRenewal::Keep);
         QVERIFY_OK(ownKeyPair);
         fixture.screen.dialogs.path = ownKeyPair->keystore;
         fixture.screen.click("chooseKeystoreButton");

@@ -54,7 +54,7 @@ public:
         driver.fill(u"writeSvnPasswordEdit"_s, u"svn-pass"_s);
         QTRY_VERIFY2_WITH_TIMEOUT(page()->isComplete(), qPrintable(page()->reasonNotReady()),
                                   test::kBackgroundWorkTimeoutMs);
-        nodes.expectDeployment(workOf(driver.session()));
+        nodes.expectDeployment(sessionDeploymentInput(driver.session()));
     }
     void waitUntilNodesAreReady()
     {
@@ -449,7 +449,7 @@ private slots:
         WizardWithAnsible fixture;
         fixture.enterPasswords();
         fixture.nodes.runWithOutdatedFiles(fixture.plan());
-        ClusterWork deploymentInput = workOf(fixture.driver.session());
+        DeploymentInput deploymentInput = sessionDeploymentInput(fixture.driver.session());
         deploymentInput.plan.nodes.first().snapshot = fixture.path(u"receiver1.snapshot"_s);
         QVERIFY_OK(writeFile(deploymentInput.plan.nodes.first().snapshot, "das-setup-snapshot 1\n",
                              kPrivateFileMode));

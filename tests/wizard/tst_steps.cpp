@@ -44,9 +44,10 @@ private slots:
     {
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
         for (const PlanValue &value : allPlanValues(plan))
-            QVERIFY2(!stepOfKey(value.key).isEmpty(), qPrintable(value.key));
-        QCOMPARE(stepOfKey(planKeyForPassword(kDatabasePasswordName)), u"databases"_s);
-        QCOMPARE(stepOfKey(planKeyForPassword(kSvnPasswordName)), u"deployment-synchronizer"_s);
+            QVERIFY2(!stepForPlanKey(value.key).isEmpty(), qPrintable(value.key));
+        QCOMPARE(stepForPlanKey(planKeyForPassword(kDatabasePasswordName)), u"databases"_s);
+        QCOMPARE(stepForPlanKey(planKeyForPassword(kSvnPasswordName)),
+                 u"deployment-synchronizer"_s);
     }
 
     void unreachable_step_is_disabled()
@@ -127,7 +128,7 @@ private slots:
         QList<Issue> issues;
         for (const Severity severity : severities)
             issues.append(issueWithSeverity(severity));
-        const StepStatus actual = shownStatus(own, visited, issues);
+        const StepStatus actual = combineStatusWithIssues(own, visited, issues);
         QCOMPARE(actual.summary, shown.summary);
         QCOMPARE(actual, shown);
     }

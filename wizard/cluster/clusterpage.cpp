@@ -74,7 +74,7 @@ StepStatus ClusterPage::status() const
     const auto runningCount =
         std::ranges::count(lastResult.nodes, ServerState::Running, &NodeDiagnosis::state);
     const QString summary = tr("%1 of %2 running").arg(runningCount).arg(lastResult.nodes.size());
-    const Mark mark = markOfCluster(lastResult);
+    const Mark mark = overallClusterMark(lastResult);
     if (!m_cluster->diagnosis().nodes.isEmpty())
         return {.summary = summary, .state = stepStateOfMark(mark)};
     // An outdated observation is shown with its time, and never with the success icon.
@@ -186,7 +186,7 @@ void ClusterPage::showSummary()
 {
     const ClusterDiagnosis &diagnosis = m_cluster->diagnosis();
     const bool canConnect = m_cluster->canConnect();
-    Mark mark = markOfCluster(diagnosis);
+    Mark mark = overallClusterMark(diagnosis);
     QString headline = tr("Nodes not checked yet");
     QString detail = canConnect ? tr("Checking connects over SSH and changes nothing.")
                                 : tr("Enter the address and folder of each node first.");
@@ -238,7 +238,7 @@ void ClusterPage::selectNewFailure()
         return;
     const QStringList failedBefore = std::exchange(m_failedNodes, {});
     for (qsizetype i = 0; i < nodes.size(); ++i) {
-        if (cardStateOf(nodes[i]).mark != Mark::Error)
+        if (nodeCardState(nodes[i]).mark != Mark::Error)
             continue;
         m_failedNodes.append(nodes[i].node);
         if (!failedBefore.contains(nodes[i].node) && m_view->selectedCard().id.isEmpty() &&

@@ -41,7 +41,7 @@ QList<IssueRow> nodeDiagnosisRows(const NodeDiagnosis &node)
         return {plainRow(markIcon(Mark::Unknown), ClusterPanel::tr("The state is not known"))};
     const QString details = node.details.join(u" · "_s);
     if (rows.isEmpty())
-        rows.append(plainRow(markIcon(cardStateOf(node).mark),
+        rows.append(plainRow(markIcon(nodeCardState(node).mark),
                              ClusterPanel::tr("No issues were found"), details));
     else if (!details.isEmpty())
         rows.append(plainRow(u"hint"_s, ClusterPanel::tr("Details"), details));
@@ -59,7 +59,7 @@ QList<IssueRow> testEventRows(QList<EventHop> hops)
     });
     QList<IssueRow> rows;
     for (const EventHop &hop : std::as_const(hops)) {
-        rows.append(plainRow(markIcon(markOfHop(hop.outcome)),
+        rows.append(plainRow(markIcon(markForHopOutcome(hop.outcome)),
                              u"%1 (%2)"_s.arg(hopTitle(hop.kind), hop.node),
                              withAdvice(hop.message, {hop.remedy})));
     }
@@ -72,7 +72,7 @@ QList<IssueRow> clusterAddressRows(const ProductProfile &profile, const ClusterP
     if (const QString url = dashboardUrl(profile, plan); !url.isEmpty())
         lines.append(ClusterPanel::tr("Dashboard: %1").arg(url));
     lines.append(ClusterPanel::tr("Management console: %1").arg(consoleUrl(profile, plan)));
-    lines.append(plan.security.ownAdminPassword
+    lines.append(plan.security.hasCustomAdminPassword
                      ? ClusterPanel::tr("Sign in as the administrator, usually admin. The password "
                                         "is under Nodes, Security.")
                      : ClusterPanel::tr("The default user is admin, with the password admin."));
@@ -136,7 +136,7 @@ void ClusterPanel::showNode(const QString &node)
         diagnosis.state != ServerState::Unknown && diagnosis.state != ServerState::Unreachable;
     m_title->setText(
         tr("%1 (%2): %3")
-            .arg(node, m_session.plan().node(node)->ip, cardStateOf(diagnosis).status));
+            .arg(node, m_session.plan().node(node)->ip, nodeCardState(diagnosis).status));
     m_issuesView->setRows(nodeDiagnosisRows(diagnosis));
     m_offeredCommand = m_cluster.runningCommands().value(
         node, hasAnswered && diagnosis.state != ServerState::Stopped ? NodeControl::Restart

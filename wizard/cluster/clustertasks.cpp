@@ -51,7 +51,7 @@ std::shared_ptr<ClusterTask> ClusterTasks::start(const Function &function)
     auto task = std::make_shared<ClusterTask>(*this);
     m_tasks.removeIf([](const std::weak_ptr<ClusterTask> &other) { return other.expired(); });
     m_tasks.append(task);
-    ClusterWork work = workOf(m_session);
+    DeploymentInput work = sessionDeploymentInput(m_session);
     work.secrets.clear(); // Passwords are not needed, because no task writes files to the nodes.
     m_threads.start(
         [function, task, work, options = optionsFor(*task)] { function(*task, work, options); });

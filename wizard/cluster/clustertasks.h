@@ -60,7 +60,7 @@ class ClusterTasks : public QObject {
 
 public:
     using Function =
-        std::function<void(ClusterTask &task, const ClusterWork &work, const MonitorOptions &)>;
+        std::function<void(ClusterTask &task, const DeploymentInput &work, const MonitorOptions &)>;
 
     ClusterTasks(PlanSession &session, const PlanPage &page);
     /// Cancels all tasks and waits for their threads.

@@ -86,10 +86,11 @@ void LiveCluster::controlNode(const QString &node, NodeControl command)
         if (!result)
             m_tasks.dialogs().showError(tr("%1 was not started").arg(node), result.error());
     };
-    m_tasks.start([=](ClusterTask &task, const ClusterWork &work, const MonitorOptions &options) {
-        task.post(
-            [finish, result = controlServer(work, options, node, command)] { finish(result); });
-    });
+    m_tasks.start(
+        [=](ClusterTask &task, const DeploymentInput &work, const MonitorOptions &options) {
+            task.post(
+                [finish, result = controlServer(work, options, node, command)] { finish(result); });
+        });
     emit changed();
 }
 
@@ -105,10 +106,12 @@ void LiveCluster::readLog(const QString &node)
         else
             m_tasks.dialogs().showError(tr("The log of %1 cannot be read").arg(node), log.error());
     };
-    m_tasks.start([=](ClusterTask &task, const ClusterWork &work, const MonitorOptions &options) {
-        task.post(
-            [finish, log = readServerLog(work, options, node, kShownLogLines)] { finish(log); });
-    });
+    m_tasks.start(
+        [=](ClusterTask &task, const DeploymentInput &work, const MonitorOptions &options) {
+            task.post([finish, log = readServerLog(work, options, node, kShownLogLines)] {
+                finish(log);
+            });
+        });
     emit changed();
 }
 
@@ -121,7 +124,7 @@ void LiveCluster::sendTestEvent()
         m_testEvent->isRunning = false;
         emit changed();
     };
-    m_tasks.start([this, password, finish](ClusterTask &task, const ClusterWork &work,
+    m_tasks.start([this, password, finish](ClusterTask &task, const DeploymentInput &work,
                                            const MonitorOptions &options) {
         ClusterMonitor monitor(work, options);
         monitor.refresh();
@@ -161,7 +164,7 @@ void LiveCluster::restartPolling()
         (m_hasUserRequestedCheck || DeploymentState::of(m_session).isRunning() ||
          m_tasks.areNodesLocal())) {
         m_pollingTask = m_tasks.start(
-            [this](ClusterTask &task, const ClusterWork &work, const MonitorOptions &options) {
+            [this](ClusterTask &task, const DeploymentInput &work, const MonitorOptions &options) {
                 ClusterMonitor monitor(work, options);
                 while (!task.isCancelled()) {
                     task.post([this, diagnosis = monitor.refresh()] { storeDiagnosis(diagnosis); });

@@ -15,7 +15,7 @@ namespace {
 Result<QStringList> createDatabasesWithTables(const ProbeInput &input,
                                               const CancelCheck &isCancelled)
 {
-    const ClusterWork work{input.plan, input.secrets, input.plan.source, input.profile};
+    const DeploymentInput work{input.plan, input.secrets, input.plan.source, input.profile};
     if (!hasTableScripts(work))
         return createMissingDatabases(input, kDefaultProbeTimeout, isCancelled);
     return prepareDatabases(work, isCancelled).map([](const PreparedDatabases &prepared) {

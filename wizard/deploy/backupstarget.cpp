@@ -188,7 +188,7 @@ void BackupsTarget::start()
     }
     QList<BackupSet> sets = m_found.sets;
     sets.removeIf([&homes](const BackupSet &set) { return !homes.contains(set.home); });
-    markHomesUnderWay(homes);
+    markFoldersInProgress(homes);
     m_fields->setEnabled(false);
     startWriting([sets, edited](const Progress & /*progress*/) {
         return undoDeployment(sets, edited, undoLocally);

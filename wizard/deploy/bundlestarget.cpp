@@ -139,7 +139,8 @@ QString BundlesTarget::countText(int n) const
 
 void BundlesTarget::confirm(const std::function<void(bool)> &answer)
 {
-    const bool mustAsk = containsForeignFiles(folder(), workOf(session()), entryNames());
+    const bool mustAsk =
+        containsForeignFiles(folder(), sessionDeploymentInput(session()), entryNames());
     m_otherPlanPolicy = mustAsk ? OtherPlanFiles::Replace : OtherPlanFiles::Refuse;
     if (!mustAsk)
         return answer(true);
@@ -167,14 +168,14 @@ void BundlesTarget::start()
                   kind = includesWholePack ? BundleKind::WholePack : BundleKind::ChangedFiles](
                      const Progress &progress) -> Result<QStringList> {
         return writeBundles(work, path, progress, kind, otherPlan)
-            .map([](const WrittenExport &written) { return written.paths; });
+            .map([](const ExportResult &written) { return written.paths; });
     });
     m_fields->setEnabled(false);
 }
 
 QString BundlesTarget::showProgress(int completedCount)
 {
-    m_model->setWriting(completedCount);
+    m_model->setRowInProgress(completedCount);
     return tr("Creating bundle %1 of %2: %3")
         .arg(completedCount + 1)
         .arg(count())

@@ -59,7 +59,7 @@ DeployModel::DeployModel(const QString &nameTitle, const QList<RowColumn<DeployR
 {
 }
 
-void DeployModel::setWriting(int row)
+void DeployModel::setRowInProgress(int row)
 {
     setStates([row](int position) {
         return position < row    ? DeployState::Done

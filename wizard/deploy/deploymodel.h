@@ -31,7 +31,7 @@ public:
 
     /// Marks `row` as in progress, earlier rows as done and later rows as waiting. Skipped rows
     /// keep their state and are not counted.
-    void setWriting(int row);
+    void setRowInProgress(int row);
     /// Sets the state of all rows except the skipped ones.
     void setAll(DeployState state);
 

@@ -35,7 +35,7 @@ void HomeRestore::start(const QStringList &homes, Dialogs &dialogs)
     run(EditedFilePolicy::Refuse);
 }
 
-void HomeRestore::offerLeftBehind(Dialogs &dialogs)
+void HomeRestore::offerRestoreAfterInterruption(Dialogs &dialogs)
 {
     const QStringList markedFolders = QSettings().value(kFoldersInProgressKey).toStringList();
     const QStringList homes = interruptedHomes(markedFolders).value_or(markedFolders);
@@ -89,7 +89,7 @@ void HomeRestore::confirmReplacingEditedFiles(const QList<EditedFile> &files)
         });
 }
 
-void markHomesUnderWay(const QStringList &homes)
+void markFoldersInProgress(const QStringList &homes)
 {
     QSettings settings;
     settings.setValue(kFoldersInProgressKey, homes);

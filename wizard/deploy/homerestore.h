@@ -22,7 +22,7 @@ public:
     void start(const QStringList &homes, Dialogs &dialogs);
     /// Offers to restore the installation folders if the program ended during an earlier
     /// deployment.
-    void offerLeftBehind(Dialogs &dialogs);
+    void offerRestoreAfterInterruption(Dialogs &dialogs);
 
 signals:
     /// Emitted with the restored folders. The list is empty if the restore failed or was declined.
@@ -40,7 +40,7 @@ private:
 
 /// Records in the settings which installation folders are being written, so that the next start of
 /// the program can detect an interrupted deployment.
-void markHomesUnderWay(const QStringList &homes);
+void markFoldersInProgress(const QStringList &homes);
 void clearFoldersInProgress();
 
 } // namespace das

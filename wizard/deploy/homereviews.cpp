@@ -20,12 +20,12 @@ Result<> inspectFolder(HomeReview &review, const ProductProfile &profile)
     if (!interrupted)
         return tl::unexpected(interrupted.error());
     review.isInterrupted = !interrupted->isEmpty();
-    return openPackOf(profile, review.changes.home).map([&](const auto &folder) {
+    return openPackOfProduct(profile, review.changes.home).map([&](const auto &folder) {
         review.serverPid = serverProcessId(*folder, profile);
     });
 }
 
-Result<> checkCanUnpack(const NodePlan &node, const ClusterWork &work)
+Result<> checkCanUnpack(const NodePlan &node, const DeploymentInput &work)
 {
     if (!node.snapshot.isEmpty())
         return fail(
@@ -51,7 +51,7 @@ Result<> copyPreviewChanges(HomeReview &review, const ClusterPreview &preview)
 }
 
 /// Updates `review` for a node that moves, so that it describes the new installation folder.
-void addMove(HomeReview &review, const FolderMove &move, const ClusterWork &work)
+void addMove(HomeReview &review, const FolderMove &move, const DeploymentInput &work)
 {
     review.previousHome = move.from;
     review.changes.home = move.to;
@@ -64,8 +64,8 @@ void addMove(HomeReview &review, const FolderMove &move, const ClusterWork &work
             "Choose the zip of the product pack, which is unpacked into this folder")};
 }
 
-HomeReview reviewNodeFolder(const NodeStart &source, const Result<ClusterPreview> &preview,
-                            const ClusterWork &work)
+HomeReview reviewNodeFolder(const NodeSource &source, const Result<ClusterPreview> &preview,
+                            const DeploymentInput &work)
 {
     const QString &folder = source.node.folderOnThisComputer();
     HomeReview review{.changes = {source.node.id, folder, {}},
@@ -80,7 +80,7 @@ HomeReview reviewNodeFolder(const NodeStart &source, const Result<ClusterPreview
                     return copyPreviewChanges(review, clusterPreview);
                 });
             });
-    if (const std::optional<FolderMove> move = localMoveOf(source, work.plan))
+    if (const std::optional<FolderMove> move = localFolderMove(source, work.plan))
         addMove(review, *move, work);
     if (!checked)
         review.problem = checked.error();
@@ -89,12 +89,12 @@ HomeReview reviewNodeFolder(const NodeStart &source, const Result<ClusterPreview
 
 } // namespace
 
-QFuture<QList<HomeReview>> reviewHomesAsync(const ClusterWork &work,
+QFuture<QList<HomeReview>> reviewHomesAsync(const DeploymentInput &work,
                                             const Result<ClusterPreview> &preview)
 {
     return QtConcurrent::run([work, preview](QPromise<QList<HomeReview>> &promise) {
         QList<HomeReview> reviews;
-        for (const NodeStart &source : startsAsTheyAre(work)) {
+        for (const NodeSource &source : currentNodeSources(work)) {
             if (promise.isCanceled())
                 break;
             reviews.append(reviewNodeFolder(source, preview, work));

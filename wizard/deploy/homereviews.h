@@ -27,7 +27,7 @@ struct HomeReview {
 
 /// Inspects the folders of all nodes in a worker thread, and takes their changes from `preview`. If
 /// the preview is an error, no folder is writable. The future can be cancelled.
-QFuture<QList<HomeReview>> reviewHomesAsync(const ClusterWork &work,
+QFuture<QList<HomeReview>> reviewHomesAsync(const DeploymentInput &work,
                                             const Result<ClusterPreview> &preview);
 
 /// Sets the local folder of each node to its folder in `parent`. This is an installation folder

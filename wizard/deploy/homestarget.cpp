@@ -67,7 +67,7 @@ QList<RowColumn<DeployRow>> folderColumns()
 }
 
 /// Deploys to the folders, and returns the paths of the written files. Stores the notes in `notes`.
-Result<QStringList> writeFolders(const QList<HomeReview> &folders, const ClusterWork &work,
+Result<QStringList> writeFolders(const QList<HomeReview> &folders, const DeploymentInput &work,
                                  const Progress &progress, QStringList &notes)
 {
     QList<LocalFolder> localFolders;
@@ -124,9 +124,10 @@ void HomesTarget::refresh()
     if (session().profile() == nullptr)
         return showReviews({});
     m_reviewState = ReviewState::Running;
-    m_watcher.setFuture(reviewHomesAsync(
-        workOf(session()), state == Ready ? Result<ClusterPreview>(changes().preview())
-                                          : tl::unexpected(changes().error())));
+    m_watcher.setFuture(reviewHomesAsync(sessionDeploymentInput(session()),
+                                         state == Ready
+                                             ? Result<ClusterPreview>(changes().preview())
+                                             : tl::unexpected(changes().error())));
 }
 
 QString HomesTarget::reasonNotReady() const
@@ -242,9 +243,9 @@ void HomesTarget::start()
     QStringList homes;
     for (const HomeReview &folder : std::as_const(m_foldersToWrite))
         homes.append(folder.changes.home);
-    markHomesUnderWay(homes);
+    markFoldersInProgress(homes);
     m_fields->setEnabled(false);
-    startWriting([folders = m_foldersToWrite, work = workOf(session()),
+    startWriting([folders = m_foldersToWrite, work = sessionDeploymentInput(session()),
                   notes = m_notes](const Progress &progress) {
         return writeFolders(folders, work, progress, *notes);
     });
@@ -252,7 +253,7 @@ void HomesTarget::start()
 
 QString HomesTarget::showProgress(int completedCount)
 {
-    m_model->setWriting(completedCount);
+    m_model->setRowInProgress(completedCount);
     return tr("Preparing node %1 of %2: %3")
         .arg(completedCount + 1)
         .arg(count())

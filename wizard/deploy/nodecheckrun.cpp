@@ -54,7 +54,7 @@ NodeCheckRun::~NodeCheckRun()
     m_watcher.waitForFinished();
 }
 
-void NodeCheckRun::update(const ClusterWork &work, const SshAccess &access)
+void NodeCheckRun::update(const DeploymentInput &work, const SshAccess &access)
 {
     if (m_plan != work.plan)
         m_skippedNodeIds.clear();

@@ -23,7 +23,7 @@ public:
     /// Discards the results if the plan or the SSH access has changed. Starts a check only if the
     /// user has requested one since the last call, because a failed sign-in can raise a security
     /// alarm.
-    void update(const ClusterWork &work, const SshAccess &access);
+    void update(const DeploymentInput &work, const SshAccess &access);
     /// Marks the results as outdated, so that the next update() discards them.
     void discardResults();
     /// Makes the next update() check all nodes, including the skipped ones.

@@ -96,14 +96,16 @@ void RolloutTarget::refresh()
             session().secrets().contains(kDatabasePasswordName) ||
             changes().bundleInput().secrets.contains(kDatabasePasswordName));
     if (canCheckHosts())
-        m_hostCheck->update(workOf(session()), DeploymentState::of(session()).access());
+        m_hostCheck->update(sessionDeploymentInput(session()),
+                            DeploymentState::of(session()).access());
     m_model->setRows(canCheckHosts() ? m_hostCheck->nodes() : initialProgress(plan()));
 }
 
 bool RolloutTarget::canCheckHosts() const
 {
     return !plan().nodes.isEmpty() && (!plan().source.isEmpty() || !needsProductPack(plan())) &&
-           checkRollout(plan()) && findAnsible() && countIssues(session().issues()).errors == 0;
+           checkAnsibleSupport(plan()) && findAnsible() &&
+           countIssues(session().issues()).errors == 0;
 }
 
 QString RolloutTarget::reasonNotReady() const
@@ -112,7 +114,7 @@ QString RolloutTarget::reasonNotReady() const
         return tr("Add nodes to the plan");
     if (plan().source.isEmpty() && needsProductPack(plan()))
         return tr("Choose a product pack");
-    if (!checkRollout(plan()))
+    if (!checkAnsibleSupport(plan()))
         return isStandalone(plan()) ? tr("This plan cannot be deployed over SSH")
                                     : tr("Not available with Secure Vault");
     return findAnsible() ? m_hostCheck->reasonNotReady() : tr("Install Ansible on this computer");
@@ -120,7 +122,7 @@ QString RolloutTarget::reasonNotReady() const
 
 DeployMessage RolloutTarget::readyMessage() const
 {
-    if (const Result<> supported = checkRollout(plan()); !supported)
+    if (const Result<> supported = checkAnsibleSupport(plan()); !supported)
         return {u"error"_s, tr("This plan cannot be deployed over SSH"), supported.error().text()};
     if (const Result<QString> ansible = findAnsible(); !ansible)
         return {u"error"_s, tr("Ansible is not installed on this computer"), ansible.error().text(),
@@ -242,7 +244,7 @@ DeploymentOptions RolloutTarget::takeOptions()
     // The user has agreed in confirm() to deploy despite the failed checks.
     options.skipsHostChecks = m_hostCheck->countNotReady() > 0;
     if (m_fields->createsDatabases()) {
-        ClusterWork work = workOf(session());
+        DeploymentInput work = sessionDeploymentInput(session());
         // The database step also tests the passwords that the deployment writes.
         if (m_kind != DeploymentKind::Undo)
             work.secrets.insert(changes().bundleInput().secrets);
@@ -288,7 +290,8 @@ void RolloutTarget::start()
     m_phaseTitle = tr("Starting the deployment");
     m_fields->setEnabled(false);
     m_inProgressMarker.begin(session().filePath());
-    ClusterWork work = m_kind == DeploymentKind::Undo ? workOf(session()) : changes().bundleInput();
+    DeploymentInput work = m_kind == DeploymentKind::Undo ? sessionDeploymentInput(session())
+                                                          : changes().bundleInput();
     const std::optional<ClusterPlan> planToRestore = std::exchange(m_planToRestore, std::nullopt);
     if (m_kind == DeploymentKind::Undo)
         work.plan = planToRestore.value_or(work.plan);

@@ -84,8 +84,8 @@ QByteArray renderExport(ExportFormat format, const DiagramSheet &sheet)
     case ExportFormat::HtmlReport:
         break;
     }
-    ReportNotes notes = sheet.notes;
-    notes.writes = writtenTable(sheet.plan);
+    ReportDetails notes = sheet.notes;
+    notes.writes = deploymentHistoryHtml(sheet.plan);
     return clusterReport(sheet.profile, sheet.plan, notes);
 }
 

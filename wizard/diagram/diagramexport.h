@@ -16,7 +16,7 @@ QString exportFileSuffix(ExportFormat format);
 struct DiagramSheet {
     ClusterPlan plan;
     const ProductProfile *profile = nullptr;
-    ReportNotes notes; ///< SVG and PNG use only the name and the state.
+    ReportDetails notes; ///< SVG and PNG use only the name and the state.
     QFont font;
     QString origin = {}; ///< The note on where the picture comes from. See SvgTitle::origin.
 };

@@ -151,7 +151,7 @@ std::optional<Issue> PlanDrawing::issueOfSelection() const
     const QString id = m_view->selectedCard().id;
     std::optional<Issue> testIssue = testIssueOfSelection();
     for (const Issue &issue : m_session.issues() + m_session.importIssues()) {
-        if (boxOfKey(issue.where, m_session.plan()) == id)
+        if (boxIdForPlanKey(issue.where, m_session.plan()) == id)
             return testIssue && testIssue->severity > issue.severity ? testIssue : issue;
     }
     return testIssue;
@@ -184,7 +184,7 @@ DiagramSheet PlanDrawing::sheet() const
     const auto now = [](const QLocale &locale) {
         return locale.toString(QDateTime::currentDateTime(), u"d MMMM yyyy, HH:mm"_s);
     };
-    const ReportNotes notes{m_session.name(), now(QLocale::c()), {}, m_state};
+    const ReportDetails notes{m_session.name(), now(QLocale::c()), {}, m_state};
     const QString origin = tr("Made by %1 %2, %3")
                                .arg(QApplication::applicationDisplayName(),
                                     QApplication::applicationVersion(), now(QLocale()));

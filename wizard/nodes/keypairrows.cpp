@@ -48,8 +48,9 @@ void KeyPairRows::addKeystoreRow(const PlanPage &page)
                       .write =
                           [](ClusterPlan &plan, const QString &text) {
                               // A path that is still being typed must not be mistaken for the
-                              // special value kNewKeystore.
-                              plan.security.keystore = text == kNewKeystore ? u"./"_s + text : text;
+                              // special value kKeystoreToBeCreated.
+                              plan.security.keystore =
+                                  text == kKeystoreToBeCreated ? u"./"_s + text : text;
                           }});
     QPushButton *chooseButton = row->addButton(tr("Choose..."), u"chooseKeystoreButton"_s);
     setHelp(*chooseButton, tr("Uses a keystore that you already have."));
@@ -89,7 +90,7 @@ void KeyPairRows::setKeyPairEnabled(bool isOn)
 {
     const QString removed = std::exchange(m_removedKeystore, m_session.plan().security.keystore);
     if (isOn)
-        setKeystore(removed.isEmpty() ? QString(kNewKeystore) : removed);
+        setKeystore(removed.isEmpty() ? QString(kKeystoreToBeCreated) : removed);
     else
         setKeystore({});
 }
@@ -102,7 +103,7 @@ void KeyPairRows::refresh()
     m_checkBoxRow->setExplanation(keyPairExplanation());
     const KeystoreSurvey survey = m_session.packs().keystore.value_or(KeystoreSurvey());
     m_certificateRow->setVisible(hasKeystoreFile(m_session.plan()) && survey.certificate &&
-                                 survey.hasSameKeyPassword.value_or(false));
+                                 survey.keyHasKeystorePassword.value_or(false));
     m_exportButton->setText(survey.isPkcs12 ? tr("Convert to JKS") : tr("Export certificate"));
     m_certificateRow->setExplanation(certificateExplanation());
 }

@@ -18,7 +18,7 @@ NodeTask newDiffTask(ClusterPreview &preview, const ChangeReview &review)
     return [&preview, &review, maskedDiffs = NodeDiffs(PasswordVisibility::Masked),
             unmaskedDiffs = NodeDiffs(PasswordVisibility::Shown)](
                int index, const NodeChanges &changes,
-               const CancelCheck & /*isCancelled*/) mutable -> Result<JobEnd> {
+               const CancelCheck & /*isCancelled*/) mutable -> Result<JobCompletion> {
         NodePreview node{
             changes.nodeId, review.baseline(index), {}, changes.refusalReason, review.move(index)};
         for (const FileChange &file : changes.files) {
@@ -33,7 +33,8 @@ NodeTask newDiffTask(ClusterPreview &preview, const ChangeReview &review)
     };
 }
 
-Result<ClusterPreview> computeClusterPreview(ClusterWork work, const QStringList &replacedPasswords,
+Result<ClusterPreview> computeClusterPreview(DeploymentInput work,
+                                             const QStringList &replacedPasswords,
                                              const Progress &progress)
 {
     const bool hasPack = QFileInfo::exists(work.source);
@@ -45,9 +46,8 @@ Result<ClusterPreview> computeClusterPreview(ClusterWork work, const QStringList
     };
     ClusterPreview preview;
     preview.passwords = choosePasswords(work, newReview().sources(), replacedPasswords);
-    preview.bundlePasswords = hasPack
-                                  ? choosePasswords(work, startsOfBundles(work), replacedPasswords)
-                                  : preview.passwords;
+    preview.bundlePasswords =
+        hasPack ? choosePasswords(work, bundleSources(work), replacedPasswords) : preview.passwords;
     work.secrets = preview.passwords.secrets;
     const ChangeReview review = newReview();
     return review.run([&] { return newDiffTask(preview, review); }, progress).map([&preview] {
@@ -57,10 +57,11 @@ Result<ClusterPreview> computeClusterPreview(ClusterWork work, const QStringList
 
 } // namespace
 
-ClusterWork workOf(const PlanSession &session)
+DeploymentInput sessionDeploymentInput(const PlanSession &session)
 {
-    ClusterWork work{session.plan(), session.secrets(), session.resolvePath(session.plan().source),
-                     session.profile(), session.filePath()};
+    DeploymentInput work{session.plan(), session.secrets(),
+                         session.resolvePath(session.plan().source), session.profile(),
+                         session.filePath()};
     work.draftId = session.openPlanId();
     for (DatabaseConnection &connection : work.plan.connections)
         connection.driverJar = session.resolvePath(connection.driverJar);
@@ -102,7 +103,7 @@ int ClusterPreview::lineCount() const
     return count;
 }
 
-QFuture<Result<ClusterPreview>> computePreviewAsync(const ClusterWork &work,
+QFuture<Result<ClusterPreview>> computePreviewAsync(const DeploymentInput &work,
                                                     const QStringList &replacedPasswords)
 {
     return QtConcurrent::run([work, replacedPasswords](QPromise<Result<ClusterPreview>> &promise) {

@@ -13,7 +13,7 @@ namespace das {
 class PlanSession;
 
 /// Returns the session's plan, with absolute paths, and the passwords that the user has entered.
-ClusterWork workOf(const PlanSession &session);
+DeploymentInput sessionDeploymentInput(const PlanSession &session);
 
 /// A pending change of one file, with its diff.
 struct FilePreview {
@@ -48,7 +48,7 @@ struct ClusterPreview {
 
 /// Computes the preview in a worker thread. `replacedPasswords` names the entered passwords that
 /// replace those of the nodes. Cancelling the future stops the work before the next node.
-QFuture<Result<ClusterPreview>> computePreviewAsync(const ClusterWork &work,
+QFuture<Result<ClusterPreview>> computePreviewAsync(const DeploymentInput &work,
                                                     const QStringList &replacedPasswords);
 
 } // namespace das

@@ -116,7 +116,8 @@ QStringList ChangeSummary::passwordSentences() const
     };
     const QStringList replaced = m_changes.replacedPasswords();
     addForEach(replaced, tr("The nodes get the new %1 password."));
-    addForEach(passwords.differing, tr("The nodes have another %1 password than you entered."));
+    addForEach(passwords.keptDespiteDifferentEntry,
+               tr("The nodes have another %1 password than you entered."));
     if (!passwords.kept.isEmpty() && replaced.isEmpty() && passwords.missing.isEmpty())
         sentences.append(tr("The nodes keep their passwords."));
     if (m_changes.preview().fileCount() > 0 && !passwords.missing.isEmpty())

@@ -41,11 +41,11 @@ void PlannedChanges::request()
     if (m_state != State::Outdated)
         return;
     m_planFile = m_session.filePath();
-    const ClusterWork input = workOf(m_session);
+    const DeploymentInput input = sessionDeploymentInput(m_session);
     if (input.profile == nullptr)
         return setNotPossible({tr("Choose a supported product")}, u"product"_s);
-    const auto hasOwnFiles = [](const NodeStart &source) { return !source.path.isEmpty(); };
-    if (input.source.isEmpty() && std::ranges::none_of(startsAsTheyAre(input), hasOwnFiles))
+    const auto hasOwnFiles = [](const NodeSource &source) { return !source.path.isEmpty(); };
+    if (input.source.isEmpty() && std::ranges::none_of(currentNodeSources(input), hasOwnFiles))
         return setNotPossible({tr("Choose a product pack")}, u"source"_s);
     if (input.plan.nodes.isEmpty())
         return setNotPossible({tr("Add nodes to the plan")}, u"nodes"_s);
@@ -66,9 +66,9 @@ void PlannedChanges::keepPasswords()
     invalidate();
 }
 
-ClusterWork PlannedChanges::bundleInput() const
+DeploymentInput PlannedChanges::bundleInput() const
 {
-    ClusterWork work = workOf(m_session);
+    DeploymentInput work = sessionDeploymentInput(m_session);
     if (m_state == State::Ready)
         work.secrets = m_preview.bundlePasswords.secrets;
     return work;
@@ -100,7 +100,7 @@ void PlannedChanges::finish()
 void PlannedChanges::setNotPossible(const Error &error, const QString &where)
 {
     m_error = error;
-    const QString step = stepOfKey(where);
+    const QString step = stepForPlanKey(where);
     m_stepToFix = step.isEmpty() ? u"start"_s : step;
     m_state = State::NotPossible;
     emit changed();

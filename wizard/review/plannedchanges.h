@@ -36,7 +36,7 @@ public:
     const ClusterPreview &preview() const { return m_preview; }
     /// Returns the input for bundles or a deployment over SSH. If the state is not Ready, it has
     /// the passwords that the user has entered.
-    ClusterWork bundleInput() const;
+    DeploymentInput bundleInput() const;
     /// Returns the reason for the state NotPossible.
     const Error &error() const { return m_error; }
     /// Returns the ID of the step on which the user can correct error(), such as "start".

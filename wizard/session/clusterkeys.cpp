@@ -47,7 +47,8 @@ ClusterKeys::ClusterKeys(PlanSession &session) : QObject(&session), m_session(se
 
 void ClusterKeys::createIfPending()
 {
-    if (m_session.plan().security.keystore != kNewKeystore || m_isBusy || !m_errorText.isEmpty())
+    if (m_session.plan().security.keystore != kKeystoreToBeCreated || m_isBusy ||
+        !m_errorText.isEmpty())
         return;
     const QList<Issue> issues = m_session.issues() + m_session.missingValueIssues();
     const auto isErrorOfNode = [](const Issue &issue) {
@@ -87,7 +88,7 @@ QString ClusterKeys::reasonNotReady() const
 {
     if (m_isBusy)
         return tr("Preparing the key pair...");
-    if (m_session.plan().security.keystore != kNewKeystore)
+    if (m_session.plan().security.keystore != kKeystoreToBeCreated)
         return {};
     if (!m_errorText.isEmpty())
         return tr("The key pair is not created: %1").arg(m_errorText);
@@ -131,7 +132,7 @@ void ClusterKeys::startSurvey()
 void ClusterKeys::startKeytool(CertificateRenewal renewal)
 {
     m_keytoolWatcher.setFuture(
-        QtConcurrent::run(provideKeyPair, resolvedPlan(), m_session.filePath(),
+        QtConcurrent::run(ensureKeyPairExists, resolvedPlan(), m_session.filePath(),
                           m_session.secrets().value(kKeystorePasswordName), renewal));
 }
 
@@ -141,7 +142,7 @@ void ClusterKeys::finish(const Result<KeyPair> &pair)
     if (!pair) {
         m_errorText = pair.error().text();
     } else if (m_session.plan().security.keystore == m_keystoreBeforeRun) {
-        if (m_keystoreBeforeRun == kNewKeystore)
+        if (m_keystoreBeforeRun == kKeystoreToBeCreated)
             m_createdKeystore = pair->keystore;
         storeKeystoreInPlan(pair->keystore);
         startSurvey();

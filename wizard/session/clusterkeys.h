@@ -12,8 +12,8 @@ class PlanSession;
 
 /// Creates, renews and inspects the keystore of the open plan in a worker thread.
 ///
-/// A new plan starts with kNewKeystore. Its key pair is created when the plan is reviewed, because
-/// the certificate needs the names of the nodes.
+/// A new plan starts with kKeystoreToBeCreated. Its key pair is created when the plan is reviewed,
+/// because the certificate needs the names of the nodes.
 class ClusterKeys : public QObject {
     Q_OBJECT
 
@@ -24,8 +24,8 @@ public:
     /// Calls provideKeystore() if the key pair has not been created yet and the nodes have no
     /// errors.
     void createIfPending();
-    /// Saves the keystore password, runs provideKeyPair() in a worker thread, and stores the path
-    /// of the resulting keystore in the plan.
+    /// Saves the keystore password, runs ensureKeyPairExists() in a worker thread, and stores the
+    /// path of the resulting keystore in the plan.
     void provideKeystore(CertificateRenewal renewal);
 
     bool isBusy() const { return m_isBusy; }

@@ -97,7 +97,7 @@ Fix fixForWindow(const Fix &fix)
     if (const Result<QString> keytool = findKeytool(); !keytool)
         return {keytool.error().message};
     return {PlanSession::tr("Give the cluster its own key pair"),
-            [](ClusterPlan &plan) { plan.security.keystore = kNewKeystore; }};
+            [](ClusterPlan &plan) { plan.security.keystore = kKeystoreToBeCreated; }};
 }
 
 } // namespace

@@ -60,8 +60,8 @@ ClusterPlan createInitialPlan(Pattern pattern, const QString &productId)
     plan.registry = sample.registry;
     plan.cluster.domain = kNewPlanDomain;
     if (findKeytool())
-        plan.security.keystore = kNewKeystore;
-    plan.security.ownAdminPassword = true;
+        plan.security.keystore = kKeystoreToBeCreated;
+    plan.security.hasCustomAdminPassword = true;
     plan.cluster.failoverSeconds = sample.cluster.failoverSeconds;
     plan.eventStore.kind = sample.eventStore.kind;
     plan.eventStore.dfsDataDir = sample.eventStore.dfsDataDir;

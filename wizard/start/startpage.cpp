@@ -330,7 +330,7 @@ void StartPage::startSandbox()
 void StartPage::openExample()
 {
     const Result<QString> pack = writeSamplePack(
-        QStandardPaths::writableLocation(QStandardPaths::AppDataLocation), kPackWithoutServer);
+        QStandardPaths::writableLocation(QStandardPaths::AppDataLocation), kSamplePackFileName);
     if (!pack)
         return dialogs().showError(tr("Cannot create the sample pack"), pack.error());
     ClusterPlan example = samplePlan(Pattern::FullyDistributed, kSamplePackProductId);

@@ -60,7 +60,7 @@ QStringList stepKeys(const QString &id)
     return QString(stepNamed(id).keys).split(u' ', Qt::SkipEmptyParts);
 }
 
-QString stepOfKey(const QString &where)
+QString stepForPlanKey(const QString &where)
 {
     const QString key = where.section(u'/', 0, 0);
     const auto *step = std::ranges::find_if(kStepNames, [&key](const StepName &candidate) {

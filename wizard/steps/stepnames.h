@@ -17,7 +17,7 @@ QString stepTitle(const QString &id);
 QStringList stepKeys(const QString &id);
 /// Returns the step whose page edits the setting `where`, such as "cluster/domain", or an empty
 /// string if there is none.
-QString stepOfKey(const QString &where);
+QString stepForPlanKey(const QString &where);
 
 /// Replaces command names in a message from the model, such as "das-setup diff", with the names of
 /// the equivalent pages. If `step` is not null, it receives the ID of the page that the text then

@@ -36,7 +36,8 @@ QString countsText(const IssueCounts &counts)
     return parts.join(u", "_s);
 }
 
-StepStatus shownStatus(const StepStatus &pageStatus, bool visited, const QList<Issue> &issues)
+StepStatus combineStatusWithIssues(const StepStatus &pageStatus, bool visited,
+                                   const QList<Issue> &issues)
 {
     const bool ignoresIssues = pageStatus.state == StepState::Running ||
                                pageStatus.state == StepState::Locked ||

@@ -43,7 +43,8 @@ IssueCounts countIssues(const QList<Issue> &issues);
 QString countsText(const IssueCounts &counts);
 
 /// Combines the status that a page reports with the issues of its settings.
-StepStatus shownStatus(const StepStatus &pageStatus, bool visited, const QList<Issue> &issues);
+StepStatus combineStatusWithIssues(const StepStatus &pageStatus, bool visited,
+                                   const QList<Issue> &issues);
 
 /// Returns the name of the state's icon in resources/icons.
 QString stepIconName(StepState state);

@@ -146,7 +146,7 @@ void SetupWizard::offerRecovery()
         if (m_session.filePath() == planFile)
             goToStep(u"write"_s);
     });
-    m_homeRestore->offerLeftBehind(*m_dialogs);
+    m_homeRestore->offerRestoreAfterInterruption(*m_dialogs);
     m_planFiles->offerRecovery();
 }
 

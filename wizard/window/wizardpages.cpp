@@ -55,7 +55,8 @@ QList<Step> WizardPages::steps()
                   .isCurrent = id == m_wizard.currentId()};
         if (const PlanPage *page = m_pages[id]) {
             const StepStatus status = page->status();
-            step.status = shownStatus(status, m_session.isVisited(entry.id), issuesForStep(id));
+            step.status =
+                combineStatusWithIssues(status, m_session.isVisited(entry.id), issuesForStep(id));
             const QList<Issue> missingValueIssues = page->missingValueIssues();
             if (step.status.state == StepState::Complete &&
                 countIssues(missingValueIssues).errors > 0)

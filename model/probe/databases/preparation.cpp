@@ -48,7 +48,7 @@ Result<QStringList> tableStatements(const ProbeInput &input, const TableScriptsB
                                  "Choose the original pack, as downloaded")
                             .arg(scriptPath));
         const Result<QStringList> scriptStatements =
-            statementsOf(*input.profile, scriptPath, scripts[scriptPath]);
+            splitSqlStatements(*input.profile, scriptPath, scripts[scriptPath]);
         if (!scriptStatements)
             return tl::unexpected(scriptStatements.error());
         statements += *scriptStatements;
@@ -64,7 +64,7 @@ Result<> createTablesOnServer(const ProbeInput &input, const TableScriptsByPath 
     QList<PlannedDatasource> datasources;
     QHash<QString, QList<TableCreationMethod>> creationMethodsByDatabase;
     for (const PlannedDatasource &datasource : plannedDatasources(input)) {
-        if (!tableMaker(datasource.tables).isEmpty())
+        if (!tableCreationNote(datasource.tables).isEmpty())
             continue;
         if (!creationMethodsByDatabase.contains(datasource.database))
             datasources.append(datasource);

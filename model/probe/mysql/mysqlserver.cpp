@@ -191,7 +191,7 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const MySqlServer &se
     // One connection is subtracted, because Threads_connected includes the connection of this test.
     const qsizetype otherClientConnectionCount =
         std::max(0, server.status.value(u"threads_connected"_s).toInt() - 1);
-    const int connectionPoolsPerNode = connectionPools(input.profile, input.plan);
+    const int connectionPoolsPerNode = connectionPoolCount(input.profile, input.plan);
     const UserOrDatabaseConnectionLimit userLimit{
         server.account, server.maxUserConnections, connectionPoolsPerNode, [](qsizetype limit) {
             return Text::tr("Increase MAX_USER_CONNECTIONS of the user to %1").arg(limit);

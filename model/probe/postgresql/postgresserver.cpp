@@ -226,7 +226,7 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const PostgresServer 
                            u"DATABASE"_s);
     return checkConnectionLimits(
         input, {server.maxConnections, server.otherClientConnectionCount,
-                connectionPools(input.profile, input.plan), userAndDatabaseLimits,
+                connectionPoolCount(input.profile, input.plan), userAndDatabaseLimits,
                 Text::tr("Set max_connections to %1 in postgresql.conf and restart the server")});
 }
 
