@@ -5,6 +5,7 @@
 #include "export/nodefiles.h"
 #include "export/runbooksteps.h"
 #include "export/vaultsteps.h"
+#include "home/previoushome.h"
 #include "pack/keystoresurvey.h"
 #include "pack/keytool.h"
 #include "plan/databaseservers.h"
@@ -40,6 +41,24 @@ QString introductionWithNodeTable(const ProductProfile &profile, const ClusterPl
                                                   markdownText(node.home));
     }
     return table;
+}
+
+/// Returns the notice for bundles that move nodes to an updated product pack, to which the steps of
+/// a first installation do not apply. It is empty if no node moves.
+QString packUpdateNotice(const ClusterPlan &plan)
+{
+    QStringList movingNodeIds;
+    for (const NodePlan &node : plan.nodes) {
+        if (moveSinceSnapshot(node))
+            movingNodeIds.append(markdownText(node.id));
+    }
+    if (movingNodeIds.isEmpty())
+        return {};
+    return u"\n**These nodes move to an updated product pack: %1.** For them, skip sections 2 to "
+           u"5. "
+           "Follow the section \"Update\" of `das-setup/README.md` in the bundle instead, one node "
+           "at a time. Each node keeps its settings, node ID, index and applications.\n"_s.arg(
+               movingNodeIds.join(u", "_s));
 }
 
 /// Returns a Markdown list item for each database server, with the connection limit that it needs.
@@ -505,9 +524,9 @@ QString runbook(const ProductProfile &profile, const ClusterPlan &plan,
 {
     const EnglishTextScope english;
     const QList<RunbookStep> steps = runbookSteps(profile, plan);
-    return introductionWithNodeTable(profile, plan) + requirementsSection(profile, plan) +
-           databaseSection(profile, plan, steps) + configurationSection(plan, steps) +
-           passwordAndKeySection(profile, plan, steps) +
+    return introductionWithNodeTable(profile, plan) + packUpdateNotice(plan) +
+           requirementsSection(profile, plan) + databaseSection(profile, plan, steps) +
+           configurationSection(plan, steps) + passwordAndKeySection(profile, plan, steps) +
            startSection(profile, plan, steps, changes) + logCheckSection(profile, plan) +
            undoSection(plan) + certificateRenewalSection();
 }

@@ -284,6 +284,8 @@ private slots:
         unzipBundle();
         VERIFY_OUTPUT("analyzer1: moves from");
         QVERIFY(fileContent(path(u"bundle/das-setup/README.md"_s)).contains("restart --install"));
+        QVERIFY(fileContent(path(u"bundles/cluster/RUNBOOK.md"_s))
+                    .contains("move to an updated product pack: analyzer1."));
         VERIFY_RUN(runNodeScript({u"install"_s, QDir::current().relativeFilePath(m_newHome)}), 0);
         verifyNodeIsIn(m_newHome);
         VERIFY_RUN(runNodeScript({u"install"_s, u"--check"_s}), 0);
