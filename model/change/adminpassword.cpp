@@ -20,15 +20,15 @@ const QString kAdminPasswordRuleId = u"admin.password"_s;
 AdministratorInfo readAdministrator(PackFiles &files, const ProductProfile &profile,
                                     const ClusterPlan &plan)
 {
-    // Decide whether the node belongs to an existing cluster. In an imported plan, which has no
-    // product pack, any edited file shows that. Otherwise only user-mgt.xml counts, so that editing
-    // another file does not stop the administrator's password from being written.
+    // Decide whether the node belongs to an existing cluster, whose administrator's password must
+    // be kept. Normally, only an edited user-mgt.xml indicates that. For a plan that was imported
+    // from existing nodes, any edited configuration file does.
     const QStringList editedFiles = files.editedFiles();
-    const bool isConfigured =
+    const bool isPartOfExistingCluster =
         plan.source.isEmpty() ? !editedFiles.isEmpty()
                               : editedFiles.contains(profile.configuration + u"/user-mgt.xml"_s);
     const ConfigValue dataApiPassword = files.value(u"dataApi.password"_s);
-    return {.belongsToExistingCluster = isConfigured,
+    return {.belongsToExistingCluster = isPartOfExistingCluster,
             .isInVault = !files.value(kAdminPasswordRuleId).alias.isEmpty(),
             .isUsedByDataApi =
                 dataApiPassword.exists && dataApiPassword.alias.isEmpty() &&
@@ -63,8 +63,8 @@ bool setsAdminPassword(const FileChange &file)
 
 bool replacesAdminPassword(const FileChange &file)
 {
-    // A first deployment also changes the user store's datasource in user-mgt.xml. So if only
-    // passwords differ, an earlier password is being replaced.
+    // The node was deployed before if the old and the new user-mgt.xml differ only in passwords,
+    // because a first deployment also changes the datasource in that file.
     return setsAdminPassword(file) && withPasswordsMasked(QString::fromUtf8(file.before)) ==
                                           withPasswordsMasked(QString::fromUtf8(file.after));
 }

@@ -19,9 +19,10 @@ FileChange binaryFileChange(const QString &path, const std::optional<PackFile> &
     return {path, before.value_or(PackFile()).bytes, after, mode, !before, true, {change}};
 }
 
-/// Returns the password of the truststore, or an empty string if it is unknown. A truststore in a
-/// snapshot has no checksum to verify, so it is accepted only if carbon.xml has the default
-/// password.
+/// Returns the password of the truststore, or an empty string if it is unknown.
+///
+/// A saved copy of a node's truststore lacks the checksum against which a password is verified. Its
+/// password counts as known only if carbon.xml contains the product's default password.
 QString knownTruststorePassword(const QByteArray &truststore, PackFiles &files)
 {
     const QString configuredPassword = files.value(u"truststore.password"_s).text.trimmed();
@@ -49,8 +50,8 @@ Result<> addTruststore(const ProductProfile &profile, const PackSource &pack, Pa
         Text::tr("The truststore %1 is not changed, because it has its own password, format or "
                  "folder; import the cluster's certificate there with keytool -importcert")
             .arg(location);
-    // Ask the user to import the certificate if the truststore is not next to the keystore, because
-    // a snapshot contains no other truststores.
+    // DAS Setup reads only the .jks files in the keystore's folder from a remote node. It cannot
+    // edit any other truststore, so ask the user to import the certificate by hand.
     if (!path.endsWith(".jks"_L1) ||
         path.section(u'/', 0, -2) != keystorePath.section(u'/', 0, -2)) {
         changes.notes.append(manualImportNote);
@@ -69,9 +70,9 @@ Result<> addTruststore(const ProductProfile &profile, const PackSource &pack, Pa
         return {};
     const QString password = *file ? knownTruststorePassword(truststore.bytes, files)
                                    : QString(kDefaultKeystorePassword);
-    const bool isRewritable = !password.isEmpty() && !isPkcs12(truststore.bytes) &&
-                              std::ranges::none_of(entries, &KeystoreEntry::isPrivateKey);
-    if (isRewritable)
+    const bool canRewriteTruststore = !password.isEmpty() && !isPkcs12(truststore.bytes) &&
+                                      std::ranges::none_of(entries, &KeystoreEntry::isPrivateKey);
+    if (canRewriteTruststore)
         changes.files.append(binaryFileChange(
             path, *file, truststoreWithCertificate(entries, certificate, password), truststore.mode,
             Text::tr("Trusts the cluster's certificate instead of WSO2's default one")));
@@ -143,18 +144,18 @@ Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
     const Result<std::optional<PackFile>> installed = pack.read(path);
     if (!installed)
         return tl::unexpected(installed.error());
-    const bool isInstalled = *installed && isSameKeystore((*installed)->bytes, key.bytes);
-    if (!isInstalled && !secrets.contains(kKeystorePasswordName))
+    const bool isKeystoreInstalled = *installed && isSameKeystore((*installed)->bytes, key.bytes);
+    if (!isKeystoreInstalled && !secrets.contains(kKeystorePasswordName))
         changes.refusalReason =
             Text::tr("%1 is missing; use --secrets FILE").arg(kKeystorePasswordName);
-    else if (!isInstalled && !key.survey.certificate)
+    else if (!isKeystoreInstalled && !key.survey.certificate)
         changes.refusalReason = Text::tr("A keystore in the PKCS12 format cannot be read without "
                                          "its password; convert it with `das-setup keys`");
     if (!key.survey.certificate)
         return {};
     changes.certificatePem = key.survey.certificate->toPem();
     PackFiles files(pack, profile);
-    if (!isInstalled) {
+    if (!isKeystoreInstalled) {
         if (Result<> vaultKeyCheck =
                 checkVaultKeyIsUnchanged(profile, pack, files, *key.survey.certificate);
             !vaultKeyCheck)

@@ -10,15 +10,15 @@
 
 namespace das {
 
-/// The prefix of the placeholders for passwords that are not known yet. A keystore is not tested
-/// with such a placeholder.
+/// The prefix of the dummy passwords that a preview uses until the user has entered the real ones.
+/// DAS Setup does not try to open a keystore with a dummy password.
 inline constexpr QLatin1StringView kPasswordPlaceholderPrefix{"@das-setup:"};
 
 /// The contents of the plan's keystore file, and the result of inspecting it.
 struct ClusterKey {
     QByteArray bytes;
-    /// The inspection result. It has no certificate for a PKCS #12 keystore whose password is
-    /// unknown.
+    /// The keystore's key aliases and certificate. The certificate is missing if the keystore is a
+    /// PKCS #12 file whose password is unknown.
     KeystoreSurvey survey;
 };
 

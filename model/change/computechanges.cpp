@@ -88,7 +88,8 @@ bool isRedundantDownloadedDriver(const QString &jarPath, const ProductProfile &p
     const DatabaseType *type = databaseTypeOfJar(jarPath.section(u'/', -1));
     if (type == nullptr || jarPath.section(u'/', 0, -2) != jarDownloadFolder())
         return false;
-    // The server replaces hyphens with underscores when it copies a jar into dropins.
+    // Look for the driver with both hyphens and underscores in its name, because the WSO2 server
+    // replaces hyphens with underscores when it copies a jar into its dropins folder.
     return std::ranges::any_of(
         pack.fileNames(profile.driverFolder) + pack.fileNames(profile.osgiBundleFolder),
         [type](QString name) { return databaseTypeOfJar(name.replace(u'_', u'-')) == type; });
@@ -115,8 +116,9 @@ Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile,
                 return tl::unexpected(jarOnNode.error());
             const bool isNew = !jarOnNode->has_value();
             const QByteArray existingJarBytes = isNew ? QByteArray() : (*jarOnNode)->bytes;
-            // Skip a jar that the node already has. A snapshot (a saved copy of a node's
-            // configuration) lists jars without their contents, so there the file name decides.
+            // Skip a jar that the node already has. Compare the contents if they are available, and
+            // otherwise the file names, because a saved copy of a node's files lists only jar
+            // names.
             if (isNew ? pack.fileNames(copyRule.destinationFolder)
                             .contains(jarVariables[u"item.fileName"_s])
                       : existingJarBytes == *bytes)
@@ -244,12 +246,12 @@ QString findMissingPasswordName(const TemplateVariables &templateVariables,
                : QString();
 }
 
-/// Sets `changes.refusalReason` if the changes add a password placeholder to a file. Also removes
-/// the changed files from `changes.unchangedFiles`.
+/// Marks `changes` as not deployable if they would write a password placeholder that the node
+/// cannot resolve. Also removes the changed files from `changes.unchangedFiles`.
 ///
-/// A snapshot (a saved copy of a node's configuration) has placeholders instead of passwords. The
-/// node later replaces each placeholder with the password from its old version of the file. For an
-/// added placeholder, the old file has no password.
+/// Changes may be computed from a copy of the node's files in which placeholders replace the
+/// passwords. The node restores each password from its old version of the same file, so it cannot
+/// resolve a placeholder that is new in that file.
 void refuseNewSecretPlaceholders(NodeChanges &changes)
 {
     for (const FileChange &file : std::as_const(changes.files)) {
@@ -437,11 +439,11 @@ Result<> NodeChangeCalculator::applyEditsToFile(const FileEdits &file,
                                                 const QStringList &roleProperties,
                                                 NodeChanges &nodeChanges)
 {
-    const Result<CachedFile *> loadResult = loadFile(file);
+    const Result<CachedConfigFile *> loadResult = loadFile(file);
     if (!loadResult)
         return tl::unexpected(loadResult.error());
     const bool hasRoleProperties = writesRoleProperties(file, roleProperties);
-    CachedFile &cachedFile = **loadResult;
+    CachedConfigFile &cachedFile = **loadResult;
     if (!cachedFile.editor) {
         nodeChanges.notes.append(missingFileNote(file, hasRoleProperties));
         return {};
@@ -450,8 +452,8 @@ Result<> NodeChangeCalculator::applyEditsToFile(const FileEdits &file,
     const Result<EditedBytes> editResult = cachedFile.editor->apply(file.ops);
     if (!editResult) {
         Error error = editResult.error();
-        // Installation folders with identical files share cached FileEditors, so the error may name
-        // the file of another folder. Name the current file instead.
+        // The FileEditor may have been cached for an identical file of another node, whose path
+        // then appears in the error. Report the path of the current node's file instead.
         error.file = m_packReader.describe(file.path);
         return tl::unexpected(error);
     }
@@ -471,7 +473,8 @@ Result<> NodeChangeCalculator::applyEditsToFile(const FileEdits &file,
     return {};
 }
 
-Result<NodeChangeCalculator::CachedFile *> NodeChangeCalculator::loadFile(const FileEdits &file)
+Result<NodeChangeCalculator::CachedConfigFile *>
+NodeChangeCalculator::loadFile(const FileEdits &file)
 {
     if (const auto cacheEntry = m_fileCacheByPath.find(file.path);
         cacheEntry != m_fileCacheByPath.end())

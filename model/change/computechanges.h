@@ -47,7 +47,7 @@ public:
 private:
     /// A cached original configuration file and the object that edits it. `editor` is empty if the
     /// file is optional and missing.
-    struct CachedFile {
+    struct CachedConfigFile {
         PackFile originalFile;
         std::optional<FileEditor> editor;
         bool isNew = false; ///< True if the file is missing, and the edits create it.
@@ -59,7 +59,7 @@ private:
     Result<> addKeystoreChanges(NodeChanges &changes);
     Result<> applyEditsToFile(const FileEdits &file, const QStringList &roleProperties,
                               NodeChanges &nodeChanges);
-    Result<CachedFile *> loadFile(const FileEdits &file);
+    Result<CachedConfigFile *> loadFile(const FileEdits &file);
 
     const ProductProfile &m_profile;
     const ClusterPlan &m_plan;
@@ -68,14 +68,14 @@ private:
     /// The settings found in the existing configuration files, such as the datasource names.
     std::optional<InstalledSettings> m_installedSettings;
     std::optional<TemplateVariableBuilder> m_templateVariableBuilder;
-    QMap<QString, CachedFile> m_fileCacheByPath;
+    QMap<QString, CachedConfigFile> m_fileCacheByPath;
     /// The jars to copy. They are read only once, because every node gets the same jars.
     std::optional<QList<FileChange>> m_jarsToCopy;
     std::optional<ClusterKey> m_clusterKey; ///< Caches the plan's keystore after its first use.
-    /// Caches the changes to the keystore and the truststore, which are the same for all nodes that
-    /// start from the current pack.
+    /// Caches the changes to the keystore and the truststore. They are the same for all nodes whose
+    /// files are read from the zip or folder that was passed to setPack().
     std::optional<NodeChanges> m_keystoreChanges;
-    /// Caches isKeyEditApplicable() for the current pack, keyed by the ID of the edit rule.
+    /// Caches the results of isKeystoreEditApplicable(), keyed by the ID of the edit rule.
     QMap<QString, bool> m_isKeystoreEditApplicableById;
 };
 
@@ -85,8 +85,8 @@ Result<NodeChanges> computeChanges(const ProductProfile &profile, const ClusterP
                                    const NodePlan &node, const Secrets &secrets,
                                    const PackSource &pack);
 
-/// Returns one NodeChanges per node, in which only `nodeId` and `launcherHasRoleFlags` are set.
-/// Reads no files. Use it to find out whether a node's start script will select the node's roles.
+/// Predicts for each node whether a deployment will write its roles into its start script, without
+/// reading any file. Only `nodeId` and `launcherHasRoleFlags` are set in the results.
 QList<NodeChanges> predictStartScriptChanges(const ProductProfile &profile,
                                              const ClusterPlan &plan);
 

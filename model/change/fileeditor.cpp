@@ -60,7 +60,7 @@ qsizetype offsetAfterEdits(qsizetype offset, const QList<TextEdit> &edits)
 
 FileEditor::FileEditor(DocumentKind kind, const SourceText &originalText)
     : m_kind(kind),
-      m_stateHistory{{originalText, {}, 0}}
+      m_fileAfterEachEdit{{originalText, {}, 0}}
 {
 }
 
@@ -71,15 +71,16 @@ Result<EditedBytes> FileEditor::apply(const QList<EditOp> &ops)
         return *m_cachedResult;
     m_cachedResult.reset();
     m_appliedEdits = ops.first(cachedEditCount);
-    m_stateHistory.erase(m_stateHistory.begin() + cachedEditCount + 1, m_stateHistory.end());
+    m_fileAfterEachEdit.erase(m_fileAfterEachEdit.begin() + cachedEditCount + 1,
+                              m_fileAfterEachEdit.end());
     for (const EditOp &op : ops.sliced(cachedEditCount)) {
-        Result<PartlyEditedFile> state = applyEdit(m_stateHistory.back(), op);
+        Result<PartlyEditedFile> state = applyEdit(m_fileAfterEachEdit.back(), op);
         if (!state)
             return tl::unexpected(state.error());
         m_appliedEdits.append(op);
-        m_stateHistory.push_back(std::move(*state));
+        m_fileAfterEachEdit.push_back(std::move(*state));
     }
-    const PartlyEditedFile &finalState = m_stateHistory.back();
+    const PartlyEditedFile &finalState = m_fileAfterEachEdit.back();
     QList<ChangeWithFileOffset> changes = finalState.changes;
     std::ranges::stable_sort(changes, {}, &ChangeWithFileOffset::offset);
     EditedBytes result{finalState.source.bytes(), {}, finalState.skippedEncryptedPasswordCount};
@@ -136,9 +137,9 @@ Result<> FileEditor::checkPasswordNotOverriddenByVault(const SourceText &source,
     if (!op.secret || m_kind != DocumentKind::Xml || op.verb != EditVerb::Set ||
         op.value == kVaultPasswordPlaceholder)
         return {};
-    EditOp aliasAttributeQuery = op;
-    aliasAttributeQuery.location += u"/@svns:secretAlias"_s;
-    const Result<QString> vaultAlias = currentValue(m_kind, source, aliasAttributeQuery);
+    EditOp vaultAliasLookup = op;
+    vaultAliasLookup.location += u"/@svns:secretAlias"_s;
+    const Result<QString> vaultAlias = currentValue(m_kind, source, vaultAliasLookup);
     if (!vaultAlias || vaultAlias->isEmpty())
         return {};
     return fail(Text::tr("%1 is in Secure Vault as %2. Turn Secure Vault on, run `das-setup "

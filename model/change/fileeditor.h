@@ -49,7 +49,7 @@ private:
     /// The edits that the previous call of apply() applied successfully.
     QList<EditOp> m_appliedEdits;
     /// The cached versions of the file. Element i is the file after the first i edits.
-    std::vector<PartlyEditedFile> m_stateHistory;
+    std::vector<PartlyEditedFile> m_fileAfterEachEdit;
     std::optional<EditedBytes> m_cachedResult;
 };
 

@@ -106,13 +106,13 @@ QStringList unchangedFeatureNotes(const ProductProfile &profile,
         notes.append(Text::tr("proxyPort in catalina-server.xml and the host in the portal's "
                               "designer.json are not changed; reset them if the node is no longer "
                               "behind a load balancer"));
-    const bool hasPlannedTables = installedSettings.purgedTables == plannedPurgedTables(profile);
+    const bool purgesPlannedTables = installedSettings.purgedTables == plannedPurgedTables(profile);
     if (templateVariables.satisfies(u"eventStore.keepDays purging.hasOwnTables"_s) &&
-        !hasPlannedTables)
+        !purgesPlannedTables)
         notes.append(Text::tr("analytics-config.xml has its own list of tables to purge, which is "
                               "not changed"));
     if (templateVariables.satisfies(u"!eventStore.keepDays"_s) && installedSettings.isPurgingOn &&
-        hasPlannedTables)
+        purgesPlannedTables)
         notes.append(Text::tr("Purging stays on and deletes old events; to stop it, set "
                               "purging-enable to false in analytics-config.xml of all nodes"));
     return notes;

@@ -105,9 +105,11 @@ struct IdenticalLineCounts {
 };
 
 /// Counts the identical lines at the start and at the end of two files, so that the diff can skip
-/// them. The count at the end is reduced by up to eight lines. Those lines may be the closing tags
-/// of a newly inserted XML block, which the diff should show as added.
-IdenticalLineCounts commonPrefixAndSuffix(const DecodedFile &before, const DecodedFile &after)
+/// them.
+///
+/// Up to eight identical lines after the last difference are not counted. They may be the closing
+/// tags of a newly inserted XML block, and the diff should show that block as a whole.
+IdenticalLineCounts countIdenticalLinesAtEnds(const DecodedFile &before, const DecodedFile &after)
 {
     constexpr size_t kMaxClosingTagLines = 8;
     const size_t shorterFileLineCount = std::min(before.lines.size(), after.lines.size());
@@ -139,7 +141,7 @@ struct ComparedLine {
 /// kContextLines unchanged lines before and after them.
 std::vector<ComparedLine> comparedLines(const DecodedFile &before, const DecodedFile &after)
 {
-    const IdenticalLineCounts identicalLineCounts = commonPrefixAndSuffix(before, after);
+    const IdenticalLineCounts identicalLineCounts = countIdenticalLinesAtEnds(before, after);
     const size_t leadingIdenticalLineCount = identicalLineCounts.leadingIdenticalLineCount;
     const size_t trailingIdenticalLineCount = identicalLineCounts.trailingIdenticalLineCount;
     const std::span oldLines =

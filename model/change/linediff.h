@@ -31,7 +31,8 @@ FileDiff unifiedDiff(const QString &nodeId, const FileChange &file,
                      PasswordVisibility passwordVisibility,
                      const DiffPathPrefixes &pathPrefixes = {});
 
-/// Creates the diffs for many nodes, and reuses a diff if the next node changes a file identically.
+/// Creates the diffs of configuration files for many nodes. Most nodes change a file in the same
+/// way, so the latest diff of each file is cached.
 class NodeDiffs {
 public:
     explicit NodeDiffs(PasswordVisibility passwordVisibility = PasswordVisibility::Masked)

@@ -47,8 +47,8 @@ struct NodeChanges {
     bool launcherHasRoleFlags = false;
     /// Translated remarks for the user, for example that an optional file is missing.
     QStringList notes;
-    /// The files that already match the plan. Set only if the changes were computed from a snapshot
-    /// (a saved copy of the node's configuration).
+    /// The files that need no change because they already match the plan. The list exists only if
+    /// the changes were computed from a saved copy of the node's configuration.
     std::optional<QList<FileChange>> unchangedFiles = {};
     /// The reason why the changes may be previewed but not deployed, or empty if there is none.
     QString refusalReason = {};

@@ -137,19 +137,20 @@ void replaceTemplateNodeAddresses(Snapshot &files, const ClusterPlan &plan,
              templateNode.*addressMember == plan.cluster.publicName) ||
             (addressMember != &NodePlan::ip &&
              std::ranges::any_of(plan.nodes, sharesAddressWithTemplate)))
-            // Keep an address that does not identify the template node: an empty one, "localhost",
-            // or a host name that several nodes share, such as a load balancer's.
+            // Do not replace this address in the copied files, because it is not specific to the
+            // node from which they were copied. It is empty, "localhost", or a shared host name
+            // such as a load balancer's.
             continue;
         const QString oldAddressPattern = addressPattern(templateNode.*addressMember);
         const QString replacementAddress =
             (node.*addressMember).isEmpty() ? node.ip : node.*addressMember;
         for (auto [path, bytes] : files.files.asKeyValueRange()) {
-            const QString skipClusterMembersPattern =
+            const QString memberListSkippingPattern =
                 path.endsWith("/axis2.xml"_L1) ? u"(?<!<hostName>)"_s : QString();
             if (isFileWithNodeAddress(path))
                 bytes =
                     QString::fromLatin1(bytes)
-                        .replace(QRegularExpression(skipClusterMembersPattern + oldAddressPattern),
+                        .replace(QRegularExpression(memberListSkippingPattern + oldAddressPattern),
                                  replacementAddress)
                         .toLatin1();
         }

@@ -22,7 +22,8 @@ bool isFileWithNodeAddress(const QString &path);
 QString addressPattern(const QString &address);
 
 /// Returns the changes that copy an existing node's configuration to `node` and then apply the
-/// plan's settings to the copy. Without a synchronizer, the changes include its applications.
+/// plan's settings to the copy. Deployed artifacts are copied too, unless Subversion distributes
+/// them.
 ///
 /// The existing node is the one named by `node.templateNodeId`. If that ID is empty, the files of
 /// `node` itself are used. The path to the files must be absolute. Fails if the existing node is

@@ -12,8 +12,9 @@ struct JsonLeaf {
     TextSpan span; ///< The span of the value, including its quotes.
 };
 
-/// Decodes a JSON file as UTF-8. Fails if it is not valid JSON. A placeholder for a masked value,
-/// such as __kept_1_2__ in a snapshot, is accepted in place of a number or boolean.
+/// Decodes a JSON file as UTF-8. Fails if it is not valid JSON. As an exception, an unquoted
+/// placeholder such as __kept_1_2__ is accepted, because such placeholders hide possible secrets in
+/// the files that are copied from a node.
 Result<SourceText> decodeJsonDocument(const QByteArray &bytes, const QString &file);
 /// Returns all values in file order. `source` must come from decodeJsonDocument().
 QList<JsonLeaf> parseJsonLeaves(const SourceText &source);

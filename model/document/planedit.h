@@ -44,8 +44,8 @@ enum class EditEffect : quint8 {
     NeedsRestart,
     /// The value matters only while the server starts, so a running server need not be restarted.
     NextStart,
-    /// The server must be restarted, and then cannot join a cluster whose members have the old
-    /// value.
+    /// The server must be restarted. After the restart, it cannot rejoin the nodes that still run
+    /// with the old value, so the cluster splits in two.
     SplitsCluster,
 };
 

@@ -16,7 +16,7 @@ namespace {
 
 /// The Java main class of the WSO2 server. The java command in the start script is recognized by
 /// this class name (facts: launcher, flags).
-constexpr auto kMainClass = "org.wso2.carbon.bootstrap.Bootstrap"_L1;
+constexpr auto kServerMainClassName = "org.wso2.carbon.bootstrap.Bootstrap"_L1;
 
 /// The position and the current value of a variable or Java option in a script.
 struct ShellSetting {
@@ -118,7 +118,7 @@ std::optional<JavaCommand> parseJavaCommandAt(QStringView text, qsizetype begin)
         const std::optional<ShellWord> word = shellWordAt(text, offset);
         if (!word || word->span.end == offset)
             return std::nullopt;
-        if (word->text == kMainClass) {
+        if (word->text == kServerMainClassName) {
             command.mainClass = *word;
             return command;
         }
@@ -138,7 +138,7 @@ Result<JavaCommand> findJavaCommand(const SourceText &source)
         while (end < text.size() && continuesPreviousLine(text, end))
             end = nextLineBegin(text, end);
         const QStringView commandText = text.sliced(begin, end - begin);
-        if (!commandText.trimmed().startsWith(u'#') && commandText.contains(kMainClass)) {
+        if (!commandText.trimmed().startsWith(u'#') && commandText.contains(kServerMainClassName)) {
             if (const auto command = parseJavaCommandAt(text.first(end), begin)) {
                 commands.append(*command);
                 offsets.append(command->mainClass.span.begin);
@@ -147,10 +147,11 @@ Result<JavaCommand> findJavaCommand(const SourceText &source)
         begin = end;
     }
     if (commands.isEmpty())
-        return fail(Text::tr("the java command that starts %1 is missing").arg(kMainClass),
-                    source.file());
+        return fail(
+            Text::tr("the java command that starts %1 is missing").arg(kServerMainClassName),
+            source.file());
     if (commands.size() > 1)
-        return duplicateSettingError(source, kMainClass, offsets);
+        return duplicateSettingError(source, kServerMainClassName, offsets);
     return commands.first();
 }
 
@@ -221,8 +222,9 @@ std::optional<TextSpan> findHeapSizeSpan(const SourceText &source, const JavaCom
         if (wordText.contains(option))
             heapSizeOffsets = {word.span.begin + wordText.indexOf(option) + option.size()};
         const QString name = variableReferenceRegex.match(wordText).captured(1);
-        // Only a word such as $JAVA_OPTS can supply the option. Skip words that refer to no shell
-        // variable, and other options such as -Dname=$VALUE.
+        // Look for the heap option only in shell variables that the java command expands as a word,
+        // such as $JAVA_OPTS. A variable inside another option, as in -Dname=$VALUE, cannot supply
+        // it.
         if (name.isEmpty() || wordText.startsWith(u'-'))
             continue;
         const QRegularExpression assignmentPattern(
@@ -261,8 +263,8 @@ Result<QList<TextEdit>> planHeapSizeEdit(const SourceText &source, const EditOp 
         return fail(Text::tr("Enter a heap size such as 4g or 2048m"), source.file());
     const std::optional<TextSpan> initialHeapSizeSpan =
         findHeapSizeSpan(source, *command, u"-Xms"_s);
-    // Fail if -Xms is present but not a plain number. The new -Xmx could then be smaller than -Xms,
-    // and Java would not start.
+    // Fail if the script sets the initial heap size (-Xms) to something other than a number, such
+    // as a variable. It could then exceed the new maximum (-Xmx), and Java would not start.
     for (const ShellWord &word : initialHeapSizeSpan ? QList<ShellWord>() : command->options) {
         if (source.text().sliced(word.span.begin).startsWith(u"-Xms"))
             return fail(Text::tr("-Xms is not a number here; change the heap size in this file"),
@@ -316,7 +318,7 @@ Result<QList<TextEdit>> planVariableEdit(const SourceText &source, const EditOp 
     return QList<TextEdit>{{existingSetting.valueSpan, quotedForShell(op.value)}};
 }
 
-Result<QList<TextEdit>> computeUnverifiedEdits(const SourceText &source, const EditOp &op)
+Result<QList<TextEdit>> planShellEditWithoutVerifying(const SourceText &source, const EditOp &op)
 {
     switch (op.verb) {
     case EditVerb::Set:
@@ -333,13 +335,14 @@ Result<QList<TextEdit>> computeUnverifiedEdits(const SourceText &source, const E
 
 /// Returns `edits` if applying them really gives the script the requested value, and fails
 /// otherwise. This check is needed because the line-based parser can misread multi-line strings.
-Result<QList<TextEdit>> editsIfEffective(const SourceText &source, const EditOp &op,
+Result<QList<TextEdit>> verifyShellEdits(const SourceText &source, const EditOp &op,
                                          const QList<TextEdit> &edits)
 {
     const Result<SourceText> editedScript = source.withEdits(edits);
     if (!editedScript)
         return tl::unexpected(editedScript.error());
-    const Result<QList<TextEdit>> editsStillNeeded = computeUnverifiedEdits(*editedScript, op);
+    const Result<QList<TextEdit>> editsStillNeeded =
+        planShellEditWithoutVerifying(*editedScript, op);
     if (editsStillNeeded && editsStillNeeded->isEmpty())
         return edits;
     return fail(Text::tr("the quotes around %1 do not match").arg(op.location), source.file(),
@@ -358,8 +361,8 @@ Result<QList<TextEdit>> planShellEdit(const SourceText &source, const EditOp &op
     if (op.value.contains(u'\n') || op.value.contains(u'\r') || op.value.contains(QChar()))
         return fail(Text::tr("the new value of %1 contains a line break").arg(op.location),
                     source.file());
-    const Result<QList<TextEdit>> edits = computeUnverifiedEdits(source, op);
-    return edits && !edits->isEmpty() ? editsIfEffective(source, op, *edits) : edits;
+    const Result<QList<TextEdit>> edits = planShellEditWithoutVerifying(source, op);
+    return edits && !edits->isEmpty() ? verifyShellEdits(source, op, *edits) : edits;
 }
 
 Result<QString> currentShellValue(const SourceText &source, const EditOp &op)

@@ -8,9 +8,9 @@ namespace {
 
 /// Parses one shell word. The member functions that return bool, such as consumeSingleQuotedText(),
 /// return false if a quote or bracket is not closed.
-class WordReader {
+class ShellWordParser {
 public:
-    WordReader(QStringView text, qsizetype offset) : m_text(text), m_position(offset) {}
+    ShellWordParser(QStringView text, qsizetype offset) : m_text(text), m_position(offset) {}
 
     std::optional<ShellWord> read()
     {
@@ -135,7 +135,7 @@ private:
 
 std::optional<ShellWord> shellWordAt(QStringView text, qsizetype offset)
 {
-    return WordReader(text, offset).read();
+    return ShellWordParser(text, offset).read();
 }
 
 QString quotedForShell(const QString &text)

@@ -21,7 +21,7 @@ public:
         for (m_position = m_text.indexOf(u'<'); m_position >= 0;
              m_position = m_text.indexOf(u'<', m_position)) {
             const QStringView remainingText = m_text.sliced(m_position);
-            Result<> markupLimitCheck;
+            Result<> limitCheckResult;
             if (remainingText.startsWith("<!--"_L1))
                 skipPast("-->"_L1, 4);
             else if (remainingText.startsWith("<![CDATA["_L1))
@@ -29,10 +29,10 @@ public:
             else if (remainingText.startsWith("<?"_L1))
                 skipPast("?>"_L1, 2);
             else
-                markupLimitCheck =
+                limitCheckResult =
                     remainingText.startsWith("<!"_L1) ? checkDocumentType() : checkAttributeCount();
-            if (!markupLimitCheck)
-                return markupLimitCheck;
+            if (!limitCheckResult)
+                return limitCheckResult;
         }
         return {};
     }

@@ -95,8 +95,8 @@ qsizetype baseIndentWidth(const XmlFile &fragment, int element)
 bool isInsideXmlValue(const XmlFile &fragment, qsizetype offset)
 {
     const QList<XmlElement> &elements = fragment.index.elements();
-    // Elements are sorted by position, so only the last one that starts before `offset` needs to
-    // be checked.
+    // Find the last XML element that starts at or before `offset`. No other element can have an
+    // attribute value or leaf text at that offset.
     auto followingElement = std::upper_bound(elements.cbegin(), elements.cend(), offset,
                                              [](qsizetype position, const XmlElement &candidate) {
                                                  return position < candidate.startTag.begin;

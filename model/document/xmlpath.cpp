@@ -8,9 +8,9 @@ namespace das {
 
 namespace {
 
-class PathReader {
+class XmlPathParser {
 public:
-    explicit PathReader(QStringView text) : m_text(text) {}
+    explicit XmlPathParser(QStringView text) : m_text(text) {}
 
     Result<XmlPath> read()
     {
@@ -21,7 +21,7 @@ public:
             if (!path.steps.isEmpty() && consume(u'@')) {
                 path.attribute = readXmlName();
                 if (path.attribute.isEmpty())
-                    return syntaxError(nameTokenDescription());
+                    return syntaxError(expectedNameText());
                 if (m_position < m_text.size())
                     return syntaxError(Text::tr("the end of the path"));
                 return path;
@@ -61,7 +61,7 @@ private:
                                                  : XmlPredicate::TestedPart::Child;
             predicate.name = readXmlName();
             if (predicate.name.isEmpty())
-                return syntaxError(nameTokenDescription());
+                return syntaxError(expectedNameText());
         }
         if (!consume(u'='))
             return syntaxError(u"="_s);
@@ -100,7 +100,7 @@ private:
         return m_text.sliced(begin, m_position - begin).toString();
     }
 
-    static QString nameTokenDescription() { return Text::tr("a name"); }
+    static QString expectedNameText() { return Text::tr("a name"); }
 
     tl::unexpected<Error> syntaxError(const QString &expectedToken) const
     {
@@ -114,12 +114,12 @@ private:
 
 QString predicateText(const XmlPredicate &predicate)
 {
-    const QString testedPartText =
+    const QString leftOperandText =
         predicate.testedPart == XmlPredicate::TestedPart::OwnText     ? u"."_s
         : predicate.testedPart == XmlPredicate::TestedPart::Attribute ? u'@' + predicate.name
                                                                       : predicate.name;
     const QChar quote = predicate.value.contains(u'\'') ? u'"' : u'\'';
-    return u'[' + testedPartText + u'=' + quote + predicate.value + quote + u']';
+    return u'[' + leftOperandText + u'=' + quote + predicate.value + quote + u']';
 }
 
 } // namespace
@@ -142,7 +142,7 @@ QString XmlPath::text() const
 
 Result<XmlPath> parseXmlPath(QStringView text)
 {
-    return PathReader(text).read();
+    return XmlPathParser(text).read();
 }
 
 } // namespace das

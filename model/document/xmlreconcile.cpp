@@ -21,7 +21,7 @@ struct ElementIdentity {
     bool operator==(const ElementIdentity &) const = default;
 };
 
-ElementIdentity identityOf(const XmlIndex &index, int id)
+ElementIdentity elementIdentityOf(const XmlIndex &index, int id)
 {
     const XmlElement &element = index.element(id);
     for (const QString &name : {u"name"_s, u"id"_s, u"key"_s}) {
@@ -42,10 +42,11 @@ bool alreadyMatchesFragment(const XmlFile &file, int element, const FragmentElem
     return edits && edits->isEmpty();
 }
 
-/// Matches the children of a fragment's element to the existing children of an element in the file.
-class ChildPairing {
+/// Decides, when new XML is merged into an element of a file, which existing child element each new
+/// child element updates.
+class ChildElementMatcher {
 public:
-    ChildPairing(const XmlFile &file, int parent, const FragmentElement &desiredElement)
+    ChildElementMatcher(const XmlFile &file, int parent, const FragmentElement &desiredElement)
         : m_file(file),
           m_desiredElement(desiredElement)
     {
@@ -62,7 +63,8 @@ public:
     {
         return m_desiredElement.fragment.index.element(m_desiredElement.element).children;
     }
-    /// Returns the ID of the file's element that matches the fragment's child, or -1 if none does.
+    /// Returns the ID of the existing XML element that the new element `desiredChildId` updates, or
+    /// -1 if the new element must be inserted.
     int matchingExistingChildId(int desiredChildId) const
     {
         return m_existingIdByDesiredId.value(desiredChildId, -1);
@@ -77,10 +79,10 @@ private:
     void pairChildrenWithSameName(QList<int> &desiredChildIds, QList<int> &existingChildIds)
     {
         const auto desiredChildIdentity = [this](int child) {
-            return identityOf(m_desiredElement.fragment.index, child);
+            return elementIdentityOf(m_desiredElement.fragment.index, child);
         };
         const auto existingChildIdentity = [this](int child) {
-            return identityOf(m_file.index, child);
+            return elementIdentityOf(m_file.index, child);
         };
         if (desiredChildIds.size() == 1 && existingChildIds.size() == 1) {
             if (desiredChildIdentity(desiredChildIds.first()).attribute ==
@@ -170,12 +172,12 @@ Result<QList<TextEdit>> mergeChildElements(const XmlFile &file, int element,
                                            const FragmentElement &desiredElement)
 {
     EditCollector edits;
-    const ChildPairing pairing(file, element, desiredElement);
+    const ChildElementMatcher childMatcher(file, element, desiredElement);
     // The new elements, keyed by the ID of the sibling that they follow.
     QMap<int, QList<FragmentElement>> newElementsByPreviousSibling;
     int previousSibling = -1;
-    for (const int desiredChildId : pairing.allDesiredChildIds()) {
-        const int matchedChildId = pairing.matchingExistingChildId(desiredChildId);
+    for (const int desiredChildId : childMatcher.allDesiredChildIds()) {
+        const int matchedChildId = childMatcher.matchingExistingChildId(desiredChildId);
         if (matchedChildId < 0) {
             newElementsByPreviousSibling[previousSibling].append(
                 {desiredElement.fragment, desiredChildId});

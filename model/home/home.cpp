@@ -233,8 +233,8 @@ void collectDatasourceNames(Home &home)
     }
 }
 
-/// Stores in `home.names` the names that registry.xml uses for the connections to the shared
-/// registry, so that a deployment can keep these names.
+/// Records the names that registry.xml uses for its connections to the shared registry, so that a
+/// deployment can keep these names. The result is stored in `home.names`.
 void collectRegistryNames(Home &home)
 {
     const auto hasUsableDatasource = [](const Mount &mount) {

@@ -31,8 +31,8 @@ bool isUsedInstallationFolder(const ProductProfile &profile, const QString &fold
     });
 }
 
-/// Returns the domain, the cluster port and the address of the server in `folder`. The list is
-/// empty if the folder contains another product.
+/// Returns the three values that identify the server in `folder` as a cluster member: its domain,
+/// its cluster port and its address. The list is empty if the folder contains another product.
 QStringList readClusterMemberIdentity(const ProductProfile &profile, const QString &folder)
 {
     const Result<std::unique_ptr<PackSource>> pack = openPack(folder);
@@ -65,11 +65,11 @@ QString updateNotesMessage(const QString &file)
 
 SnapshotOrigin snapshotOriginOf(const QString &path)
 {
-    constexpr qint64 kHeaderBytes = 8192;
+    constexpr qint64 kMaxSnapshotHeaderBytes = 8192;
     QFile file(path);
     if (!QFileInfo(path).isFile() || !file.open(QIODevice::ReadOnly))
         return {};
-    const QStringList lines = QString::fromUtf8(file.read(kHeaderBytes)).split(u'\n');
+    const QStringList lines = QString::fromUtf8(file.read(kMaxSnapshotHeaderBytes)).split(u'\n');
     if (!lines.value(1).startsWith("host "_L1) || !lines.value(2).startsWith("home "_L1))
         return {};
     return {lines[1].section(u' ', 1), lines[2].section(u' ', 1)};
@@ -92,8 +92,9 @@ QString findFolderMovedTo(const ProductProfile &profile, const QString &home)
     while (const Result<QByteArray> text =
                readRegularFile(visitedFolders.last() + kMovedToMarkerPath)) {
         const QFileInfo nextFolder(QString::fromUtf8(*text).section(u'\n', 0, 0));
-        // Follow the moved-to file only to a folder of the same owner, because the owner can forge
-        // that file.
+        // The marker file names the folder to which the installation has moved. Accept that folder
+        // only if it has the same owner, so that a forged marker cannot redirect DAS Setup to
+        // another user's files.
         if (!nextFolder.isAbsolute() || visitedFolders.contains(nextFolder.filePath()) ||
             nextFolder.ownerId() != QFileInfo(home).ownerId() ||
             !isUsedInstallationFolder(profile, nextFolder.filePath()))
@@ -131,33 +132,35 @@ QString PreviousHomeFinder::previousHomeOf(const NodePlan &node)
 QStringList PreviousHomeFinder::candidateFoldersFor(const NodePlan &node,
                                                     const QString &snapshotHome)
 {
-    const auto isUnused = [this](const QString &folder) {
+    const auto hasNoUsedInstallation = [this](const QString &folder) {
         return folder.isEmpty() || !isUsedInstallationFolder(m_profile, folder);
     };
     const QDir parent = QFileInfo(QDir::cleanPath(node.home)).dir();
-    if (!m_usedFoldersByParent.contains(parent.path())) {
-        QStringList &folders = m_usedFoldersByParent[parent.path()];
+    if (!m_installationsByParentFolder.contains(parent.path())) {
+        QStringList &folders = m_installationsByParentFolder[parent.path()];
         for (const QString &name : parent.entryList(QDir::Dirs | QDir::NoDotAndDotDot))
             folders.append(parent.filePath(name));
-        folders.removeIf(isUnused);
+        folders.removeIf(hasNoUsedInstallation);
     }
     QString sparkLinkTarget = QFileInfo(m_plan.spark.symbolicLink).symLinkTarget();
     if (const QString suffix = u'/' + m_profile.analyticsFolder(); sparkLinkTarget.endsWith(suffix))
         sparkLinkTarget.chop(suffix.size());
-    QStringList explicitCandidates;
+    QStringList preferredCandidateFolders;
     if (!snapshotHome.isEmpty() && QFileInfo(snapshotHome) != QFileInfo(node.home))
-        explicitCandidates.append(snapshotHome);
-    if (!isUnused(sparkLinkTarget))
-        explicitCandidates.append(sparkLinkTarget);
-    return explicitCandidates + m_usedFoldersByParent[parent.path()];
+        preferredCandidateFolders.append(snapshotHome);
+    if (!hasNoUsedInstallation(sparkLinkTarget))
+        preferredCandidateFolders.append(sparkLinkTarget);
+    return preferredCandidateFolders + m_installationsByParentFolder[parent.path()];
 }
 
 bool PreviousHomeFinder::isInstallationOfNode(const NodePlan &node, const QString &folder)
 {
-    if (!m_identityByFolder.contains(folder))
-        m_identityByFolder.insert(folder, readClusterMemberIdentity(m_profile, folder));
-    const QStringList &identity = m_identityByFolder[folder];
-    // The configured address may be a ${variable} that is filled in when the server starts.
+    if (!m_clusterMemberIdentityByFolder.contains(folder))
+        m_clusterMemberIdentityByFolder.insert(folder,
+                                               readClusterMemberIdentity(m_profile, folder));
+    const QStringList &identity = m_clusterMemberIdentityByFolder[folder];
+    // The folder belongs to the node if its cluster domain, port and address match the plan. An
+    // address that is a ${variable} matches any node, because it is only known at startup.
     return !identity.isEmpty() && identity[0] == m_plan.cluster.domain &&
            identity[1] == QString::number(node.port) &&
            (identity[2] == node.ip || identity[2].startsWith(u'$'));

@@ -23,11 +23,11 @@ struct FolderMove {
     QString description() const;
 };
 
-/// Returns a message that refers the user to `file`, in which node.sh has listed the differences
-/// between a node's files and the updated product pack.
+/// Returns a message that asks the user to read `file`. After a product update, that file lists how
+/// the node's files differ from those of the new product pack.
 QString updateNotesMessage(const QString &file);
 
-/// The host and the installation folder from which a snapshot was taken.
+/// The host and the installation folder from which a node's configuration was saved to a file.
 struct SnapshotOrigin {
     QString host;
     QString home;
@@ -37,17 +37,19 @@ struct SnapshotOrigin {
 /// empty if the file cannot be read.
 SnapshotOrigin snapshotOriginOf(const QString &path);
 
-/// Returns the pending move of a node whose snapshot was taken in a different folder than
-/// NodePlan::home, or nullopt. A node that copies the settings of another node is newly installed,
-/// so it never moves.
+/// Returns the old and the new installation folder if the plan moves `node`, and otherwise nullopt.
+///
+/// A node moves if its configuration was saved from a different folder than the planned one
+/// (NodePlan::home). A new node that copies the settings of another node never moves.
 std::optional<FolderMove> moveSinceSnapshot(const NodePlan &node);
 
 /// Returns the installation folder to which the node in `home` has moved, or an empty string if it
 /// has not moved.
 QString findFolderMovedTo(const ProductProfile &profile, const QString &home);
 
-/// Finds the installation folder on this computer that a node still uses after the plan has given
-/// it a new one. Each folder is read only once. The profile and the plan must outlive this object.
+/// Finds a node's old installation folder on this computer after the user has entered a new folder
+/// in the plan, as for a product update. Each folder is read only once. The profile and the plan
+/// must outlive this object.
 class PreviousHomeFinder {
 public:
     PreviousHomeFinder(const ProductProfile &profile, const ClusterPlan &plan);
@@ -67,9 +69,9 @@ private:
 
     const ProductProfile &m_profile;
     const ClusterPlan &m_plan;
-    QHash<QString, QStringList> m_usedFoldersByParent;
+    QHash<QString, QStringList> m_installationsByParentFolder;
     /// Caches the cluster domain, cluster port and address of the server in each folder.
-    QHash<QString, QStringList> m_identityByFolder;
+    QHash<QString, QStringList> m_clusterMemberIdentityByFolder;
 };
 
 } // namespace das

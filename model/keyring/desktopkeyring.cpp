@@ -75,7 +75,7 @@ void startKeychainJob(std::unique_ptr<Job> job, const QString &key,
     job.release()->start();
 }
 
-QString extractNoPassword(const QKeychain::Job & /*job*/)
+QString returnEmptyPassword(const QKeychain::Job & /*job*/)
 {
     return {};
 }
@@ -102,13 +102,13 @@ void DesktopKeyring::write(const QString &key, const QString &password,
     auto job = std::make_unique<QKeychain::WritePasswordJob>(kKeyringServiceName);
     job->setTextData(password);
     startKeychainJob(std::move(job), key, m_replyTimeout, &m_callbackContext, onReply,
-                     extractNoPassword);
+                     returnEmptyPassword);
 }
 
 void DesktopKeyring::remove(const QString &key, const ReplyCallback &onReply)
 {
     startKeychainJob(std::make_unique<QKeychain::DeletePasswordJob>(kKeyringServiceName), key,
-                     m_replyTimeout, &m_callbackContext, onReply, extractNoPassword);
+                     m_replyTimeout, &m_callbackContext, onReply, returnEmptyPassword);
 }
 
 } // namespace das

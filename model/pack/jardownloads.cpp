@@ -119,11 +119,11 @@ bool conflictsWithDriverClass(const ClusterPlan &plan, const JarSource &jar)
     });
 }
 
-/// Inspects the product pack and the nodes' files, as if the nodes did not have the jars in
-/// `downloadedNames`. An earlier deployment may have installed these jars, but node bundles still
-/// need to include them.
-PackSurveys surveyIgnoringJars(const ClusterPlan &plan, const QString &packPath,
-                               const QStringList &downloadedNames)
+/// Inspects the product pack and the nodes' files to find out which jars they contain. The jars in
+/// `downloadedNames` are left out of the nodes' results, so that they count as missing and are
+/// still packaged for deployment even if an earlier deployment has installed them.
+PackSurveys inspectPacksIgnoringJars(const ClusterPlan &plan, const QString &packPath,
+                                     const QStringList &downloadedNames)
 {
     QStringList nodePaths;
     for (const NodePlan &node : plan.nodes)
@@ -155,15 +155,15 @@ QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs)
 {
     if (!needsJars(plan))
         return {};
-    QList<PackSurvey> packSurveys = packs.homes.values();
+    QList<PackSurvey> packInspections = packs.homes.values();
     const auto startsFromExistingInstallation = [&packs](const NodePlan &node) {
         return packs.homes.contains(node.snapshotOrHomePath()) || !node.templateNodeId.isEmpty();
     };
-    if (packs.source &&
-        (packSurveys.isEmpty() || !std::ranges::all_of(plan.nodes, startsFromExistingInstallation)))
-        packSurveys.append(*packs.source);
-    const auto isMissingFromAnyPack = [&packSurveys](const auto &lacksJar) {
-        return packSurveys.isEmpty() || std::ranges::any_of(packSurveys, lacksJar);
+    if (packs.source && (packInspections.isEmpty() ||
+                         !std::ranges::all_of(plan.nodes, startsFromExistingInstallation)))
+        packInspections.append(*packs.source);
+    const auto isMissingFromAnyPack = [&packInspections](const auto &lacksJar) {
+        return packInspections.isEmpty() || std::ranges::any_of(packInspections, lacksJar);
     };
     QList<JarSource> jars;
     for (const DatabaseConnection &connection : connectionsWithoutDriver(plan)) {
@@ -200,11 +200,12 @@ QList<Result<QString>> downloadJars(const QList<JarSource> &jars, const Progress
     QList<JarSource> absentJars = jars;
     absentJars.removeIf(isJarDownloaded);
     const QTemporaryDir folder;
-    const auto progressOfAllJars = [&](int count) {
+    const auto reportOverallProgress = [&](int count) {
         return progress(int(jars.size() - absentJars.size()) + count);
     };
-    const Result<bool> mavenResult =
-        absentJars.isEmpty() ? Result<bool>(true) : runMaven(absentJars, folder, progressOfAllJars);
+    const Result<bool> mavenResult = absentJars.isEmpty()
+                                         ? Result<bool>(true)
+                                         : runMaven(absentJars, folder, reportOverallProgress);
     const QStringList absentNames = jarFileNames(absentJars);
     QList<Result<QString>> paths;
     for (const JarSource &jar : jars)
@@ -221,8 +222,8 @@ QStringList addDownloadedJars(ClusterPlan &plan, const QString &packPath)
     });
     if (jars.isEmpty())
         return {};
-    const QStringList missingNames =
-        jarFileNames(missingJars(plan, surveyIgnoringJars(plan, packPath, jarFileNames(jars))));
+    const QStringList missingNames = jarFileNames(
+        missingJars(plan, inspectPacksIgnoringJars(plan, packPath, jarFileNames(jars))));
     jars.removeIf([&](const JarSource &jar) { return !missingNames.contains(jar.name); });
     for (const JarSource &jar : std::as_const(jars))
         addJarToPlan(plan, downloadedJarPath(jar));

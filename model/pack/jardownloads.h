@@ -6,7 +6,8 @@
 
 namespace das {
 
-/// The file name of the sample pack in the sandbox and in the wizard's example.
+/// The file name of the sample product pack, a zip without a real server that lets users try DAS
+/// Setup.
 inline const QString kSamplePackFileName = u"sample-without-server.zip"_s;
 
 /// Returns true if the plan's nodes need JDBC drivers and SVN client libraries. They do not if the

@@ -275,11 +275,11 @@ bool ServerCertificate::isValidFor(const QString &name) const
 
 QByteArray ServerCertificate::toPem() const
 {
-    constexpr qsizetype kLineLength = 64;
+    constexpr qsizetype kPemLineLength = 64;
     const QByteArray base64Text = der.toBase64();
     QByteArray pem = "-----BEGIN CERTIFICATE-----\n";
-    for (qsizetype entryStart = 0; entryStart < base64Text.size(); entryStart += kLineLength)
-        pem += base64Text.mid(entryStart, kLineLength) + '\n';
+    for (qsizetype entryStart = 0; entryStart < base64Text.size(); entryStart += kPemLineLength)
+        pem += base64Text.mid(entryStart, kPemLineLength) + '\n';
     return pem + "-----END CERTIFICATE-----\n";
 }
 
@@ -313,8 +313,8 @@ bool isStrippedOfPrivateKeys(const QByteArray &keystore)
 
 bool isSameKeystore(const QByteArray &first, const QByteArray &second)
 {
-    // The last 20 bytes identify a keystore: they are a checksum in JKS, and contain a random salt
-    // in PKCS #12.
+    // A copy without private keys is matched to its original by the last 20 bytes of the file.
+    // They are a checksum in the JKS format, and contain a random salt in PKCS #12.
     return first.size() > kJksChecksumSize &&
            first.right(kJksChecksumSize) == second.right(kJksChecksumSize) &&
            (first == second || isStrippedOfPrivateKeys(first) || isStrippedOfPrivateKeys(second));

@@ -69,8 +69,9 @@ std::optional<ServerCertificate> serverCertificate(const QByteArray &keystore,
 /// Returns true if the keystore starts like a PKCS #12 file.
 bool isPkcs12(const QByteArray &keystore);
 
-/// Returns true if `keystore` is a copy without private keys, as resources/node/keystore.sh creates
-/// for a snapshot. The password of such a copy cannot be verified.
+/// Returns true if `keystore` is a copy from which resources/node/keystore.sh has removed the
+/// private keys, so that they do not leave the node. The password of such a copy cannot be
+/// verified.
 bool isStrippedOfPrivateKeys(const QByteArray &keystore);
 
 /// Returns true if `first` and `second` are the same keystore. Either may be a copy from which the
@@ -85,9 +86,11 @@ bool hasJksPassword(const QByteArray &keystore, const QString &password);
 /// (facts: vault, renewed certificate).
 bool isTrustedBy(const ServerCertificate &certificate, const QList<KeystoreEntry> &truststore);
 
-/// Returns a JKS truststore with `entries`, in which `certificate` replaces WSO2's default
-/// certificate and the entry kDefaultKeyAlias. Unlike keytool, it gives the same bytes each time,
-/// so a deployment can tell that a node's truststore is up to date.
+/// Returns a JKS truststore that contains `entries` and `certificate`. WSO2's default certificate
+/// and any old entry with the alias kDefaultKeyAlias are dropped.
+///
+/// Unlike keytool, this function produces the same bytes each time, so a deployment can tell that a
+/// node's truststore is up to date.
 QByteArray truststoreWithCertificate(QList<KeystoreEntry> entries,
                                      const ServerCertificate &certificate, const QString &password);
 

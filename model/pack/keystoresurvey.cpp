@@ -43,7 +43,8 @@ void readPkcs12Entries(const QByteArray &keystore, const QString &password, Keys
         return;
     }
     readKeyEntries(*jksBytes, survey);
-    // The conversion to JKS has already decrypted the key with the keystore's password.
+    // keytool could convert the keystore with this one password, which proves that the private key
+    // has the same password as the keystore.
     survey.keyHasKeystorePassword = true;
 }
 
@@ -77,8 +78,9 @@ KeystoreSurvey inspectKeystore(const QByteArray &keystore, const QString &passwo
     return survey;
 }
 
-/// Returns the password in a configuration value. Returns an empty string if the password is in
-/// Secure Vault, comes from a ${variable} or is masked in a snapshot.
+/// Returns the plain-text password in a configuration value. Returns an empty string if the
+/// password is in Secure Vault, comes from a ${variable}, or was masked when the file was copied
+/// from its node.
 QString visiblePassword(const ConfigValue &value)
 {
     const bool isHidden =
@@ -122,16 +124,16 @@ bool hasKeystoreFile(const ClusterPlan &plan)
 KeystoreSurvey surveyKeystore(const QByteArray &keystore, const QString &password,
                               const QString &alias)
 {
-    static QMutex mutex;
-    static QHash<QString, KeystoreSurvey> surveyCache;
+    static QMutex cacheMutex;
+    static QHash<QString, KeystoreSurvey> inspectionCache;
     const QString cacheKey = sha256Of(keystore) + sha256Of(password.toUtf8()) + alias;
-    const QMutexLocker locker(&mutex);
-    if (const auto cachedSurvey = surveyCache.constFind(cacheKey);
-        cachedSurvey != surveyCache.cend())
+    const QMutexLocker locker(&cacheMutex);
+    if (const auto cachedSurvey = inspectionCache.constFind(cacheKey);
+        cachedSurvey != inspectionCache.cend())
         return *cachedSurvey;
     const KeystoreSurvey survey = inspectKeystore(keystore, password, alias);
     if (survey.keyHasKeystorePassword && survey.problem.isEmpty())
-        surveyCache.insert(cacheKey, survey);
+        inspectionCache.insert(cacheKey, survey);
     return survey;
 }
 

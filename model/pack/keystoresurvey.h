@@ -14,8 +14,8 @@ class PackSource;
 struct ClusterPlan;
 struct ProductProfile;
 
-/// The value of SecurityPlan::keystore until the cluster's key pair has been created. The wizard
-/// creates the key pair late, because its certificate needs the host names of all nodes.
+/// A placeholder that the plan contains instead of a keystore path while the keystore has yet to be
+/// created. The wizard creates it late, because its certificate needs the host names of all nodes.
 inline constexpr QLatin1StringView kKeystoreToBeCreated{"new"};
 
 /// Returns true if the plan refers to a keystore file, rather than to none or to
@@ -79,8 +79,8 @@ struct InstalledKeystore {
     bool operator==(const InstalledKeystore &) const = default;
 };
 
-/// Inspects the keystore that carbon.xml names. The survey is empty if the file is missing or
-/// outside the installation folder.
+/// Inspects the keystore that carbon.xml names. The result contains no keystore details if the file
+/// is missing or outside the installation folder.
 InstalledKeystore surveyInstalledKeystore(const PackSource &pack, const ProductProfile &profile,
                                           PackFiles &files);
 

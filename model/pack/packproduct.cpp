@@ -18,12 +18,12 @@ constexpr auto kEnterpriseIntegratorName = "WSO2 Enterprise Integrator"_L1;
 
 /// A WSO2 product whose later versions replaced DAS with WSO2 Stream Processor. DAS Setup does not
 /// support those versions.
-struct ProductThatDroppedDas {
+struct ProductSupportLimit {
     QLatin1StringView name;
     QVersionNumber firstUnsupportedVersion;
 };
 
-const ProductThatDroppedDas kProductsThatDroppedDas[] = {
+const ProductSupportLimit kProductsThatDroppedDas[] = {
     {kEnterpriseIntegratorName, {6, 4}},
     {"WSO2 API Manager Analytics"_L1, {2, 6}},
     {"WSO2 Identity Server Analytics"_L1, {5, 7}}};
@@ -47,7 +47,7 @@ QVersionNumber parseProductVersion(const QString &versionLine)
 /// (facts: versions, later products).
 QString unsupportedReason(const QString &versionLine)
 {
-    for (const ProductThatDroppedDas &product : kProductsThatDroppedDas) {
+    for (const ProductSupportLimit &product : kProductsThatDroppedDas) {
         if (versionLine.startsWith(product.name) &&
             parseProductVersion(versionLine) >= product.firstUnsupportedVersion)
             return Text::tr(
@@ -174,11 +174,11 @@ Result<QString> describeMissingAnalyticsServer(const PackSource &pack,
     if (!profile.versionLine.startsWith(kEnterpriseIntegratorName))
         return Text::tr("this pack of %1 does not contain the analytics server: %2 is missing")
             .arg(profile.versionLine, carbonXml);
-    const Result<bool> isOnlyAnalyticsSubfolder =
+    const Result<bool> isPackJustAnalyticsSubfolder =
         packContains(pack, u"conf/analytics/analytics-config.xml"_s);
-    if (!isOnlyAnalyticsSubfolder)
-        return tl::unexpected(isOnlyAnalyticsSubfolder.error());
-    return *isOnlyAnalyticsSubfolder
+    if (!isPackJustAnalyticsSubfolder)
+        return tl::unexpected(isPackJustAnalyticsSubfolder.error());
+    return *isPackJustAnalyticsSubfolder
                ? Text::tr("choose the top folder of the pack: this is only %2 of %1")
                      .arg(profile.versionLine, QFileInfo(profile.configuration).path())
                : Text::tr("this pack of %1 contains only the integrator: %2 is missing")

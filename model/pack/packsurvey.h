@@ -76,7 +76,8 @@ struct PackSurvey {
     /// True if the config registry and the governance registry use the same <remoteInstance>
     /// element in registry.xml.
     bool registryMountsShareInstance = false;
-    /// The user stores that differ from the product's default, as customUserStores() lists them.
+    /// The names of the user stores (sources of user accounts, such as LDAP) that differ from the
+    /// product's default. See customUserStores().
     QStringList customUserStores;
     /// True if the administrator still has the default password.
     bool hasDefaultAdminPassword = false;
@@ -96,7 +97,8 @@ struct PackSurvey {
 /// The inspection results for a plan's product pack and its accessible installation folders.
 struct PackSurveys {
     std::optional<PackSurvey> source;
-    /// The inspection results for the nodes' installation folders and snapshots, keyed by path.
+    /// The inspection result for each node's installation folder or saved configuration, keyed by
+    /// its path.
     QHash<QString, PackSurvey> homes;
     JarInventory jars{}; ///< The jars on this computer.
     /// The keystore that the plan names, if it was inspected.

@@ -44,9 +44,9 @@ void parseApplicationEntry(const QString &key, const QString &value, Snapshot &s
                                       value.section(u' ', 0, 0).remove(u'-').toLatin1());
 }
 
-/// Parses the "comparable" entries that follow the end of a snapshot into
-/// Snapshot::comparableFiles, and advances `offset` past them. Returns false if an entry is
-/// truncated.
+/// Parses the optional file copies that follow a snapshot and serve to compare nodes with each
+/// other. Stores them in Snapshot::comparableFiles and advances `offset` past them. Returns false
+/// if an entry is truncated.
 bool parseComparableFiles(const QByteArray &bytes, qsizetype &offset, Snapshot &snapshot)
 {
     while (QByteArrayView(bytes).sliced(offset).startsWith("comparable ")) {
@@ -200,7 +200,8 @@ Snapshot withKnownSecrets(Snapshot snapshot, const QByteArray &salt, const Secre
         if (placeholders.isEmpty())
             continue;
         for (const QByteArray &encodedPassword : encodedPasswordVariants(file, secrets)) {
-            // A placeholder does not include the whitespace around the value.
+            // Trim the password before hashing it, because the node also left out the surrounding
+            // whitespace when it masked and hashed its own passwords.
             const QByteArray text = encodedPassword.trimmed();
             const QByteArray digest = sha256Of(salt + text).toLatin1();
             for (const QString &placeholder : placeholders) {

@@ -30,13 +30,15 @@ struct Snapshot final : PackSource {
     /// The SHA-256 hashes of the node's deployed artifacts, keyed by path (see
     /// home/applications.h). It is nullopt if an earlier version of DAS Setup created the snapshot.
     std::optional<QMap<QString, QByteArray>> applications;
-    /// The salted SHA-256 digests of masked passwords in hexadecimal, keyed by placeholder. Empty
-    /// unless the script ran with the variable `digest_salt`.
+    /// Maps each placeholder that hides a password in `files` to the salted SHA-256 hash of that
+    /// password, in hexadecimal. Empty unless snapshot.sh ran with the variable `digest_salt`.
     QMap<QString, QByteArray> digests;
-    /// Masked copies of the configuration files for comparing nodes, keyed by path. Equal secrets
-    /// have equal placeholders, because each placeholder contains a checksum. These copies are not
-    /// part of `bytes`, so they are never saved. Empty unless the script ran with the variable
-    /// `wants_comparison`.
+    /// Extra copies of the configuration files, keyed by path, for finding differences between
+    /// nodes. Each secret in them is replaced by a placeholder with its checksum, so that different
+    /// secrets can be detected.
+    ///
+    /// These copies are never saved to disk. The map is empty unless snapshot.sh ran with the
+    /// variable `wants_comparison`.
     QMap<QString, QByteArray> comparableFiles;
     /// The unparsed text of the snapshot.
     QByteArray bytes;
@@ -56,8 +58,9 @@ bool isSnapshotFile(const QString &path);
 /// Reads a snapshot file. Fails if it is unreadable, damaged or contains several snapshots.
 Result<Snapshot> openSnapshot(const QString &path);
 
-/// Returns `snapshot` with each placeholder whose digest matches one of `secrets` replaced by that
-/// password, escaped as in its file. `salt` is the `digest_salt` with which the script ran.
+/// Returns a copy of `snapshot` in which the masked passwords that equal one of `secrets` are
+/// unmasked. Passwords are matched by their hashes; `salt` is the `digest_salt` with which
+/// snapshot.sh ran.
 ///
 /// Use the result to find out whether a deployment changes a password. Do not create a bundle from
 /// it, because the node compares a bundle with its fully masked files. `bytes` is left unchanged.

@@ -182,8 +182,8 @@ struct EventStorePlan {
     /// The number of days after which the servers delete raw events. With 0, the purging settings
     /// of the installation folders stay unchanged.
     int keepDays = 0;
-    /// True if the record stores create InnoDB tables on MySQL where the product pack would create
-    /// MyISAM tables (facts: databases, kinds of table).
+    /// True if the server's event tables on MySQL use the InnoDB storage engine instead of the
+    /// product's default, MyISAM (facts: databases, kinds of table).
     bool innoDb = false;
     QJsonObject unknownKeys;
 
@@ -303,8 +303,9 @@ struct NodePlan {
     /// The installation folder on the node's host. For Enterprise Integrator, this is the root
     /// folder of the product pack, not wso2/analytics.
     QString home;
-    /// A folder on this computer that a local deployment configures in place of `home`, such as a
-    /// copy that is later moved to the host. Bundles and deployments over SSH do not write to it.
+    /// An optional folder on this computer to configure instead of the node's real installation
+    /// folder (`home`), such as a copy that is later moved to the host. Only a local deployment
+    /// writes to it.
     QString localFolder;
     /// The path of the node's snapshot, a single file in which its configuration files are saved.
     /// If it is set, a deployment starts from the saved files instead of those of the product pack.

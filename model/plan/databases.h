@@ -35,8 +35,8 @@ enum class TableCreationMethod : quint8 {
 enum class KeyPresence : quint8 {
     Required,
     Optional,
-    OmittedIfDefault, ///< The key is optional, and is written only if its value differs from the
-                      ///< default.
+    /// The key is optional, and is written only if its value differs from the default.
+    OmittedIfDefault,
     /// The key is required only if its section is in use: "eventStore" with HBase, or
     /// "deploymentSync" with Subversion.
     RequiredForHBaseOrSvn,

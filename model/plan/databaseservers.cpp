@@ -15,8 +15,8 @@ struct DatabaseWithUrl {
     Database database;
 };
 
-/// A copy of a plan in which every database server has a connection, even if the original plan
-/// mentions the server only in a JDBC URL.
+/// A copy of a plan with an added DatabaseConnection for each database server that the original
+/// plan mentions only in a JDBC URL.
 struct PlanWithAllConnections {
     ClusterPlan plan;
     /// The databases whose JDBC URLs required a new connection, in the order of those connections.
@@ -64,8 +64,8 @@ QString databaseNameInUrl(const QString &url, const QString &fallback)
 
 PlanWithAllConnections planWithAllConnections(const ClusterPlan &plan)
 {
-    PlanWithAllConnections withAllConnections{plan, {}};
-    for (DatabaseConnection &connection : withAllConnections.plan.connections) {
+    PlanWithAllConnections completedPlan{plan, {}};
+    for (DatabaseConnection &connection : completedPlan.plan.connections) {
         if (!connection.url.isEmpty())
             connection = connectionForUrl(connection.url, connection);
     }
@@ -74,28 +74,28 @@ PlanWithAllConnections planWithAllConnections(const ClusterPlan &plan)
         if (originalDatabase.url.isEmpty() || !sharedDatabase.isNeededBy(plan))
             continue;
         const QString url = jdbcUrl(plan, originalDatabase);
-        Database &database = withAllConnections.plan.databases.*sharedDatabase.member;
+        Database &database = completedPlan.plan.databases.*sharedDatabase.member;
         database.user = databaseUserOf(plan, originalDatabase);
-        database.connection = withAllConnections.findOrAddConnection(
+        database.connection = completedPlan.findOrAddConnection(
             url, sharedDatabase.key, {sharedDatabase.key, originalDatabase},
             plan.connectionOf(originalDatabase));
         database.name = databaseNameInUrl(url, originalDatabase.name);
         database.url.clear();
     }
     const Database &local = plan.databases.local;
-    withAllConnections.plan.databases.local.url.clear();
+    completedPlan.plan.databases.local.url.clear();
     for (qsizetype i = 0; i < plan.nodes.size() && !local.isEmbedded; ++i) {
         const NodePlan &node = plan.nodes[i];
         if (node.databaseUrl.isEmpty() && local.url.isEmpty())
             continue;
         const QString url = jdbcUrl(plan, node);
-        withAllConnections.findOrAddConnection(url, u"local-"_s + node.id,
-                                               {u"local"_s, localRegistryDatabase(plan, node)},
-                                               plan.connectionOf(local));
-        withAllConnections.plan.nodes[i].databaseUrl = url;
-        withAllConnections.plan.nodes[i].database = databaseNameInUrl(url, node.database);
+        completedPlan.findOrAddConnection(url, u"local-"_s + node.id,
+                                          {u"local"_s, localRegistryDatabase(plan, node)},
+                                          plan.connectionOf(local));
+        completedPlan.plan.nodes[i].databaseUrl = url;
+        completedPlan.plan.nodes[i].database = databaseNameInUrl(url, node.database);
     }
-    return withAllConnections;
+    return completedPlan;
 }
 
 /// Sets the user and password of `server` to those of the database `databaseWithUrl`. A server that
@@ -151,20 +151,20 @@ ClusterPlan withConnectionsForUrls(const ClusterPlan &plan)
 
 QList<DatabaseServer> databaseServers(const ClusterPlan &plan, const Secrets &secrets)
 {
-    auto [withAllConnections, databasesNeedingNewConnection] = planWithAllConnections(plan);
+    auto [completedPlan, databasesNeedingNewConnection] = planWithAllConnections(plan);
     // planWithAllConnections() has cleared the databases' JDBC URLs. Restore them, because the
     // nodes connect with exactly these URLs.
     for (const SharedDatabase &sharedDatabase : sharedDatabases())
-        (withAllConnections.databases.*sharedDatabase.member).url =
+        (completedPlan.databases.*sharedDatabase.member).url =
             (plan.databases.*sharedDatabase.member).url;
     QList<DatabaseServer> servers;
-    for (qsizetype i = 0; i < withAllConnections.connections.size(); ++i) {
-        DatabaseConnection connection = withAllConnections.connections.at(i);
+    for (qsizetype i = 0; i < completedPlan.connections.size(); ++i) {
+        DatabaseConnection connection = completedPlan.connections.at(i);
         if (const std::optional<DatabaseUrl> urlComponents = readJdbcUrl(connection.url))
             connection.urlOptions = urlComponents->options;
         if (i < plan.connections.size() && !plan.connections[i].url.isEmpty())
             connection.type = plan.connections[i].type;
-        servers.append({planReducedToConnection(withAllConnections, connection), secrets});
+        servers.append({planReducedToConnection(completedPlan, connection), secrets});
         if (i < plan.connections.size())
             servers.last().secrets = secretsForConnection(plan, secrets, plan.connections[i]);
         else
@@ -179,12 +179,13 @@ QString unsupportedJdbcScheme(const ClusterPlan &plan, const DatabaseConnection 
     const QString scheme = unknownDriverScheme(plan, connection);
     if (scheme.isEmpty())
         return {};
-    // The URL of a third-party driver may name a supported server, as in jdbc:jtds:sqlserver. That
-    // server counts as supported.
+    // An unknown JDBC driver does not imply an unsupported database server. For example, a URL that
+    // starts with jdbc:jtds:sqlserver refers to SQL Server, which is supported.
     const QString prefix = urlsOnConnection(plan, connection).first().section(u'/', 0, 0);
-    const bool isForPlannedServer = prefix.contains(connection.type->name) ||
-                                    (isMySql(*connection.type) && prefix.contains("mariadb"_L1));
-    return isForPlannedServer ? QString() : scheme;
+    const bool urlNamesPlannedServerType =
+        prefix.contains(connection.type->name) ||
+        (isMySql(*connection.type) && prefix.contains("mariadb"_L1));
+    return urlNamesPlannedServerType ? QString() : scheme;
 }
 
 const DatabaseType *driverTypeOf(const ClusterPlan &plan, const DatabaseConnection &connection)
@@ -193,8 +194,11 @@ const DatabaseType *driverTypeOf(const ClusterPlan &plan, const DatabaseConnecti
         return nullptr;
     const QStringList urls = urlsOnConnection(plan, connection);
     const DatabaseType *type = databaseTypeOfUrl(urls.value(0));
-    const auto hasType = [type](const QString &url) { return databaseTypeOfUrl(url) == type; };
-    return type != nullptr && std::ranges::all_of(urls, hasType) ? type : connection.type;
+    const auto urlHasDatabaseType = [type](const QString &url) {
+        return databaseTypeOfUrl(url) == type;
+    };
+    return type != nullptr && std::ranges::all_of(urls, urlHasDatabaseType) ? type
+                                                                            : connection.type;
 }
 
 QString serverTitle(const ClusterPlan &plan, const DatabaseConnection &connection)

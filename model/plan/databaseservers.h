@@ -28,8 +28,9 @@ QList<DatabaseServer> databaseServers(const ClusterPlan &plan, const Secrets &se
 /// that DAS Setup does not support. Otherwise returns an empty string.
 QString unsupportedJdbcScheme(const ClusterPlan &plan, const DatabaseConnection &connection);
 
-/// Returns the type whose driver the connection's JDBC URLs need, which may differ from the type in
-/// the plan. Returns nullptr if they need a driver that DAS Setup does not know, such as jTDS.
+/// Returns the database type, such as MySQL, whose JDBC driver the connection's URLs need. It may
+/// differ from `connection.type`. Returns nullptr if DAS Setup does not know the driver, such as
+/// jTDS.
 const DatabaseType *driverTypeOf(const ClusterPlan &plan, const DatabaseConnection &connection);
 
 /// Returns the display name of the connection's server type, such as "PostgreSQL". Returns "DB2" or
@@ -40,8 +41,9 @@ QString serverTitle(const ClusterPlan &plan, const DatabaseConnection &connectio
 /// "PostgreSQL JDBC" or "DB2 JDBC".
 QString driverTitle(const ClusterPlan &plan, const DatabaseConnection &connection);
 
-/// Returns the first connection for each known driver of which the plan has no jar. The type of
-/// each connection is its driverTypeOf().
+/// Returns one database connection for each JDBC driver that the plan needs but has no jar for.
+/// Unknown drivers are skipped. The `type` of each returned connection identifies the missing
+/// driver.
 QList<DatabaseConnection> connectionsWithoutDriver(const ClusterPlan &plan);
 
 /// Returns the server's location for display, such as "db1, port 3306". Returns the JDBC URL if the

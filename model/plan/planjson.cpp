@@ -35,7 +35,8 @@ public:
             m_firstError =
                 Error{path.isEmpty() ? reason : path + u": "_s + reason, m_planFilePath, line};
     }
-    /// Replaces the recorded error, for example with one that names its cause.
+    /// Overwrites the recorded error with a more helpful one, for example when a missing key turns
+    /// out to be misspelled.
     void replaceError(const QString &path, int line, const QString &reason)
     {
         m_firstError.reset();
@@ -50,13 +51,13 @@ private:
 
 /// The maximum number of nodes in a plan. Some validation rules compare all pairs of nodes, which
 /// already takes seconds at this size.
-constexpr std::size_t kMaxNodes = 5000;
+constexpr std::size_t kMaxNodesPerPlan = 5000;
 
 /// Reads one JSON object of a plan file into the matching struct, such as a NodePlan. It is the
 /// visitor that visitPlanSection() calls for each member of the struct.
-class ObjectReader {
+class PlanSectionReader {
 public:
-    ObjectReader(ReadErrorRecorder &errorRecorder, const JsonNode &node, QString path)
+    PlanSectionReader(ReadErrorRecorder &errorRecorder, const JsonNode &node, QString path)
         : m_errorRecorder(errorRecorder),
           m_objectKeyPath(std::move(path)),
           m_object(node.kind == JsonNode::Kind::Object ? &node : nullptr),
@@ -108,11 +109,11 @@ public:
     {
         const SettingAccessor &sectionKindAccessor = settingsOf(section).front().accessor;
         for (const Setting &setting : settingsOf(section)) {
-            const bool isRequiredByKind =
+            const bool isRequiredForHBaseOrSvn =
                 setting.presence == KeyPresence::RequiredForHBaseOrSvn &&
                 sectionKindAccessor.read(&section) == sectionKindAccessor.allowedValues().first();
             readSetting(setting, &section,
-                        isRequiredByKind ? KeyPresence::Required : setting.presence);
+                        isRequiredForHBaseOrSvn ? KeyPresence::Required : setting.presence);
         }
     }
 
@@ -121,7 +122,7 @@ public:
         const JsonNode *node = findValue(key, KeyPresence::Optional);
         if (node == nullptr)
             return;
-        ObjectReader reader(m_errorRecorder, *node, childKeyPath(m_objectKeyPath, key));
+        PlanSectionReader reader(m_errorRecorder, *node, childKeyPath(m_objectKeyPath, key));
         for (const JsonMember &jsonMember : node->members)
             entries.append({jsonMember.key, reader.readText(jsonMember.key, jsonMember.value)});
     }
@@ -143,7 +144,7 @@ public:
         const JsonNode *node = findValue(key, KeyPresence::Required);
         if (node == nullptr)
             return;
-        const ObjectReader reader(m_errorRecorder, *node, path(key));
+        const PlanSectionReader reader(m_errorRecorder, *node, path(key));
         if (node->members.empty())
             recordKeyError(key, *node, Text::tr("must contain at least one"));
         else
@@ -155,8 +156,8 @@ public:
                 recordKeyError(
                     key, *node,
                     Text::tr("use only letters, digits, - and _, not \"%1\"").arg(jsonMember.key));
-            ObjectReader sectionReader(m_errorRecorder, jsonMember.value,
-                                       childKeyPath(path(key), jsonMember.key));
+            PlanSectionReader sectionReader(m_errorRecorder, jsonMember.value,
+                                            childKeyPath(path(key), jsonMember.key));
             Section &section = sections.emplaceBack();
             section.name = jsonMember.key;
             visitPlanSection(sectionReader, section);
@@ -167,12 +168,12 @@ public:
     void visitList(QLatin1StringView key, QList<Section> &sections)
     {
         const std::vector<JsonNode> &nodes = items(key, KeyPresence::Required);
-        if (nodes.size() > kMaxNodes)
-            recordKeyError(key, nodes[kMaxNodes],
-                           Text::tr("a cluster can have at most %1 nodes").arg(kMaxNodes));
+        if (nodes.size() > kMaxNodesPerPlan)
+            recordKeyError(key, nodes[kMaxNodesPerPlan],
+                           Text::tr("a cluster can have at most %1 nodes").arg(kMaxNodesPerPlan));
         for (const JsonNode &node : nodes) {
-            ObjectReader reader(m_errorRecorder, node,
-                                childKeyPath(path(key), QString::number(sections.size())));
+            PlanSectionReader reader(m_errorRecorder, node,
+                                     childKeyPath(path(key), QString::number(sections.size())));
             visitPlanSection(reader, sections.emplaceBack());
             sections.last().unknownKeys = reader.unknownKeys();
         }
@@ -267,7 +268,7 @@ private:
         const JsonNode *node = findValue(key, presence);
         if (node == nullptr && presence != KeyPresence::Required)
             return;
-        ObjectReader reader(m_errorRecorder, node == nullptr ? emptyObject : *node, path(key));
+        PlanSectionReader reader(m_errorRecorder, node == nullptr ? emptyObject : *node, path(key));
         readFields(reader, section);
         section.unknownKeys = reader.unknownKeys();
     }
@@ -305,7 +306,7 @@ void rejectDuplicateAndPasswordKeys(ReadErrorRecorder &errorRecorder, const Json
 }
 
 /// Checks the "format" and "version" keys and returns the format version of the plan file.
-int readFormatVersion(ObjectReader &root, const JsonNode &tree)
+int readFormatVersion(PlanSectionReader &root, const JsonNode &tree)
 {
     root.value("format"_L1, QString(), {u"das-setup-plan"_s});
     constexpr int kCurrentFormatVersion = 2;
@@ -319,7 +320,7 @@ int readFormatVersion(ObjectReader &root, const JsonNode &tree)
     return version;
 }
 
-void readVersion1DatabaseNames(ObjectReader &namesReader, ClusterPlan &plan)
+void readVersion1DatabaseNames(PlanSectionReader &namesReader, ClusterPlan &plan)
 {
     const QString server = plan.connection().name;
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
@@ -337,12 +338,12 @@ void readVersion1DatabaseNames(ObjectReader &namesReader, ClusterPlan &plan)
 
 /// Reads a plan file in the old format version 1. That format has a single database server, under
 /// the key "mysql", and stores only the name of each database.
-void readVersion1(ObjectReader &root, ClusterPlan &plan)
+void readVersion1(PlanSectionReader &root, ClusterPlan &plan)
 {
     const QLatin1StringView mySqlSectionKey = defaultDatabaseType().name;
     root.visitSettings(plan);
     root.visitObject(mySqlSectionKey, plan.connection(),
-                     [&plan, mySqlSectionKey](ObjectReader &reader, auto &connection) {
+                     [&plan, mySqlSectionKey](PlanSectionReader &reader, auto &connection) {
                          connection.name = mySqlSectionKey;
                          // Skip the first setting, "type", which version 1 does not have.
                          for (const Setting &setting : settingsOf(connection).subspan(1)) {
@@ -350,7 +351,7 @@ void readVersion1(ObjectReader &root, ClusterPlan &plan)
                                  reader.readSetting(setting, &connection, setting.presence);
                          }
                          reader.visitObject("databases"_L1, plan.databases,
-                                            [&plan](ObjectReader &names, auto &) {
+                                            [&plan](PlanSectionReader &names, auto &) {
                                                 readVersion1DatabaseNames(names, plan);
                                             });
                      });
@@ -413,7 +414,7 @@ Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file)
         return tl::unexpected(tree.error());
     ReadErrorRecorder errorRecorder(file);
     rejectDuplicateAndPasswordKeys(errorRecorder, *tree, {});
-    ObjectReader root(errorRecorder, *tree, {});
+    PlanSectionReader root(errorRecorder, *tree, {});
     const int version = readFormatVersion(root, *tree);
     ClusterPlan plan;
     // Read the event store first, because its kind determines which databases are required.

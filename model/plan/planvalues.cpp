@@ -15,9 +15,9 @@ constexpr Setting kHostAddressSetting{
 /// A visitor that calls `callback` for each value of a plan, with the value's path such as
 /// "nodes/1/port". If `requestedPlanKey` is not empty, only the value with that path is visited.
 template <typename Callback>
-class ValueVisitor {
+class PlanValueVisitor {
 public:
-    ValueVisitor(QString requestedPlanKey, Callback callback)
+    PlanValueVisitor(QString requestedPlanKey, Callback callback)
         : m_requestedPlanKey(std::move(requestedPlanKey)),
           m_onValueVisited(callback)
     {
@@ -72,10 +72,10 @@ private:
 QList<PlanValue> collectMatchingPlanValues(const ClusterPlan &plan, const QString &requestedPlanKey)
 {
     QList<PlanValue> values;
-    ValueVisitor visitor(requestedPlanKey,
-                         [&](const QString &planKey, const Setting &setting, const void *section) {
-                             values.append({planKey, &setting, setting.accessor.read(section)});
-                         });
+    PlanValueVisitor visitor(
+        requestedPlanKey, [&](const QString &planKey, const Setting &setting, const void *section) {
+            values.append({planKey, &setting, setting.accessor.read(section)});
+        });
     visitPlanSection(visitor, plan);
     return values;
 }
@@ -95,15 +95,16 @@ QList<PlanValue> allPlanValues(const ClusterPlan &plan)
 
 std::optional<PlanValue> valueAt(const ClusterPlan &plan, const QString &planKey)
 {
-    const QList<PlanValue> matchingValue =
+    const QList<PlanValue> matchingValues =
         planKey.isEmpty() ? QList<PlanValue>() : collectMatchingPlanValues(plan, planKey);
-    return matchingValue.isEmpty() ? std::nullopt : std::optional(matchingValue.last());
+    return matchingValues.isEmpty() ? std::nullopt : std::optional(matchingValues.last());
 }
 
 void setValueAt(ClusterPlan &plan, const QString &planKey, const QVariant &value)
 {
-    ValueVisitor visitor(planKey, [&](const QString & /*planKey*/, const Setting &setting,
-                                      void *section) { setting.accessor.write(section, value); });
+    PlanValueVisitor visitor(planKey,
+                             [&](const QString & /*planKey*/, const Setting &setting,
+                                 void *section) { setting.accessor.write(section, value); });
     if (!planKey.isEmpty())
         visitPlanSection(visitor, plan);
 }
@@ -113,11 +114,11 @@ const Setting *settingForPlanKey(const QString &planKey)
     ClusterPlan plan;
     plan.nodes.append(NodePlan());
     const QString key = planKey.section(u'/', -1);
-    const std::optional<PlanValue> matchingValue =
+    const std::optional<PlanValue> matchingValues =
         valueAt(plan, planKey.startsWith("nodes/"_L1)         ? u"nodes/0/"_s + key
                       : planKey.startsWith("connections/"_L1) ? u"connections/*/"_s + key
                                                               : planKey);
-    return matchingValue ? matchingValue->setting : nullptr;
+    return matchingValues ? matchingValues->setting : nullptr;
 }
 
 QString valueToText(const QVariant &value)

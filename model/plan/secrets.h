@@ -5,7 +5,8 @@
 
 namespace das {
 
-/// The name of the first connection's password in the secrets file and in error messages.
+/// The name that identifies the password of the plan's first database connection in the secrets
+/// file and in error messages.
 inline constexpr QLatin1StringView kDatabasePasswordName{"mysql.password"};
 /// The name of the Subversion password in the secrets file and in error messages.
 inline constexpr QLatin1StringView kSvnPasswordName{"svn.password"};
@@ -24,7 +25,7 @@ inline constexpr QLatin1StringView kKeystorePasswordName{"keystore.password"};
 /// look like "connections.reports.password" or "databases.users.password".
 using Secrets = QMap<QString, QString>;
 
-/// The environment variable that can supply the first connection's password.
+/// The environment variable that can supply the password of the plan's first database connection.
 constexpr const char *kDatabasePasswordVariable = "DAS_SETUP_MYSQL_PASSWORD";
 /// The environment variable that can supply the Subversion password.
 constexpr const char *kSvnPasswordVariable = "DAS_SETUP_SVN_PASSWORD";

@@ -60,12 +60,13 @@ Result<Secrets> readSecretsFile(const QString &path)
 QString generatePassword()
 {
     // Characters that look alike are left out, because users may have to type the password.
-    constexpr QLatin1StringView kCharacters{
+    constexpr QLatin1StringView kPasswordAlphabet{
         "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789"};
-    constexpr qsizetype kLength = 20;
+    constexpr qsizetype kPasswordLength = 20;
     QString password;
-    while (password.size() < kLength)
-        password += kCharacters[QRandomGenerator::system()->bounded(int(kCharacters.size()))];
+    while (password.size() < kPasswordLength)
+        password +=
+            kPasswordAlphabet[QRandomGenerator::system()->bounded(int(kPasswordAlphabet.size()))];
     return password;
 }
 

@@ -9,27 +9,27 @@ namespace {
 using enum KeyPresence;
 
 template <typename Section, typename Value>
-const Value &fieldOfSection(const void *section, Value Section::*member)
+const Value &readStructMember(const void *section, Value Section::*member)
 {
     return static_cast<const Section *>(section)->*member;
 }
 
 template <typename Section, typename Value>
-Value &fieldOfSection(void *section, Value Section::*member)
+Value &readStructMember(void *section, Value Section::*member)
 {
     return static_cast<Section *>(section)->*member;
 }
 
 template <auto member>
 constexpr SettingAccessor kPlainFieldAccessor{
-    [](const void *section) { return QVariant(fieldOfSection(section, member)); },
+    [](const void *section) { return QVariant(readStructMember(section, member)); },
     [](void *section, const QVariant &value) {
-        auto &target = fieldOfSection(section, member);
+        auto &target = readStructMember(section, member);
         target = value.value<std::remove_reference_t<decltype(target)>>();
     }};
 
 template <const auto &keywordTable>
-QStringList keywordsOf()
+QStringList keywordsInTable()
 {
     QStringList keywords;
     for (const auto &entry : keywordTable)
@@ -40,10 +40,10 @@ QStringList keywordsOf()
 /// Accesses an enum member through its keyword in the plan file, such as "svn". The getter returns
 /// an empty string for a value without a keyword. The setter ignores an unknown keyword.
 template <auto member, const auto &keywordTable>
-constexpr SettingAccessor kKeywordAccessor{
+constexpr SettingAccessor kEnumKeywordAccessor{
     [](const void *section) {
         for (const auto &entry : keywordTable) {
-            if (fieldOfSection(section, member) == entry.value)
+            if (readStructMember(section, member) == entry.value)
                 return QVariant(QString(entry.word));
         }
         return QVariant(QString());
@@ -51,28 +51,28 @@ constexpr SettingAccessor kKeywordAccessor{
     [](void *section, const QVariant &word) {
         for (const auto &entry : keywordTable) {
             if (word.toString() == entry.word)
-                fieldOfSection(section, member) = entry.value;
+                readStructMember(section, member) = entry.value;
         }
     },
-    keywordsOf<keywordTable>};
+    keywordsInTable<keywordTable>};
 
 constexpr SettingAccessor kNodeRolesAccessor{
-    [](const void *node) { return QVariant(roleNames(fieldOfSection(node, &NodePlan::roles))); },
+    [](const void *node) { return QVariant(roleNames(readStructMember(node, &NodePlan::roles))); },
     [](void *node, const QVariant &names) {
         for (const Role role : allRoles())
-            fieldOfSection(node, &NodePlan::roles)
+            readStructMember(node, &NodePlan::roles)
                 .setFlag(role, names.toStringList().contains(roleName(role)));
     },
-    keywordsOf<kRoleKeywords>};
+    keywordsInTable<kRoleKeywords>};
 
 constexpr SettingAccessor kServerTypeAccessor{
     [](const void *connection) {
-        return QVariant(QString(fieldOfSection(connection, &DatabaseConnection::type)->name));
+        return QVariant(QString(readStructMember(connection, &DatabaseConnection::type)->name));
     },
     [](void *connection, const QVariant &name) {
         const auto entry = std::ranges::find(databaseTypes(), name.toString(), &DatabaseType::name);
         if (entry != databaseTypes().end())
-            fieldOfSection(connection, &DatabaseConnection::type) = &*entry;
+            readStructMember(connection, &DatabaseConnection::type) = &*entry;
     },
     [] {
         QStringList names;
@@ -91,7 +91,8 @@ constexpr Setting kPlanSettings[]{
      .help = QT_TRANSLATE_NOOP(
          "das", "Names the plan file, the folder of the bundles and the cluster domain.")},
     {.key = "product"_L1, .accessor = kPlainFieldAccessor<&ClusterPlan::product>},
-    {.key = "pattern"_L1, .accessor = kKeywordAccessor<&ClusterPlan::pattern, kPatternKeywords>},
+    {.key = "pattern"_L1,
+     .accessor = kEnumKeywordAccessor<&ClusterPlan::pattern, kPatternKeywords>},
     {.key = "source"_L1,
      .accessor = kPlainFieldAccessor<&ClusterPlan::source>,
      .presence = Optional},
@@ -154,7 +155,7 @@ constexpr Setting kConnectionSettings[]{
 constexpr std::array kEmbeddedDatabaseKeywords{Keyword{true, "h2"_L1}};
 constexpr Setting kDatabaseSettings[]{
     {.key = "type"_L1,
-     .accessor = kKeywordAccessor<&Database::isEmbedded, kEmbeddedDatabaseKeywords>,
+     .accessor = kEnumKeywordAccessor<&Database::isEmbedded, kEmbeddedDatabaseKeywords>,
      .presence = OmittedIfDefault},
     {.key = "connection"_L1,
      .accessor = kPlainFieldAccessor<&Database::connection>,
@@ -182,12 +183,13 @@ constexpr Setting kRegistrySettings[]{
      .accessor = kPlainFieldAccessor<&RegistryMountPlan::configPath>,
      .presence = OmittedIfDefault},
     {.key = "mount"_L1,
-     .accessor = kKeywordAccessor<&RegistryMountPlan::mount, kMountKindKeywords>,
+     .accessor = kEnumKeywordAccessor<&RegistryMountPlan::mount, kMountKindKeywords>,
      .presence = OmittedIfDefault},
 };
 
 constexpr Setting kEventStoreSettings[]{
-    {.key = "kind"_L1, .accessor = kKeywordAccessor<&EventStorePlan::kind, kEventStoreKeywords>},
+    {.key = "kind"_L1,
+     .accessor = kEnumKeywordAccessor<&EventStorePlan::kind, kEventStoreKeywords>},
     {.key = "hbaseMaster"_L1,
      .accessor = kPlainFieldAccessor<&EventStorePlan::hbaseMaster>,
      .presence = RequiredForHBaseOrSvn,
@@ -239,7 +241,8 @@ constexpr Setting kEventStoreSettings[]{
 };
 
 constexpr Setting kSyncSettings[]{
-    {.key = "kind"_L1, .accessor = kKeywordAccessor<&DeploymentSyncPlan::kind, kSyncKindKeywords>},
+    {.key = "kind"_L1,
+     .accessor = kEnumKeywordAccessor<&DeploymentSyncPlan::kind, kSyncKindKeywords>},
     {.key = "url"_L1,
      .accessor = kPlainFieldAccessor<&DeploymentSyncPlan::url>,
      .presence = RequiredForHBaseOrSvn,
@@ -276,10 +279,10 @@ constexpr Setting kClusterSettings[]{
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets the cluster domain in axis2.xml. Nodes with another domain do not join.")},
     {.key = "wellKnownMembers"_L1,
-     .accessor = kKeywordAccessor<&ClusterSettings::wellKnownMembers, kRoleKeywords>,
+     .accessor = kEnumKeywordAccessor<&ClusterSettings::wellKnownMembers, kRoleKeywords>,
      .presence = OmittedIfDefault},
     {.key = "membership"_L1,
-     .accessor = kKeywordAccessor<&ClusterSettings::membership, kMembershipKeywords>,
+     .accessor = kEnumKeywordAccessor<&ClusterSettings::membership, kMembershipKeywords>,
      .presence = OmittedIfDefault},
     {.key = "failoverSeconds"_L1,
      .accessor = kPlainFieldAccessor<&ClusterSettings::failoverSeconds>,

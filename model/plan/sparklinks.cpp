@@ -21,8 +21,8 @@ QStringList requiredSparkLinkPaths(const ClusterPlan &plan, const NodePlan &node
     QStringList pathsOnSameHost{normalizedHomePath(node)};
     for (const NodePlan &otherNode : plan.nodes) {
         if (otherNode.home == node.home)
-            // Skip nodes with the same installation path early. This is the usual case, which needs
-            // no link and must be fast in a large plan.
+            // Spark needs no symbolic link for a node with the same installation path. This is the
+            // usual case, so test it first to keep large plans fast.
             continue;
         if (!node.ip.isEmpty() && otherNode.ip == node.ip)
             pathsOnSameHost.append(normalizedHomePath(otherNode));

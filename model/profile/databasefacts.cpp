@@ -40,9 +40,11 @@ QList<NodeDatabaseAccess> databaseCountPerNode(const ClusterPlan &plan, const No
     return databases;
 }
 
-/// Returns the name of the flag, such as "vault.coversStores", that is true if a database's
-/// password belongs in Secure Vault. The databases that Spark uses have separate flags, because
-/// Spark usually cannot read the vault. `tables` identifies those databases.
+/// Returns the name of the boolean template variable, such as "vault.coversStores", that decides
+/// whether a database's password is stored in Secure Vault.
+///
+/// The databases that Spark accesses have their own variables, because Spark usually cannot read
+/// the vault. They are recognized by the way in which their tables are created (`tables`).
 QString passwordInVaultFlagName(TableCreationMethod tables)
 {
     if (tables == TableCreationMethod::CreatedAtRuntime || tables == TableCreationMethod::Manual)
@@ -151,9 +153,9 @@ void addDatasourceVariables(TemplateVariables &variables, const NodeDatabaseAcce
     variables.flags[variablePrefix + u"needsQuery"_s] =
         isDb2 ? !datasource.url.startsWith(kDb2Scheme)
               : currentDatabaseType != &type && (currentDatabaseType != nullptr || !isMySql(type));
-    // Apply the SQL workarounds for SQL Server and PostgreSQL only when a datasource switches to
-    // that database type. In a database that is already in use, the tables already exist, and the
-    // database server may be too old for the workarounds.
+    // The product needs adjusted SQL for SQL Server and PostgreSQL. Write them only when a
+    // datasource switches to one of these servers. A database that is already in use has its
+    // tables, and its server may be too old for the adjusted SQL.
     const bool isDatabaseTypeChanged =
         nodeDatabase.isConfiguredByPlan && currentDatabaseType != &type;
     const bool holdsAnalyticsRecords = nodeDatabase.tables == TableCreationMethod::CreatedAtRuntime;

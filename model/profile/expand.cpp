@@ -74,7 +74,8 @@ QList<EditOp> expandEdits(const FileEditRules &file, const TemplateVariables &va
         const QList<TextMap> variablesPerIteration =
             variables.lists.value(editRule.loopListName, {TextMap()});
         if (editRule.op.verb == EditVerb::SetChildren && editRule.loopListName.isEmpty()) {
-            // Without a list to iterate over, each line of the rule is one child element.
+            // The rule has no `for-each` list, so its value contains the new XML child elements
+            // literally, one on each line.
             EditOp &op = ops.emplaceBack(editRule.op);
             op.items = std::exchange(op.value, {}).trimmed().split(u'\n');
         } else if (editRule.op.verb == EditVerb::SetChildren) {

@@ -16,19 +16,19 @@ namespace {
 /// Returns the taskServerCount setting, which is the number of nodes that a starting server waits
 /// for before it schedules tasks (facts: clustering, task servers).
 ///
-/// The result is 2 if the plan has at least two receivers and two analyzers, and 1 otherwise. It is
-/// also 1 if exactly one node is both a receiver and an analyzer. That node starts with the
-/// receivers, so it cannot wait for a second analyzer.
+/// The result is 2 if the plan has at least two receivers and two analyzers, and 1 otherwise. As an
+/// exception, it is 1 if exactly one node has both roles. That node starts before the other
+/// analyzers, so it must not wait for them.
 int taskServerCount(const ClusterPlan &plan)
 {
     const auto countNodesWith = [&plan](Roles roles) {
         return std::ranges::count_if(
             plan.nodes, [roles](const NodePlan &node) { return node.roles.testFlags(roles); });
     };
-    const bool canWaitForSecondNode = countNodesWith(Role::Receiver) >= 2 &&
-                                      countNodesWith(Role::Analyzer) >= 2 &&
-                                      countNodesWith(Role::Receiver | Role::Analyzer) != 1;
-    return canWaitForSecondNode ? 2 : 1;
+    const bool canWaitForSecondTaskServer = countNodesWith(Role::Receiver) >= 2 &&
+                                            countNodesWith(Role::Analyzer) >= 2 &&
+                                            countNodesWith(Role::Receiver | Role::Analyzer) != 1;
+    return canWaitForSecondTaskServer ? 2 : 1;
 }
 
 /// Returns true if `node` belongs in the list of well-known members. Other nodes join the cluster

@@ -94,8 +94,8 @@ std::optional<int> FreePorts::findFreePortOffset(qsizetype nodeIndex) const
         const auto isPortFree = [&](const EffectivePort &port) {
             const bool isDuplicate = nodePorts.contains(port.number);
             nodePorts.insert(port.number);
-            // The Hazelcast port, which comes first, may collide with another node's port here.
-            // No port offset could resolve that collision.
+            // The node's first port is its Hazelcast port. Ignore its collisions with other nodes,
+            // because the port offset does not apply to it and so cannot resolve them.
             return !isDuplicate && isValidPortNumber(port.number) &&
                    (nodePorts.size() == 1 || !occupiedPorts.contains(port.number));
         };

@@ -40,8 +40,8 @@ struct EditRule {
     /// The value with which WSO2 ships the setting, if it is known. A trailing "*" is a wildcard
     /// (facts: files, original settings).
     std::optional<QString> shippedValuePattern;
-    /// The ID of the issue to report if an imported node has an unexpected value for this setting,
-    /// such as "import.ha.host".
+    /// The ID of the issue, such as "import.ha.host", that the import of an existing cluster
+    /// reports if a node has an unexpected value for this setting.
     QString issueId;
     /// The name of the setting in messages about imported nodes, such as "the cluster domain".
     QString displayName;
@@ -173,8 +173,8 @@ struct ProductProfile {
     QList<PortTemplate> ports;
     QList<FileEditRules> files;
     QList<FileCopyRule> copyRules;
-    /// A flat list of the edit rules of all `files`, plus the rules that only read a setting. Each
-    /// condition includes the condition of the rule's file. Read-only rules have no `op.reason`.
+    /// The rules for all settings that DAS Setup reads or edits, in one list. Each rule's condition
+    /// includes the condition of its file. Rules that only read a setting have no `op.reason`.
     QList<EditRule> settingRules;
 
     /// Returns the folder of the analytics server, relative to the installation folder. It is

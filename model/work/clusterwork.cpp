@@ -21,8 +21,8 @@ namespace das {
 
 namespace {
 
-/// Returns true if the node's snapshot was taken on this computer and is outdated, because its
-/// installation folder has a newer backup.
+/// Returns true if the saved copy of the node's configuration is outdated, because the node is on
+/// this computer and was deployed to since. A newer backup in its installation folder shows that.
 bool isSnapshotOutdatedByLocalDeployment(const NodePlan &node)
 {
     const QFileInfo backupFolderInfo(backupFolder(node.folderOnThisComputer()));
@@ -91,8 +91,8 @@ QString DeploymentChangeCalculator::userStoreRefusalReason(const NodeSource &nod
 Result<NodeChanges> DeploymentChangeCalculator::changesForInstallationFolder(const NodePlan &node)
 {
     if (!node.snapshot.isEmpty() && node.localFolder.isEmpty()) {
-        // Check the snapshot's host, because this computer may have an unrelated folder with the
-        // same path as the node's.
+        // Check that the node's configuration was saved on this computer. Otherwise the local
+        // folder may be an unrelated one that merely has the same path as the node's.
         const Result<Snapshot> snapshot = openSnapshot(node.snapshot);
         if (snapshot && snapshot->host != QSysInfo::machineHostName())
             return fail(Text::tr("%1 is on another host, %2; deploy over SSH, or create bundles")
@@ -191,11 +191,11 @@ QList<NodeSource> currentNodeSources(const DeploymentInput &input)
 bool allNodesHavePasswords(const QList<NodeSource> &nodeSources, const ProductProfile &profile)
 {
     return std::ranges::all_of(nodeSources, [&profile](const NodeSource &nodeSource) {
-        const bool isConfiguredExternally =
+        const bool isConfiguredOutsideDasSetup =
             nodeSource.path == nodeSource.node.snapshot ||
             (nodeSource.path == nodeSource.node.folderOnThisComputer() &&
              readDeployedFiles(nodeSource.path).value_or(QList<DeployedFile>()).isEmpty());
-        return isConfiguredExternally && hasEditedSettings(nodeSource.path, profile);
+        return isConfiguredOutsideDasSetup && hasEditedSettings(nodeSource.path, profile);
     });
 }
 

@@ -68,9 +68,10 @@ QList<NodeSource> bundleSources(const DeploymentInput &input);
 /// folder that it still uses.
 QList<NodeSource> currentNodeSources(const DeploymentInput &input);
 
-/// Returns true if all nodes already have their passwords, because their files are edited and come
-/// from a snapshot or from a folder that DAS Setup has not deployed to. Passwords that the user
-/// does not enter then stay unchanged.
+/// Returns true if all nodes already contain their passwords, so that the user need not enter them.
+///
+/// This is assumed for a node whose configuration differs from the original files and is read from
+/// a saved copy, or from a folder that DAS Setup has not deployed to.
 bool allNodesHavePasswords(const QList<NodeSource> &nodeSources, const ProductProfile &profile);
 
 /// Computes the file changes for one node after another, and reuses an opened pack between them.
@@ -94,7 +95,8 @@ private:
     /// The opened product pack or snapshot. It is reset when an installation folder is read.
     std::unique_ptr<PackSource> m_pack;
     QString m_packPath; ///< The path from which that product pack or snapshot was opened.
-    /// Caches the first node that has custom user stores. It holds an empty node if there is none.
+    /// Caches the first node that has a custom user store, such as LDAP. It holds a
+    /// default-constructed NodePlan if the search found no such node.
     std::optional<NodePlan> m_nodeWithUserStores;
 };
 

@@ -14,7 +14,7 @@ namespace das {
 namespace {
 
 /// The maximum number of worker threads. More threads would only wait for the disk or for memory.
-constexpr int kMaxThreads = 2;
+constexpr int kMaxWorkerThreads = 2;
 
 class ParallelJobRunner {
 public:
@@ -30,7 +30,7 @@ public:
     {
         {
             std::vector<std::jthread> extraThreads;
-            for (int i = 1; i < std::min(m_jobCount, kMaxThreads); ++i)
+            for (int i = 1; i < std::min(m_jobCount, kMaxWorkerThreads); ++i)
                 extraThreads.emplace_back([this] { runJobsUntilDone(); });
             runJobsUntilDone();
         }

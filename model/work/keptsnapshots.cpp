@@ -30,8 +30,8 @@ Result<ClusterPlan> withSnapshotsBeside(const QString &planFile, ClusterPlan pla
             continue;
         node.snapshot =
             snapshotFolderName + u'/' + QString(node.id).replace(u'/', u'-') + kSnapshotSuffix;
-        planFolder.mkpath(snapshotFolderName); // If the folder cannot be created, writeFile() below
-                                               // reports the error.
+        // The result of mkpath() is ignored, because writeFile() fails if the folder is missing.
+        planFolder.mkpath(snapshotFolderName);
         const Result<> copyResult = readFile(sourcePath).and_then([&](const QByteArray &bytes) {
             return writeFile(planFolder.filePath(node.snapshot), bytes, kPrivateFileMode);
         });

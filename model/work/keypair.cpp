@@ -122,12 +122,13 @@ QStringList namesMissingFrom(const ServerCertificate &certificate, const Cluster
     static const QRegularExpression address(uR"(\A[0-9.]+\z)"_s);
     QStringList names = validCertificateNames(plan);
     names.removeIf([&](const QString &name) {
-        // A certificate can do without IP addresses. It can also do without "localhost" if the plan
-        // has a public name, because the dashboards then call their server by that name.
-        const bool isOptionalName = name.contains(address) ||
-                                    (name == "localhost"_L1 && !plan.cluster.publicName.isEmpty());
+        // Certificate authorities do not certify IP addresses or "localhost". The servers need no
+        // IP address in the certificate, and need "localhost" only if no load balancer name is set.
+        const bool isOptionalInCaCertificate =
+            name.contains(address) ||
+            (name == "localhost"_L1 && !plan.cluster.publicName.isEmpty());
         return certificate.isValidFor(name) || name == "127.0.0.1"_L1 ||
-               (isOptionalName && !certificate.isSelfSigned());
+               (isOptionalInCaCertificate && !certificate.isSelfSigned());
     });
     return names;
 }
@@ -170,7 +171,8 @@ QString renewalInstruction(const ServerCertificate &certificate)
 {
     if (certificate.isWso2Default)
         return Text::tr("Run `das-setup keys` to create a key pair for this cluster");
-    // Secure Vault could not decrypt its passwords with a new key (facts: vault, new key).
+    // Both instructions keep the private key, because Secure Vault could not decrypt its existing
+    // passwords with a new one (facts: vault, new key).
     return certificate.isSelfSigned()
                ? Text::tr("Renew it with the same key: with the keystore in the plan, run "
                           "`das-setup keys --renew` and deploy")

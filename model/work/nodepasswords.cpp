@@ -82,21 +82,22 @@ public:
         m_input.isPreview = true;
     }
 
-    /// Returns true if the files of all nodes can be computed from `secrets`, and no node is
-    /// refused for the lack of a password.
+    /// Returns true if the passwords in `secrets` suffice to compute the configuration files of all
+    /// nodes. A node that would be rejected for the same reason with all passwords is ignored.
     bool isSufficient(const Secrets &secrets) const
     {
         DeploymentInput reducedInput = m_input;
         reducedInput.secrets = secrets;
-        DeploymentChangeCalculator withFewerPasswords(reducedInput);
-        DeploymentChangeCalculator withAllPasswords(m_input);
+        DeploymentChangeCalculator reducedInputCalculator(reducedInput);
+        DeploymentChangeCalculator fullInputCalculator(m_input);
         return std::ranges::all_of(m_sources, [&](const NodeSource &source) {
-            const Result<NodeChanges> changes = withFewerPasswords.changesFor(source);
+            const Result<NodeChanges> changes = reducedInputCalculator.changesFor(source);
             if (changes && changes->refusalReason.isEmpty())
                 return true;
             if (!changes)
                 return false;
-            const Result<NodeChanges> changesWithAllPasswords = withAllPasswords.changesFor(source);
+            const Result<NodeChanges> changesWithAllPasswords =
+                fullInputCalculator.changesFor(source);
             return changesWithAllPasswords &&
                    changesWithAllPasswords->refusalReason == changes->refusalReason;
         });
@@ -159,38 +160,38 @@ DeploymentPasswords choosePasswords(const DeploymentInput &input, const QList<No
     Secrets installedPasswords = readInstalledPasswords(input);
     for (const QString &name : replacedNames)
         installedPasswords.remove(name);
-    // Keep the deployed administrator's password only if the user has entered none. An entered one
-    // is always meant as the new password.
+    // If the user has entered no administrator's password, reuse the one that an earlier deployment
+    // wrote. If the user has entered one, it replaces the old password.
     if (!input.secrets.contains(kAdminPasswordName)) {
         if (const std::optional<QString> password = deployedAdminPassword(input))
             installedPasswords.insert(kAdminPasswordName, *password);
     }
-    DeploymentInput withAllPasswords = input;
-    withAllPasswords.secrets.insert(installedPasswords);
+    DeploymentInput inputWithAllPasswords = input;
+    inputWithAllPasswords.secrets.insert(installedPasswords);
     DeploymentPasswords chosenPasswords;
-    chosenPasswords.missing = addPasswordPlaceholders(withAllPasswords.secrets, input.plan);
-    chosenPasswords.secrets = withAllPasswords.secrets;
-    // Database passwords are omitted all together or not at all, because one can serve as the
-    // default for another.
-    QStringList databaseSecretNames = withAllPasswords.secrets.keys();
+    chosenPasswords.missing = addPasswordPlaceholders(inputWithAllPasswords.secrets, input.plan);
+    chosenPasswords.secrets = inputWithAllPasswords.secrets;
+    // Find out which passwords the nodes can keep, so that the user need not enter them. The
+    // database passwords are tested as one group, because one can serve as the default for another.
+    QStringList databaseSecretNames = inputWithAllPasswords.secrets.keys();
     for (const QLatin1StringView name :
          {kSvnPasswordName, kAdminPasswordName, kKeystorePasswordName})
         databaseSecretNames.removeAll(name);
-    const auto isInstalledOrReplaced = [&](const QString &name) {
+    const auto isPasswordInstalledOrReplaced = [&](const QString &name) {
         return installedPasswords.contains(name) || replacedNames.contains(name);
     };
-    const PasswordSufficiencyCheck sufficiencyCheck(withAllPasswords, sources);
+    const PasswordSufficiencyCheck sufficiencyCheck(inputWithAllPasswords, sources);
     const bool mayOmitPasswords = !hasDeployedFolder(sources);
     for (const QStringList &passwordGroup : {databaseSecretNames, QStringList(kSvnPasswordName)}) {
-        Secrets withFewerPasswords = chosenPasswords.secrets;
+        Secrets secretsWithoutGroup = chosenPasswords.secrets;
         for (const QString &name : passwordGroup)
-            withFewerPasswords.remove(name);
-        if (mayOmitPasswords && withFewerPasswords != chosenPasswords.secrets &&
-            std::ranges::none_of(passwordGroup, isInstalledOrReplaced) &&
-            sufficiencyCheck.isSufficient(withFewerPasswords))
-            chosenPasswords.secrets = withFewerPasswords;
+            secretsWithoutGroup.remove(name);
+        if (mayOmitPasswords && secretsWithoutGroup != chosenPasswords.secrets &&
+            std::ranges::none_of(passwordGroup, isPasswordInstalledOrReplaced) &&
+            sufficiencyCheck.isSufficient(secretsWithoutGroup))
+            chosenPasswords.secrets = secretsWithoutGroup;
     }
-    for (const QString &name : withAllPasswords.secrets.keys()) {
+    for (const QString &name : inputWithAllPasswords.secrets.keys()) {
         if (installedPasswords.contains(name) || !chosenPasswords.secrets.contains(name)) {
             chosenPasswords.missing.removeAll(name);
             chosenPasswords.kept.append(name);

@@ -10,13 +10,13 @@ namespace das {
 
 /// The passwords from which the configuration files of the nodes are computed.
 struct DeploymentPasswords {
-    /// The passwords by name. A missing password has a placeholder, which is only valid for a
-    /// preview.
+    /// The passwords, keyed by name. A password that the user has yet to enter has a dummy value,
+    /// which may be used for a preview but not for a deployment.
     Secrets secrets;
     QStringList missing; ///< The names of the passwords that the user must still enter.
     QStringList kept;    ///< The names of the passwords that the nodes keep.
-    /// The names of the kept passwords for which the user has entered a different value than the
-    /// nodes have.
+    /// The names of the passwords that stay unchanged on the nodes although the user has entered a
+    /// different value.
     QStringList keptDespiteDifferentEntry;
 };
 
