@@ -153,7 +153,7 @@ void addDatasourceVariables(TemplateVariables &variables, const NodeDatabaseAcce
     variables.flags[variablePrefix + u"needsQuery"_s] =
         isDb2 ? !datasource.url.startsWith(kDb2Scheme)
               : currentDatabaseType != &type && (currentDatabaseType != nullptr || !isMySql(type));
-    // The product needs adjusted SQL for SQL Server and PostgreSQL. Write them only when a
+    // The product needs adjusted SQL for SQL Server and PostgreSQL. Write it only when a
     // datasource switches to one of these servers. A database that is already in use has its
     // tables, and its server may be too old for the adjusted SQL.
     const bool isDatabaseTypeChanged =
