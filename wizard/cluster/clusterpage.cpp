@@ -26,7 +26,7 @@ namespace das {
 
 namespace {
 
-StepState stepStateOfMark(Mark mark)
+StepState stepStateForStatusIcon(Mark mark)
 {
     switch (mark) {
     case Mark::None:
@@ -62,7 +62,7 @@ ClusterPage::ClusterPage(PlanSession &session)
     connect(m_cluster, &LiveCluster::logRead, this, &ClusterPage::showLog);
     connect(m_view, &DiagramView::selectionChanged, this, &ClusterPage::showSelection);
     connect(m_view, &DiagramView::selectionActivated, this, [this] { focusNextChild(); });
-    connect(m_panel, &ClusterPanel::controlRequested, this, &ClusterPage::confirmAndControl);
+    connect(m_panel, &ClusterPanel::controlRequested, this, &ClusterPage::confirmAndRunNodeCommand);
     connect(m_panel, &ClusterPanel::goToFieldRequested, this, &PlanPage::goToFieldRequested);
 }
 
@@ -76,8 +76,9 @@ StepStatus ClusterPage::status() const
     const QString summary = tr("%1 of %2 running").arg(runningCount).arg(lastResult.nodes.size());
     const Mark mark = overallClusterMark(lastResult);
     if (!m_cluster->diagnosis().nodes.isEmpty())
-        return {.summary = summary, .state = stepStateOfMark(mark)};
-    // An outdated observation is shown with its time, and never with the success icon.
+        return {.summary = summary, .state = stepStateForStatusIcon(mark)};
+    // The nodes have not been checked recently. Show the time of the last check, and no success
+    // icon, because their state may have changed since.
     return {.summary = tr("%1 at %2").arg(summary, m_cluster->observedAt().toString(u"HH:mm"_s)),
             .state = mark == Mark::Error ? StepState::Error : StepState::NotVisited};
 }
@@ -120,15 +121,16 @@ void ClusterPage::load(const ClusterPlan & /*plan*/)
 void ClusterPage::showEvent(QShowEvent *event)
 {
     PlanPage::showEvent(event);
-    m_cluster->setWatched(true);
+    m_cluster->setPollingEnabled(true);
 }
 
 void ClusterPage::hideEvent(QHideEvent *event)
 {
     PlanPage::hideEvent(event);
-    // QWizard also hides its current page for a moment when another page is added.
+    // Queue the visibility check. QWizard briefly hides its current page when another page is
+    // added, and that must not stop the polling of the nodes.
     QMetaObject::invokeMethod(
-        m_cluster, [this] { m_cluster->setWatched(isVisible()); }, Qt::QueuedConnection);
+        m_cluster, [this] { m_cluster->setPollingEnabled(isVisible()); }, Qt::QueuedConnection);
 }
 
 void ClusterPage::addHeaderButtons()
@@ -176,7 +178,7 @@ void ClusterPage::handleClusterChange()
 {
     if (isVisible()) {
         load(plan());
-        selectNewFailure();
+        selectNewlyFailedNode();
     }
     if (const StepStatus current = status(); std::exchange(m_reportedStatus, current) != current)
         emit statusChanged();
@@ -230,18 +232,19 @@ void ClusterPage::showDrawing()
     m_view->setDiagram(layoutTopology(plan(), session().profile(), state));
 }
 
-/// Selects a node that has just failed, unless the user is looking at another card or a test event.
-void ClusterPage::selectNewFailure()
+/// Selects a node that has just failed, unless the user is looking at another item of the cluster
+/// diagram or at the result of a test event.
+void ClusterPage::selectNewlyFailedNode()
 {
     const QList<NodeDiagnosis> &nodes = m_cluster->diagnosis().nodes;
     if (nodes.isEmpty())
         return;
-    const QStringList failedBefore = std::exchange(m_failedNodes, {});
+    const QStringList previouslyFailedNodes = std::exchange(m_failedNodes, {});
     for (qsizetype i = 0; i < nodes.size(); ++i) {
         if (nodeCardState(nodes[i]).mark != Mark::Error)
             continue;
         m_failedNodes.append(nodes[i].node);
-        if (!failedBefore.contains(nodes[i].node) && m_view->selectedCard().id.isEmpty() &&
+        if (!previouslyFailedNodes.contains(nodes[i].node) && m_view->selectedCard().id.isEmpty() &&
             !m_cluster->testEvent())
             m_view->selectCard(nodeBoxIds(plan()).value(i));
     }
@@ -252,7 +255,7 @@ void ClusterPage::showSelection()
     m_panel->showNode(plan().nodes.value(nodeBoxIds(plan()).indexOf(m_view->selectedCard().id)).id);
 }
 
-void ClusterPage::confirmAndControl(const QString &node, NodeControl command)
+void ClusterPage::confirmAndRunNodeCommand(const QString &node, NodeControl command)
 {
     const auto runIfConfirmed = [this, node, command](bool isConfirmed) {
         if (!isConfirmed)

@@ -14,7 +14,7 @@ class ElidedLabel;
 class LiveCluster;
 class StateIcon;
 
-/// The last page, which shows the live state of the nodes on the drawing.
+/// The wizard's last page. It shows the live state of each node in a diagram of the cluster.
 class ClusterPage : public PlanPage {
     Q_OBJECT
 
@@ -37,9 +37,9 @@ private:
     void handleClusterChange();
     void showSummary();
     void showDrawing();
-    void selectNewFailure();
+    void selectNewlyFailedNode();
     void showSelection();
-    void confirmAndControl(const QString &node, NodeControl command);
+    void confirmAndRunNodeCommand(const QString &node, NodeControl command);
     void showLog(const QString &node, const QString &text);
 
     LiveCluster *m_cluster;
@@ -53,7 +53,7 @@ private:
     DiagramView *m_view;
     ClusterPanel *m_panel = nullptr;
     StepStatus m_reportedStatus;
-    QStringList m_failedNodes; ///< The nodes that had an error in the previous diagnosis.
+    QStringList m_failedNodes; ///< The nodes that had an error at the previous status check.
 };
 
 } // namespace das

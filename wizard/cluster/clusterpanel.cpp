@@ -22,7 +22,7 @@ namespace das {
 
 namespace {
 
-constexpr qreal kPanelRowsLines = 4.5;
+constexpr qreal kIssueListHeightLines = 4.5;
 
 IssueRow plainRow(const QString &icon, const QString &title, const QString &detail = {})
 {
@@ -48,9 +48,9 @@ QList<IssueRow> nodeDiagnosisRows(const NodeDiagnosis &node)
     return rows;
 }
 
-/// Returns a row for each step of a test event: first the steps that have not passed, then the
-/// others, newest first. The removal of the test stream comes last, because it is not part of the
-/// event's path.
+/// Returns a list row for each step of the end-to-end test that sends an event through the cluster.
+/// Steps that have not passed come first, then the others, newest first. The clean-up step is
+/// listed last within its group.
 QList<IssueRow> testEventRows(QList<EventHop> hops)
 {
     std::ranges::reverse(hops);
@@ -94,7 +94,7 @@ ClusterPanel::ClusterPanel(PlanSession &session, LiveCluster &cluster)
 {
     m_title->setObjectName(u"clusterDetailsTitle"_s);
     m_title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    m_issuesView->setFixedHeight(Grid(this).lines(kPanelRowsLines));
+    m_issuesView->setFixedHeight(Grid(this).lines(kIssueListHeightLines));
     auto *column = newLayout<QVBoxLayout>(this, 1.0 / 4);
     auto *titleRow = newLayout<QHBoxLayout>();
     titleRow->addWidget(m_title, 1);
@@ -102,7 +102,8 @@ ClusterPanel::ClusterPanel(PlanSession &session, LiveCluster &cluster)
          {m_showLogButton, m_controlButton, m_copyPasswordButton, m_copySettingsButton})
         titleRow->addWidget(button);
     column->addLayout(titleRow);
-    auto *card = new Panel; // The card gives the list the same border as the drawing above it.
+    // The panel draws a border around the list, to match the cluster diagram.
+    auto *card = new Panel;
     const int margin = Grid(this).lines(1.0 / 6);
     card->setContentsMargins(margin, margin, margin, margin);
     m_issuesView->setFrameShape(QFrame::NoFrame);
@@ -132,21 +133,21 @@ void ClusterPanel::showNode(const QString &node)
 
     const NodeDiagnosis *found = m_cluster.diagnosis().find(node);
     const NodeDiagnosis diagnosis = found == nullptr ? NodeDiagnosis() : *found;
-    const bool hasAnswered =
+    const bool hasNodeResponded =
         diagnosis.state != ServerState::Unknown && diagnosis.state != ServerState::Unreachable;
     m_title->setText(
         tr("%1 (%2): %3")
             .arg(node, m_session.plan().node(node)->ip, nodeCardState(diagnosis).status));
     m_issuesView->setRows(nodeDiagnosisRows(diagnosis));
     m_offeredCommand = m_cluster.runningCommands().value(
-        node, hasAnswered && diagnosis.state != ServerState::Stopped ? NodeControl::Restart
-                                                                     : NodeControl::Start);
+        node, hasNodeResponded && diagnosis.state != ServerState::Stopped ? NodeControl::Restart
+                                                                          : NodeControl::Start);
     m_controlButton->setText(m_offeredCommand == NodeControl::Start ? tr("&Start")
                                                                     : tr("Re&start..."));
-    m_controlButton->setEnabled(hasAnswered && !m_cluster.runningCommands().contains(node));
+    m_controlButton->setEnabled(hasNodeResponded && !m_cluster.runningCommands().contains(node));
     // The button stays enabled while the log is read, so that it keeps the focus.
     m_showLogButton->setText(m_cluster.isReadingLog() ? tr("Reading log...") : tr("Show &log"));
-    m_showLogButton->setEnabled(hasAnswered);
+    m_showLogButton->setEnabled(hasNodeResponded);
 }
 
 void ClusterPanel::showCluster()

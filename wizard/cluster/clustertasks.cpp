@@ -12,12 +12,12 @@ namespace das {
 void ClusterTask::cancel()
 {
     m_isCancelled = true;
-    m_cancellation.release();
+    m_cancelSemaphore.release();
 }
 
 void ClusterTask::pause(std::chrono::milliseconds duration)
 {
-    m_cancellation.tryAcquire(1, static_cast<int>(duration.count()));
+    m_cancelSemaphore.tryAcquire(1, static_cast<int>(duration.count()));
 }
 
 void ClusterTask::post(const std::function<void()> &function)
@@ -37,13 +37,13 @@ ClusterTasks::ClusterTasks(PlanSession &session, const PlanPage &page)
 {
     // The thread count is unlimited, because a starting server can wait for the start of another
     // server.
-    m_threads.setMaxThreadCount(std::numeric_limits<int>::max());
+    m_threadPool.setMaxThreadCount(std::numeric_limits<int>::max());
 }
 
 ClusterTasks::~ClusterTasks()
 {
     cancelAll();
-    m_threads.waitForDone();
+    m_threadPool.waitForDone();
 }
 
 std::shared_ptr<ClusterTask> ClusterTasks::start(const Function &function)
@@ -53,7 +53,7 @@ std::shared_ptr<ClusterTask> ClusterTasks::start(const Function &function)
     m_tasks.append(task);
     DeploymentInput work = sessionDeploymentInput(m_session);
     work.secrets.clear(); // Passwords are not needed, because no task writes files to the nodes.
-    m_threads.start(
+    m_threadPool.start(
         [function, task, work, options = optionsFor(*task)] { function(*task, work, options); });
     return task;
 }
@@ -74,8 +74,8 @@ void ClusterTasks::forgetPasswords()
 
 bool ClusterTasks::areNodesLocal() const
 {
-    // The folder of a node with the address of another host is only a copy. Its state says nothing
-    // about the node, and its server must not be started here.
+    // If a node's address belongs to another host, its folder on this computer is only a copy. The
+    // copy does not show the node's real state, and no server may be started from it.
     const ClusterPlan &plan = m_session.plan();
     return haveNodesLocalAddresses(plan) &&
            areNodesOnThisComputer(plan, DeploymentState::of(m_session).access());
@@ -95,7 +95,8 @@ MonitorOptions ClusterTasks::optionsFor(ClusterTask &task)
     options.settings.areOnThisComputer = areNodesLocal();
     options.isCancelled = [&task] { return task.isCancelled(); };
     options.signIn.trustHostKeys = [this, &task](const QList<HostKey> &keys) {
-        return task.ask<bool>([this, keys](const auto &answer) { askToTrust(keys, answer); });
+        return task.ask<bool>(
+            [this, keys](const auto &answer) { askToTrustHostKeys(keys, answer); });
     };
     options.signIn.askForPassword = [this, &task](PasswordKind kind, const QString &host) {
         return task.ask<QString>(
@@ -104,8 +105,8 @@ MonitorOptions ClusterTasks::optionsFor(ClusterTask &task)
     return options;
 }
 
-void ClusterTasks::askToTrust(const QList<HostKey> &keys,
-                              const std::function<void(bool)> &answer) const
+void ClusterTasks::askToTrustHostKeys(const QList<HostKey> &keys,
+                                      const std::function<void(bool)> &answer) const
 {
     QStringList lines{tr("Compare the fingerprints with those of the hosts."), QString()};
     for (const HostKey &key : keys)

@@ -30,8 +30,9 @@ public:
     /// Calls `function` in the GUI thread, unless the task has been cancelled by then.
     void post(const std::function<void()> &function);
 
-    /// Calls `question` in the GUI thread, and blocks until the callback that it gets is called.
-    /// Returns a default-constructed answer if the task is cancelled.
+    /// Lets the worker thread ask the user something. Calls `question` in the GUI thread with a
+    /// callback for the answer, and blocks until the answer arrives. Returns a default-constructed
+    /// answer if the task is cancelled.
     template <typename Answer>
     Answer ask(const std::function<void(const std::function<void(Answer)> &)> &question)
     {
@@ -50,7 +51,7 @@ public:
 private:
     QObject &m_receiver;
     std::atomic_bool m_isCancelled = false;
-    QSemaphore m_cancellation;
+    QSemaphore m_cancelSemaphore;
 };
 
 /// Runs functions that contact the nodes, each in a thread of its own, and shows their questions
@@ -77,7 +78,8 @@ public:
 
 private:
     MonitorOptions optionsFor(ClusterTask &task);
-    void askToTrust(const QList<HostKey> &keys, const std::function<void(bool)> &answer) const;
+    void askToTrustHostKeys(const QList<HostKey> &keys,
+                            const std::function<void(bool)> &answer) const;
     void askForPassword(PasswordKind kind, const QString &host,
                         const std::function<void(QString)> &answer);
 
@@ -86,7 +88,7 @@ private:
     QString m_sshPassword;
     QString m_sudoPassword;
     QList<std::weak_ptr<ClusterTask>> m_tasks;
-    QThreadPool m_threads;
+    QThreadPool m_threadPool;
 };
 
 } // namespace das

@@ -12,7 +12,8 @@ namespace das {
 namespace {
 
 constexpr std::chrono::milliseconds kPauseBetweenChecks = 3s;
-/// A diagnosis expires if no newer one follows in this time, for example because a host hangs.
+/// The status of the nodes counts as outdated if no newer status arrives within this time, for
+/// example because a host hangs.
 constexpr std::chrono::milliseconds kDiagnosisLifetime = 30s;
 constexpr int kShownLogLines = 1000;
 
@@ -50,9 +51,9 @@ bool LiveCluster::canConnect() const
                                 isError);
 }
 
-void LiveCluster::setWatched(bool isWatched)
+void LiveCluster::setPollingEnabled(bool isPollingEnabled)
 {
-    if (std::exchange(m_isWatched, isWatched) != isWatched)
+    if (std::exchange(m_isPollingEnabled, isPollingEnabled) != isPollingEnabled)
         restartPolling();
 }
 
@@ -69,20 +70,21 @@ void LiveCluster::checkNow()
 
 QDateTime LiveCluster::observedAt() const
 {
-    QDateTime oldest;
+    QDateTime oldestObservationTime;
     for (const NodeDiagnosis &node : m_lastDiagnosis.nodes) {
-        if (node.observedAt.isValid() && (!oldest.isValid() || node.observedAt < oldest))
-            oldest = node.observedAt;
+        if (node.observedAt.isValid() &&
+            (!oldestObservationTime.isValid() || node.observedAt < oldestObservationTime))
+            oldestObservationTime = node.observedAt;
     }
-    return oldest.toLocalTime();
+    return oldestObservationTime.toLocalTime();
 }
 
 void LiveCluster::controlNode(const QString &node, NodeControl command)
 {
-    m_commands.insert(node, command);
+    m_runningCommandByNode.insert(node, command);
     const auto finish = [this, node](const Result<> &result) {
-        m_commands.remove(node);
-        restartPolling(); // The last diagnosis may be from before the end of the command.
+        m_runningCommandByNode.remove(node);
+        restartPolling(); // Poll again, because the command may have changed the node's state.
         if (!result)
             m_tasks.dialogs().showError(tr("%1 was not started").arg(node), result.error());
     };
@@ -150,7 +152,7 @@ void LiveCluster::resetForNewPlan()
     m_plan = m_session.plan();
     m_hasUserRequestedCheck = false;
     m_isReadingLog = false;
-    m_commands.clear();
+    m_runningCommandByNode.clear();
     m_testEvent.reset();
     m_lastDiagnosis = {};
     restartPolling();
@@ -160,7 +162,7 @@ void LiveCluster::restartPolling()
 {
     if (m_pollingTask != nullptr)
         std::exchange(m_pollingTask, nullptr)->cancel();
-    if (m_isWatched && canConnect() &&
+    if (m_isPollingEnabled && canConnect() &&
         (m_hasUserRequestedCheck || DeploymentState::of(m_session).isRunning() ||
          m_tasks.areNodesLocal())) {
         m_pollingTask = m_tasks.start(
@@ -193,7 +195,8 @@ void LiveCluster::discardObservations()
     emit changed();
 }
 
-/// Returns options whose callbacks go through `task`. This function runs in the task's thread.
+/// Returns the options for sending a test event. Their callbacks use `task` to reach the GUI
+/// thread. This function runs in the task's worker thread.
 TestEventOptions LiveCluster::eventOptions(ClusterTask &task, const QString &password)
 {
     TestEventOptions options{.password = password};
@@ -210,14 +213,15 @@ TestEventOptions LiveCluster::eventOptions(ClusterTask &task, const QString &pas
         });
     };
     options.reportHop = [this, &task](const EventHop &hop) {
-        task.post([this, hop] { addTestEventHop(hop); });
+        task.post([this, hop] { recordTestEventStep(hop); });
     };
     options.isCancelled = [&task] { return task.isCancelled(); };
     return options;
 }
 
-/// Adds the step `hop` to the test event, replacing the report that this step is running.
-void LiveCluster::addTestEventHop(const EventHop &hop)
+/// Records the progress of one step of the end-to-end event test. The new report replaces an
+/// earlier "running" report for that step.
+void LiveCluster::recordTestEventStep(const EventHop &hop)
 {
     m_testEvent->result.hops.removeIf([&hop](const EventHop &other) {
         return other.outcome == HopOutcome::Running && other.kind == hop.kind &&

@@ -8,15 +8,15 @@
 
 namespace das {
 
-/// A test event that is in progress or has ended.
+/// The state of an end-to-end test, running or finished, that sends one event through the cluster.
 struct SentTestEvent {
     QDateTime startedAt;
-    TestEventResult result = {}; ///< While the test is in progress, only `hops` is set.
+    TestEventResult result = {}; ///< Until the test ends, only its list of steps (`hops`) is set.
     bool isRunning = true;
 };
 
-/// Keeps the diagnosis of the session's cluster up to date, and runs the user's commands on it.
-/// No function blocks.
+/// Polls the status of the cluster's nodes, and runs the user's commands on them, such as a
+/// restart. No function blocks.
 class LiveCluster : public QObject {
     Q_OBJECT
 
@@ -28,29 +28,31 @@ public:
     bool canConnect() const;
     /// Sets whether the nodes are polled every few seconds. No connection is made unless the plan
     /// was deployed over SSH, or checkNow() was called for it.
-    void setWatched(bool isWatched);
+    void setPollingEnabled(bool isPollingEnabled);
     /// Signs in to the nodes again, and asks for their state.
     void checkNow();
     bool isWatching() const { return m_pollingTask != nullptr; }
 
-    /// Returns the current diagnosis. It has no nodes while nothing recent has been observed.
+    /// Returns the current status and issues of the nodes. The list of nodes is empty if there is
+    /// no recent status.
     const ClusterDiagnosis &diagnosis() const { return m_diagnosis; }
-    /// Returns the last diagnosis of this plan, however old it is.
+    /// Returns the last known status and issues of the plan's nodes, even if they are outdated.
     const ClusterDiagnosis &lastDiagnosis() const { return m_lastDiagnosis; }
-    /// Returns the local time of the oldest observation in lastDiagnosis().
+    /// Returns when the nodes in lastDiagnosis() were checked, as the earliest of their local
+    /// times.
     QDateTime observedAt() const;
 
     /// Starts or restarts a server. A failure is shown in a dialog.
     void controlNode(const QString &node, NodeControl command);
     /// Returns the commands that are in progress, by node.
-    const QHash<QString, NodeControl> &runningCommands() const { return m_commands; }
+    const QHash<QString, NodeControl> &runningCommands() const { return m_runningCommandByNode; }
     /// Reads the end of a node's log, and emits logRead(). A failure is shown in a dialog.
     void readLog(const QString &node);
     bool isReadingLog() const { return m_isReadingLog; }
 
     void sendTestEvent();
-    /// Returns the last test event. Its result is discarded when the state of a node changes, and
-    /// when the nodes are no longer watched.
+    /// Returns the latest end-to-end event test. Its result is discarded when the state of a node
+    /// changes, and when polling is disabled.
     const std::optional<SentTestEvent> &testEvent() const { return m_testEvent; }
 
 signals:
@@ -64,17 +66,17 @@ private:
     void storeDiagnosis(const ClusterDiagnosis &diagnosis);
     void discardObservations();
     TestEventOptions eventOptions(ClusterTask &task, const QString &password);
-    void addTestEventHop(const EventHop &hop);
+    void recordTestEventStep(const EventHop &hop);
 
     PlanSession &m_session;
-    ClusterPlan m_plan; ///< The plan to which the diagnoses belong.
-    bool m_isWatched = false;
+    ClusterPlan m_plan; ///< The plan whose nodes are polled.
+    bool m_isPollingEnabled = false;
     bool m_hasUserRequestedCheck = false;
     std::shared_ptr<ClusterTask> m_pollingTask;
     ClusterDiagnosis m_diagnosis;
     ClusterDiagnosis m_lastDiagnosis;
     QTimer m_expiryTimer;
-    QHash<QString, NodeControl> m_commands;
+    QHash<QString, NodeControl> m_runningCommandByNode;
     bool m_isReadingLog = false;
     std::optional<SentTestEvent> m_testEvent;
     /// The tasks are declared last, so that their threads end before the other members are

@@ -9,9 +9,9 @@ namespace das {
 /// "PostgreSQL, Subversion".
 QString serviceTitlesForPasswords(const ClusterPlan &plan, const QStringList &passwordNames);
 
-/// Returns the status of a wizard page, which is not complete while one of its connections has not
-/// passed a test. Failures and warnings are not counted here, because they are issues of the
-/// session.
+/// Returns `pageStatus`, adjusted so that the page does not count as complete until all its
+/// connection tests have passed. Failures and warnings are not added here, because PlanSession
+/// already reports them as issues.
 StepStatus statusWithPendingTests(const StepStatus &pageStatus, const ConnectionTestCounts &counts);
 
 /// Returns the status line of a connection test, such as "Testing 2 of 4. You can keep working."

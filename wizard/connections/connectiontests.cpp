@@ -30,8 +30,8 @@ void addToCounts(ConnectionTestCounts &counts, const ConnectionTest &test, bool 
         ++counts.stoppedCount;
     const ProbeStatus worstReportStatus = worstStatus(test.reports);
     const bool hasFailed = worstReportStatus == ProbeStatus::Failed && !isStale;
-    // A server counts as "not passed" until it passes a test with its current settings. The test of
-    // this computer's ports ("hosts") opens no connection, so it counts only if it has failed.
+    // Count the servers that have not passed a test with their current settings. The local "hosts"
+    // test is an exception: it opens no connection, so it is counted only if it fails.
     if (test.task.probe == "hosts"_L1 ? hasFailed : isStale || !test.hasPassed())
         ++counts.notPassedCount;
     if (hasFailed)

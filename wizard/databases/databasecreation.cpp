@@ -10,8 +10,8 @@ namespace das {
 
 namespace {
 
-/// Creates the missing databases. It also creates the tables if the product pack has their scripts,
-/// which the sample pack does not.
+/// Creates the missing databases. It also creates their tables if the product pack contains the SQL
+/// scripts. The built-in sample pack has no such scripts.
 Result<QStringList> createDatabasesWithTables(const ProbeInput &input,
                                               const CancelCheck &isCancelled)
 {

@@ -28,7 +28,7 @@ QString editedText(const BackupRow &home)
                            : BackupsModel::tr("%1, %2").arg(names, home.editedAt);
 }
 
-QString editedIcon(const BackupRow &home)
+QString manualEditIcon(const BackupRow &home)
 {
     return home.files.isEmpty() ? u"todo"_s : home.editedAt.isEmpty() ? u"ok"_s : u"warning"_s;
 }
@@ -67,7 +67,7 @@ BackupsModel::BackupsModel(QObject *parent)
            {.title = tr("Files"), .text = fileCountText},
            {.title = tr("Modified since"),
             .text = editedText,
-            .icon = editedIcon,
+            .icon = manualEditIcon,
             .toolTip = [](const BackupRow &home) { return restoredPathsText(editedFiles(home)); }}},
           parent)
 {

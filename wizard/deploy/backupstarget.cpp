@@ -87,11 +87,11 @@ BackupsTarget::BackupsTarget(PlanPage &page, PlanSession &session)
       m_table(newReadOnlyTable(m_model, u"backupHomesTable"_s, tr("Nodes to restore"),
                                {20, 0, 9, 36}, BackupsModel::FilesColumn)),
       m_summary(new SecondaryLabel),
-      m_showChanges(newButton(tr("Show &changes"), u"showBackupChangesButton"_s)),
-      m_restore(newButton({}, u"restoreButton"_s))
+      m_showChangesButton(newButton(tr("Show &changes"), u"showBackupChangesButton"_s)),
+      m_restoreButton(newButton({}, u"restoreButton"_s))
 {
     addFields();
-    connect(m_table, &PlanTable::spaceKeyPressed, this, &BackupsTarget::toggleSelected);
+    connect(m_table, &PlanTable::spaceKeyPressed, this, &BackupsTarget::toggleSelectedRows);
     connect(m_model, &QAbstractItemModel::dataChanged, this, &DeployTarget::outdated);
     connect(&m_watcher, &QFutureWatcherBase::finished, this,
             [this] { showFoundBackups(m_watcher.result()); });
@@ -109,32 +109,34 @@ void BackupsTarget::reloadBackups()
 
 void BackupsTarget::refresh()
 {
-    m_summary->setText(m_found.homes.isEmpty() ? QString()
-                                               : tr("Last deployment: %1").arg(m_found.timeText));
-    m_showChanges->setEnabled(!m_found.sets.isEmpty());
-    m_restore->setText(actionText());
-    m_restore->setEnabled(reasonNotReady().isEmpty());
+    m_summary->setText(m_foundBackups.homes.isEmpty()
+                           ? QString()
+                           : tr("Last deployment: %1").arg(m_foundBackups.timeText));
+    m_showChangesButton->setEnabled(!m_foundBackups.sets.isEmpty());
+    m_restoreButton->setText(actionText());
+    m_restoreButton->setEnabled(reasonNotReady().isEmpty());
 }
 
 QString BackupsTarget::reasonNotReady() const
 {
     if (m_isReading)
         return tr("Reading the backups");
-    if (m_found.problem)
+    if (m_foundBackups.problem)
         return tr("Cannot read the backups");
-    if (m_found.homes.isEmpty())
+    if (m_foundBackups.homes.isEmpty())
         return tr("No deployment to undo");
     return count() == 0 ? tr("Select the nodes to restore") : QString();
 }
 
 DeployMessage BackupsTarget::readyMessage() const
 {
-    if (m_found.problem)
-        return {u"error"_s, tr("Cannot read the backups"), m_found.problem->text(), tr("Re&fresh")};
-    if (m_found.homes.isEmpty())
+    if (m_foundBackups.problem)
+        return {u"error"_s, tr("Cannot read the backups"), m_foundBackups.problem->text(),
+                tr("Re&fresh")};
+    if (m_foundBackups.homes.isEmpty())
         return {{}, reasonNotReady(), tr("DAS Setup creates a backup before each deployment.")};
     const QString headline = tr("Undo the last deployment");
-    if (m_found.sshDeployedPlan)
+    if (m_foundBackups.sshDeployedPlan)
         return {{},
                 headline,
                 tr("Over SSH, the servers are stopped first. To undo this, deploy again.")};
@@ -155,7 +157,7 @@ DeployMessage BackupsTarget::readyMessage() const
 
 void BackupsTarget::remedy()
 {
-    if (m_found.problem)
+    if (m_foundBackups.problem)
         return reloadBackups();
     QList<BackupRow> homes = m_model->rows();
     for (BackupRow &home : homes)
@@ -179,14 +181,15 @@ void BackupsTarget::confirm(const std::function<void(bool)> &answer)
 void BackupsTarget::start()
 {
     QStringList homes;
-    // Edited files are replaced only if the table has warned the user about them.
+    // The restore overwrites files that were edited after the deployment only if the Backups table
+    // has already warned the user about such edits.
     EditedFilePolicy edited = EditedFilePolicy::Refuse;
     for (const BackupRow &home : selectedNodes()) {
         homes.append(home.home);
         if (!home.editedAt.isEmpty())
             edited = EditedFilePolicy::Replace;
     }
-    QList<BackupSet> sets = m_found.sets;
+    QList<BackupSet> sets = m_foundBackups.sets;
     sets.removeIf([&homes](const BackupSet &set) { return !homes.contains(set.home); });
     markFoldersInProgress(homes);
     m_fields->setEnabled(false);
@@ -200,7 +203,7 @@ QString BackupsTarget::showProgress(int /*done*/)
     return tr("Restoring %n nodes", nullptr, count());
 }
 
-QString BackupsTarget::stopText() const
+QString BackupsTarget::stopButtonToolTip() const
 {
     return tr("The nodes are restored in one step, which cannot be stopped.");
 }
@@ -209,16 +212,16 @@ void BackupsTarget::addFields()
 {
     auto *row = newLayout<QHBoxLayout>(m_fields);
     row->addWidget(m_summary, 1);
-    row->addWidget(m_showChanges);
-    row->addWidget(m_restore);
-    connect(m_showChanges, &QPushButton::clicked, this, &BackupsTarget::showChanges);
-    connect(m_restore, &QPushButton::clicked, this, &BackupsTarget::restore);
+    row->addWidget(m_showChangesButton);
+    row->addWidget(m_restoreButton);
+    connect(m_showChangesButton, &QPushButton::clicked, this, &BackupsTarget::showChanges);
+    connect(m_restoreButton, &QPushButton::clicked, this, &BackupsTarget::restore);
 }
 
 void BackupsTarget::restore()
 {
-    if (m_found.sshDeployedPlan) {
-        ClusterPlan deployed = *m_found.sshDeployedPlan;
+    if (m_foundBackups.sshDeployedPlan) {
+        ClusterPlan deployed = *m_foundBackups.sshDeployedPlan;
         const QList<BackupRow> chosen = selectedNodes();
         deployed.nodes.removeIf([&chosen](const NodePlan &node) {
             return std::ranges::find(chosen, node.id, &BackupRow::node) == chosen.end();
@@ -232,7 +235,7 @@ void BackupsTarget::restore()
     page().dialogs().confirm(
         tr("Restore %n nodes?", nullptr, count()),
         tr("The nodes get the files that they had before the last deployment (%1).")
-            .arg(m_found.timeText),
+            .arg(m_foundBackups.timeText),
         tr("&Restore"), tr("Cancel"), [this, startIfConfirmed](bool isConfirmed) {
             if (isConfirmed)
                 confirm(startIfConfirmed);
@@ -241,9 +244,10 @@ void BackupsTarget::restore()
 
 void BackupsTarget::showFoundBackups(const FoundBackups &found)
 {
-    m_found = found;
+    m_foundBackups = found;
     m_isReading = false;
-    // Signals are blocked because outdated() would hide the result of the last restore.
+    // Block signals while the rows are replaced. Otherwise, this object would emit outdated(), and
+    // the page would hide the result of the last restore.
     QSignalBlocker blocker(this);
     m_model->setRows(found.homes);
     blocker.unblock();
@@ -253,7 +257,7 @@ void BackupsTarget::showFoundBackups(const FoundBackups &found)
 
 /// Toggles the check box of the first selected row, and gives the other selected rows the same
 /// state.
-void BackupsTarget::toggleSelected()
+void BackupsTarget::toggleSelectedRows()
 {
     const QModelIndexList selected = m_table->selectionModel()->selectedRows();
     QList<BackupRow> homes = m_model->rows();
@@ -268,7 +272,7 @@ void BackupsTarget::toggleSelected()
 void BackupsTarget::showChanges()
 {
     QDialog *dialog = newRestorePreview(m_model->rows(), m_fields->window());
-    dialog->setWindowTitle(tr("Files to restore: %1").arg(m_found.timeText));
+    dialog->setWindowTitle(tr("Files to restore: %1").arg(m_foundBackups.timeText));
     dialog->open();
 }
 
@@ -282,7 +286,7 @@ void BackupsTarget::finishWriting(const Result<QStringList> &homes)
                              {u"ok"_s,
                               tr("%n nodes restored to the files before %1", nullptr,
                                  static_cast<int>(homes->size()))
-                                  .arg(m_found.timeText),
+                                  .arg(m_foundBackups.timeText),
                               tr("To apply the plan again, use the Deploy tab.")});
     emit finished(DeployPhase::Failed,
                   {u"error"_s, tr("The nodes were not restored"), homes.error().text()});

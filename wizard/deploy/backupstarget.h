@@ -33,7 +33,7 @@ public:
     void confirm(const std::function<void(bool)> &answer) override;
     void start() override;
     QString showProgress(int completedCount) override;
-    QString stopText() const override;
+    QString stopButtonToolTip() const override;
     int count() const override { return int(selectedNodes().size()); }
 
 signals:
@@ -45,7 +45,7 @@ private:
     void addFields();
     void restore();
     void showFoundBackups(const FoundBackups &found);
-    void toggleSelected();
+    void toggleSelectedRows();
     void showChanges();
     void finishWriting(const Result<QStringList> &homes) override;
     QList<BackupRow> selectedNodes() const;
@@ -54,13 +54,13 @@ private:
     QWidget *m_fields;
     PlanTable *m_table;
     QLabel *m_summary;
-    QPushButton *m_showChanges;
-    QPushButton *m_restore;
+    QPushButton *m_showChangesButton;
+    QPushButton *m_restoreButton;
     QFutureWatcher<FoundBackups> m_watcher;
     /// True while the backups are being read. The flag stays set after the worker thread has
     /// finished, until its result is shown.
     bool m_isReading = false;
-    FoundBackups m_found;
+    FoundBackups m_foundBackups;
 };
 
 } // namespace das

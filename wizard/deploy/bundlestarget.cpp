@@ -56,7 +56,8 @@ QString plannedBundleStateText(const QFileInfo &info)
         .arg(isToday ? time.time().toString(u"HH:mm"_s) : time.date().toString(Qt::ISODate));
 }
 
-/// The settings key of a map from plan files to the folders of their last bundles.
+/// The QSettings key that stores, for each plan file, the folder in which its node bundles were
+/// last created.
 const QString kBundleFoldersKey = u"write/writeFolderEdit"_s;
 
 } // namespace
@@ -91,7 +92,7 @@ void BundlesTarget::refresh()
 
 QString BundlesTarget::reasonNotReady() const
 {
-    if (lacksPack())
+    if (isProductPackMissing())
         return tr("Choose a product pack");
     if (changes().state() == PlannedChanges::State::NotPossible)
         return tr("The bundles cannot be created yet");
@@ -102,7 +103,7 @@ QString BundlesTarget::reasonNotReady() const
 
 DeployMessage BundlesTarget::readyMessage() const
 {
-    if (lacksPack())
+    if (isProductPackMissing())
         return {u"hint"_s, tr("Choose a product pack"),
                 tr("Bundles are created from the original files."), tr("&Show")};
     if (changes().state() == PlannedChanges::State::NotPossible)
@@ -115,10 +116,11 @@ DeployMessage BundlesTarget::readyMessage() const
 
 void BundlesTarget::remedy()
 {
-    emit page().stepRequested(lacksPack() ? u"start"_s : changes().stepToFix());
+    emit page().stepRequested(isProductPackMissing() ? u"start"_s : changes().stepToFix());
 }
 
-/// Shows the runbook that was created with the bundles.
+/// Handles the panel's second button: shows the runbook, which lists the commands to run by hand
+/// for the created bundles.
 void BundlesTarget::alternative()
 {
     const Result<QByteArray> text = readFile(folder() + u"/cluster/RUNBOOK.md"_s);
@@ -139,10 +141,10 @@ QString BundlesTarget::countText(int n) const
 
 void BundlesTarget::confirm(const std::function<void(bool)> &answer)
 {
-    const bool mustAsk =
-        containsForeignFiles(folder(), sessionDeploymentInput(session()), entryNames());
-    m_otherPlanPolicy = mustAsk ? OtherPlanFiles::Replace : OtherPlanFiles::Refuse;
-    if (!mustAsk)
+    const bool hasForeignFiles =
+        containsForeignFiles(folder(), sessionDeploymentInput(session()), outputFileNames());
+    m_foreignFilePolicy = hasForeignFiles ? OtherPlanFiles::Replace : OtherPlanFiles::Refuse;
+    if (!hasForeignFiles)
         return answer(true);
     page().dialogs().confirm(
         tr("Replace files that this plan did not create?"),
@@ -156,15 +158,15 @@ void BundlesTarget::start()
 {
     QVariantMap folders = QSettings().value(kBundleFoldersKey).toMap();
     folders.removeIf([](auto entry) { return !QFile::exists(entry.key()); });
-    // The folder of an unsaved plan cannot be stored in the settings. It is left as the user's
-    // choice, so that proposeFolder() does not replace it.
+    // Remember the output folder under the plan's file path. An unsaved plan has no path, so its
+    // folder stays a manual choice, which proposeFolder() does not overwrite.
     if (!session().filePath().isEmpty()) {
         m_proposedFolder = m_folder->text();
         folders.insert(session().filePath(), m_proposedFolder);
     }
     QSettings().setValue(kBundleFoldersKey, folders);
     const bool includesWholePack = m_wholePackCheck->isChecked() && m_wholePackCheck->isEnabled();
-    startWriting([work = changes().bundleInput(), path = folder(), otherPlan = m_otherPlanPolicy,
+    startWriting([work = changes().bundleInput(), path = folder(), otherPlan = m_foreignFilePolicy,
                   kind = includesWholePack ? BundleKind::WholePack : BundleKind::ChangedFiles](
                      const Progress &progress) -> Result<QStringList> {
         return writeBundles(work, path, progress, kind, otherPlan)
@@ -211,7 +213,8 @@ void BundlesTarget::addFields()
     grid->addWidget(m_wholePackCheck, 1, 1, 1, 2);
 }
 
-/// Proposes the folder of the plan's last bundles, or else a folder that is named after the plan.
+/// Prefills the output folder with the one that was last used for this plan's bundles, or else with
+/// a folder that is named after the plan.
 void BundlesTarget::proposeFolder()
 {
     if (m_folder->text() != m_proposedFolder)
@@ -223,8 +226,8 @@ void BundlesTarget::proposeFolder()
     m_folder->setText(m_proposedFolder);
 }
 
-/// Returns the names of the files and the folder that will be created.
-QStringList BundlesTarget::entryNames() const
+/// Returns the names to create in the output folder: "NODE.zip" for each node, and "cluster/".
+QStringList BundlesTarget::outputFileNames() const
 {
     QStringList names;
     for (const NodePlan &node : plan().nodes)
@@ -235,13 +238,13 @@ QStringList BundlesTarget::entryNames() const
 void BundlesTarget::showPlannedRows()
 {
     QList<DeployRow> rows;
-    for (const QString &name : entryNames())
+    for (const QString &name : outputFileNames())
         rows.append(
             {.name = name, .text = plannedBundleStateText(QFileInfo(folder() + u'/' + name))});
     m_model->setRows(rows);
 }
 
-bool BundlesTarget::lacksPack() const
+bool BundlesTarget::isProductPackMissing() const
 {
     return !QFileInfo::exists(session().resolvePath(plan().source)) && needsProductPack(plan());
 }
@@ -261,7 +264,7 @@ void BundlesTarget::finishWriting(const Result<QStringList> &paths)
     if (isStopRequested())
         return emit finished(DeployPhase::Stopped, {u"hint"_s, tr("Stopped. Nothing was created"),
                                                     tr("The folder has not changed.")});
-    m_model->setAll(DeployState::Failed);
+    m_model->setStateOfAllRows(DeployState::Failed);
     emit finished(DeployPhase::Failed,
                   {u"error"_s, tr("The bundles were not created"), paths.error().text()});
 }

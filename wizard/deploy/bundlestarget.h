@@ -9,7 +9,8 @@ class QLineEdit;
 
 namespace das {
 
-/// Creates one bundle for each node and the cluster folder, as `das-setup bundle` does.
+/// The deployment method that creates a zip file (bundle) for each node, and a "cluster" folder
+/// with the shared files, as `das-setup bundle` does.
 class BundlesTarget : public DeployTarget {
     Q_OBJECT
 
@@ -34,9 +35,9 @@ public:
 private:
     void addFields();
     void proposeFolder();
-    QStringList entryNames() const;
+    QStringList outputFileNames() const;
     void showPlannedRows();
-    bool lacksPack() const;
+    bool isProductPackMissing() const;
     void finishWriting(const Result<QStringList> &paths) override;
     DeployMessage showCreatedRows();
 
@@ -44,12 +45,13 @@ private:
     QWidget *m_fields;
     QLineEdit *m_folder = nullptr;
     QCheckBox *m_wholePackCheck = nullptr;
-    /// The last folder that was proposed. If the field has a different text, the user has changed
-    /// it.
+    /// The output folder that was last filled in automatically. If the folder field has a different
+    /// text, the user has changed it.
     QString m_proposedFolder;
     PlanTable *m_table;
-    /// The user's answer in confirm(), which applies to the next start().
-    OtherPlanFiles m_otherPlanPolicy = OtherPlanFiles::Refuse;
+    /// Whether start() may replace files in the output folder that this plan did not create.
+    /// confirm() sets this value.
+    OtherPlanFiles m_foreignFilePolicy = OtherPlanFiles::Refuse;
 };
 
 } // namespace das

@@ -68,7 +68,7 @@ void DeployModel::setRowInProgress(int row)
     });
 }
 
-void DeployModel::setAll(DeployState state)
+void DeployModel::setStateOfAllRows(DeployState state)
 {
     setStates([state](int /*at*/) { return state; });
 }

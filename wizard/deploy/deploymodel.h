@@ -33,7 +33,7 @@ public:
     /// keep their state and are not counted.
     void setRowInProgress(int row);
     /// Sets the state of all rows except the skipped ones.
-    void setAll(DeployState state);
+    void setStateOfAllRows(DeployState state);
 
 private:
     void setStates(const std::function<DeployState(int)> &stateForRow);

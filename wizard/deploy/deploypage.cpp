@@ -42,7 +42,8 @@ DeployPage::DeployPage(PlanSession &session)
 {
     headerButtonLayout()->addWidget(m_tabs, 0, Qt::AlignBottom);
     m_fields->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
-    // Without a parent, addTargets() would show the password fields as a separate window.
+    // Set the parent before addTargets() runs. Otherwise, the password fields would appear as a
+    // separate window.
     m_passwords->setParent(this);
     addTargets();
     body()->addSpacing(Grid(this).lines(1.0 / 3));
@@ -59,7 +60,7 @@ DeployPage::DeployPage(PlanSession &session)
     connect(m_panel, &DeployPanel::stopRequested, this, [this] { m_target->stop(); });
     connect(m_panel, &DeployPanel::openFolderRequested, this,
             [this] { m_openFolder(QUrl::fromLocalFile(m_target->folder())); });
-    connect(m_panel, &DeployPanel::remedyRequested, this, &DeployPage::runRemedy);
+    connect(m_panel, &DeployPanel::remedyRequested, this, &DeployPage::onRemedyButtonClicked);
     connect(m_panel, &DeployPanel::alternativeRequested, this, [this] { m_target->alternative(); });
     const auto refreshAfterEdit = [this] {
         discardResult();
@@ -189,9 +190,9 @@ void DeployPage::load(const ClusterPlan & /*plan*/)
     refresh();
 }
 
-/// Returns the deployment method to preselect. The sandbox, a plan with local folders, and a plan
-/// that was imported from folders are deployed into their folders. Other plans use the method that
-/// the user chose last.
+/// Returns the deployment method to preselect. Writing into local folders is preselected for the
+/// trial cluster (sandbox), for a plan that assigns local folders to its nodes, and for a plan that
+/// was imported from folders. Other plans get the method that the user chose last.
 DeployTarget *DeployPage::defaultTarget() const
 {
     const auto hasFolder = [](const NodePlan &node) {
@@ -258,14 +259,15 @@ void DeployPage::showTarget(DeployTarget *target)
 {
     m_target = target;
     const int index = m_tables->indexOf(target->table());
-    const bool isBackups = target == m_backupsTarget;
-    if (!isBackups) {
+    const bool isBackupsTab = target == m_backupsTarget;
+    if (!isBackupsTab) {
         m_selectedMethod = target;
         m_methodChooser->setChosen(target);
     }
-    m_methodChooser->setVisible(!isBackups);
+    m_methodChooser->setVisible(!isBackupsTab);
     m_fields->setCurrentIndex(index);
-    // Hidden pages are ignored, so that the stack is only as tall as its current widget.
+    // Ignore the size hints of the hidden widgets, so that the stacked widget is only as tall as
+    // its current one.
     for (int i = 0; i < m_fields->count(); ++i)
         m_fields->widget(i)->setSizePolicy(
             QSizePolicy::Preferred, i == index ? QSizePolicy::Preferred : QSizePolicy::Ignored);
@@ -310,7 +312,7 @@ void DeployPage::handlePendingChanges()
 {
     if (!isVisible() && m_target != m_bundlesTarget &&
         PlannedChanges::of(session()).preview().hasChanges())
-        discardResult(); // The Review page has found something new to deploy.
+        discardResult(); // There are new changes to deploy, so the old result is outdated.
     if (isVisible() && m_phase == DeployPhase::Ready)
         refresh();
     else
@@ -355,7 +357,8 @@ void DeployPage::discardResult()
     setDrawingShown(false);
 }
 
-/// Saves the generated passwords, so that no node gets one that could be lost, and then deploys.
+/// Saves the generated passwords, and then starts the deployment. Saving first ensures that no node
+/// receives a password of which the user has no copy.
 void DeployPage::savePasswordsAndDeploy()
 {
     GeneratedPasswords::of(session()).saveThenCall([page = QPointer(this)](const Result<> &saved) {
@@ -398,7 +401,7 @@ void DeployPage::showProgress(int completedCount)
         return;
     m_panel->showProgress(completedCount, m_target->count(), m_target->showProgress(completedCount),
                           m_target->progressDetail());
-    m_panel->setStopToolTip(m_target->stopText());
+    m_panel->setStopToolTip(m_target->stopButtonToolTip());
     emit statusChanged();
 }
 
@@ -417,10 +420,11 @@ void DeployPage::finish(DeployPhase finalPhase, const DeployMessage &message)
                                   QTime::currentTime().toString(u"HH:mm"_s)),
                          message};
     if (finalPhase == DeployPhase::Written && m_target != m_bundlesTarget)
-        // The import issues describe files that the deployment has just replaced.
+        // Clear the issues that the cluster import found in the nodes' files, because the
+        // deployment has just replaced those files.
         session().setImportIssues({});
-    // Recompute the pending changes, because files may have changed. A stopped deployment over SSH
-    // keeps its review, so that it can resume.
+    // Recompute the pending changes, because the nodes' files may have changed. An unfinished
+    // deployment over SSH is the exception: it needs the reviewed changes to resume.
     if (finalPhase == DeployPhase::Written || m_target != m_sshTarget) {
         PlannedChanges::of(session()).invalidate();
         PlannedChanges::of(session()).request();
@@ -438,7 +442,7 @@ void DeployPage::showDeploymentResult()
     m_panel->showMessage(m_lastSuccess->message, !m_target->folder().isEmpty());
 }
 
-void DeployPage::runRemedy()
+void DeployPage::onRemedyButtonClicked()
 {
     if (m_phase == DeployPhase::Ready && hasErrors())
         emit goToFieldRequested(session().issues().first().where);

@@ -37,7 +37,7 @@ public:
     /// switches to the Deploy tab instead.
     bool validatePage() override;
 
-    /// Replaces the desktop's file manager, for tests.
+    /// Sets the function that opens a folder, so that tests do not start a real file manager.
     void setFolderOpener(const FolderOpener &opener) { m_openFolder = opener; }
 
 protected:
@@ -62,7 +62,7 @@ private:
     void finish(DeployPhase finalPhase, const DeployMessage &message);
     void showDeploymentResult();
     void showTab(int tab);
-    void runRemedy();
+    void onRemedyButtonClicked();
     /// Returns true if nothing is left to deploy.
     bool isDeployed() const;
     bool hasErrors() const;
@@ -74,7 +74,8 @@ private:
     };
 
     DeployTargets *m_methodChooser = nullptr;
-    /// The target that the page currently shows, which may be the Backups tab.
+    /// The deployment method whose fields and table are shown. While the Backups tab is open, this
+    /// is m_backupsTarget.
     DeployTarget *m_target = nullptr;
     /// The deployment method that is selected on the Deploy tab.
     DeployTarget *m_selectedMethod = nullptr;

@@ -11,7 +11,7 @@ namespace das {
 
 namespace {
 
-constexpr qreal kLabelWidth = 17;
+constexpr qreal kLabelColumnWidthChars = 17;
 
 } // namespace
 
@@ -34,17 +34,18 @@ DeployTarget::~DeployTarget()
 
 void DeployTarget::startWriting(const WriteFunction &work)
 {
-    m_writeWatcher.setFuture(QtConcurrent::run([total = count(), work, isStopped = newStopCheck()](
-                                                   QPromise<Result<QStringList>> &promise) {
-        promise.setProgressRange(0, total);
-        promise.addResult(work([&](int completedCount) {
-            promise.setProgressValue(completedCount);
-            return !isStopped();
+    m_writeWatcher.setFuture(
+        QtConcurrent::run([total = count(), work, isStopped = newStopRequestCheck()](
+                              QPromise<Result<QStringList>> &promise) {
+            promise.setProgressRange(0, total);
+            promise.addResult(work([&](int completedCount) {
+                promise.setProgressValue(completedCount);
+                return !isStopped();
+            }));
         }));
-    }));
 }
 
-CancelCheck DeployTarget::newStopCheck()
+CancelCheck DeployTarget::newStopRequestCheck()
 {
     m_isStopRequested = std::make_shared<std::atomic_bool>(false);
     return [isRequested = m_isStopRequested] { return isRequested->load(); };
@@ -67,7 +68,7 @@ QString DeployTarget::countText(int itemCount) const
     return tr("%n nodes", nullptr, itemCount);
 }
 
-QString DeployTarget::stopText() const
+QString DeployTarget::stopButtonToolTip() const
 {
     return tr("If you stop, no incomplete files remain.");
 }
@@ -79,7 +80,7 @@ QGridLayout *DeployTarget::newFieldGrid(QWidget *parent)
     fields->setContentsMargins({});
     fields->setHorizontalSpacing(grid.lines(2.0 / 3));
     fields->setVerticalSpacing(grid.lines(2.0 / 5));
-    fields->setColumnMinimumWidth(0, grid.chars(kLabelWidth));
+    fields->setColumnMinimumWidth(0, grid.chars(kLabelColumnWidthChars));
     fields->setColumnStretch(1, 1);
     return fields;
 }

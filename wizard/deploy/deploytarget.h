@@ -24,8 +24,11 @@ struct DeployMessage {
     QString icon; ///< The name of an icon, such as "error", or an empty string.
     QString headline;
     QString detail = {};
-    QString remedy = {}; ///< The text of an optional button that calls DeployTarget::remedy().
-    /// The text of an optional button that calls DeployTarget::alternative().
+    /// The text of an optional button that resolves the problem in the message. Clicking it calls
+    /// DeployTarget::remedy().
+    QString remedy = {};
+    /// The text of an optional second button, for example to skip nodes or to show a log. Clicking
+    /// it calls DeployTarget::alternative().
     QString alternative = {};
 };
 
@@ -53,9 +56,11 @@ public:
 
     const DeployCardInfo &cardInfo() const { return m_cardInfo; }
 
-    /// Returns the fields above the panel, or nullptr if there are none. The page owns the widget.
+    /// Returns the widget with this deployment method's input fields, or nullptr if it has none.
+    /// The Deploy page owns the widget.
     virtual QWidget *fields() { return nullptr; }
-    /// Returns the table below the panel. The page owns the widget.
+    /// Returns the table that lists the nodes or bundles to deploy. The Deploy page owns the
+    /// widget.
     virtual PlanTable *table() = 0;
 
     /// Updates the fields and the table from the plan. Called while the page shows this target.
@@ -65,13 +70,15 @@ public:
     virtual QString reasonNotReady() const = 0;
     /// Returns the message that the panel shows before the deployment.
     virtual DeployMessage readyMessage() const = 0;
-    /// Called when the user clicks the button that DeployMessage::remedy labels.
+    /// Handles a click on the message panel's button that resolves a problem, for example by
+    /// trusting new host keys. The button's text is DeployMessage::remedy.
     virtual void remedy() {}
-    /// Called when the user clicks the button that DeployMessage::alternative labels.
+    /// Handles a click on the message panel's second button, which may skip unreachable nodes or
+    /// show a log. The button's text is DeployMessage::alternative.
     virtual void alternative() {}
     /// Returns the names of the passwords that the user must enter first.
     virtual QStringList missingPasswords() const;
-    /// Returns whether errors in the plan prevent the action.
+    /// Returns whether the plan must be free of errors before start() may be called.
     virtual bool needsPlan() const { return true; }
 
     /// Returns true if the nodes already match the plan, so that Next only leaves the page.
@@ -86,11 +93,11 @@ public:
     /// Shows in the table that `completedCount` items are complete, and returns a headline for the
     /// panel.
     virtual QString showProgress(int completedCount) = 0;
-    /// Returns the explanation of the Stop button.
-    virtual QString stopText() const;
+    /// Returns the tool tip of the Stop button, which explains what stopping does.
+    virtual QString stopButtonToolTip() const;
     /// Returns the text below the progress bar, such as an estimate of the remaining time.
     virtual QString progressDetail() const { return {}; }
-    /// Returns the number of items to write.
+    /// Returns the number of nodes or bundles to deploy, which is the maximum of the progress bar.
     virtual int count() const = 0;
     /// Returns a text for `itemCount` items, such as "7 bundles".
     virtual QString countText(int itemCount) const;
@@ -107,7 +114,8 @@ public:
 signals:
     /// Emitted when the result of readyMessage() or reasonNotReady() changes.
     void changed();
-    /// Emitted when the result of the last deployment no longer matches the fields.
+    /// Emitted when the user's input has changed, so that the page should stop showing the result
+    /// of the last deployment.
     void outdated();
     /// Asks the page to call start() although the user has not clicked Next.
     void startRequested();
@@ -125,8 +133,9 @@ protected:
     void startWriting(const WriteFunction &work);
     virtual void finishWriting(const Result<QStringList> & /*paths*/) {}
     bool isWriteRunning() const { return m_writeWatcher.isRunning(); }
-    /// Returns a thread-safe function that tells whether stop() has been called from now on.
-    CancelCheck newStopCheck();
+    /// Resets the stop request, and returns a thread-safe function that returns true once stop()
+    /// has been called.
+    CancelCheck newStopRequestCheck();
     bool isStopRequested() const { return *m_isStopRequested; }
 
     PlanSession &session() const { return m_session; }

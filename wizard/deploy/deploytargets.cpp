@@ -13,7 +13,7 @@ namespace das {
 
 namespace {
 
-const QString kTargetKey = u"write/target"_s;
+const QString kLastMethodSettingsKey = u"write/target"_s;
 
 } // namespace
 
@@ -31,7 +31,7 @@ DeployTargets::DeployTargets(const QList<DeployTarget *> &methods) : m_methods(m
 DeployTarget *DeployTargets::lastUsedMethod() const
 {
     const auto method =
-        std::ranges::find(m_methods, QSettings().value(kTargetKey).toString(),
+        std::ranges::find(m_methods, QSettings().value(kLastMethodSettingsKey).toString(),
                           [](const DeployTarget *target) { return target->cardInfo().id; });
     return method == m_methods.end() ? nullptr : *method;
 }
@@ -49,7 +49,7 @@ void DeployTargets::setExplanationsVisible(bool areVisible)
 
 void DeployTargets::choose(DeployTarget *method)
 {
-    QSettings().setValue(kTargetKey, method->cardInfo().id);
+    QSettings().setValue(kLastMethodSettingsKey, method->cardInfo().id);
     emit chosen(method);
 }
 

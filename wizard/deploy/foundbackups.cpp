@@ -51,21 +51,20 @@ FoundBackups toFoundBackups(const LocalDeployment &deployment, const ClusterPlan
 {
     FoundBackups found;
     found.timeText = deploymentTimeText(deployment.time);
-    QList<BackupSet> remaining =
-        // Each backup is matched only once, because nodes on different hosts can have the same
-        // path.
-        deployment.sets;
+    // A backup is removed from this list once a node has claimed it, because nodes on different
+    // hosts can have the same folder path.
+    QList<BackupSet> remaining = deployment.sets;
     for (const NodePlan &node : plan.nodes) {
-        const auto set =
+        const auto backupSet =
             std::ranges::find(remaining, node.folderOnThisComputer(), &BackupSet::home);
-        if (set == remaining.end())
+        if (backupSet == remaining.end())
             continue;
-        if (const Result<QList<RestoredFile>> files = filesToRestore(*set))
+        if (const Result<QList<RestoredFile>> files = filesToRestore(*backupSet))
             found.homes.append(toBackupRow(node, *files));
         else
             found.problem = files.error();
-        found.sets.append(*set);
-        remaining.erase(set);
+        found.sets.append(*backupSet);
+        remaining.erase(backupSet);
     }
     return found;
 }
@@ -82,11 +81,11 @@ FoundBackups findBackups(const ClusterPlan &plan)
             !homes.contains(node.folderOnThisComputer()))
             homes.append(node.folderOnThisComputer());
     }
-    const Result<QStringList> interrupted = interruptedHomes(homes);
-    if (interrupted && !interrupted->isEmpty()) {
+    const Result<QStringList> interruptedFolders = interruptedHomes(homes);
+    if (interruptedFolders && !interruptedFolders->isEmpty()) {
         found.problem = {Text::tr("An earlier deployment was interrupted. Restore it first: choose "
                                   "\"On this computer\" on the other tab"),
-                         interrupted->first()};
+                         interruptedFolders->first()};
         return found;
     }
     const Result<LocalDeployment> local = lastDeployment(homes);
@@ -94,8 +93,8 @@ FoundBackups findBackups(const ClusterPlan &plan)
         found.problem = local.error();
         return found;
     }
-    // A deployment over SSH to this computer also leaves local backups. They are older than its
-    // record, which is written at the end.
+    // Use the latest SSH deployment unless the local backups are newer. An SSH deployment to this
+    // computer also leaves local backups, but it writes its history record after them.
     const QList<DeploymentRecord> records = deploymentRecords(plan);
     if (!records.isEmpty() && (local->sets.isEmpty() || records.first().time >= local->time))
         return toFoundBackups(records.first());

@@ -9,14 +9,15 @@ namespace das {
 
 namespace {
 
-constexpr int kMaxNamedFiles = 8;
+constexpr int kMaxFileNamesInMessage = 8;
 const QString kFoldersInProgressKey = u"write/underWay"_s;
 
 QString truncatedNameList(const QStringList &names)
 {
-    QStringList listedNames = names.mid(0, kMaxNamedFiles);
-    if (names.size() > kMaxNamedFiles)
-        listedNames.append(HomeRestore::tr("and %1 more").arg(names.size() - kMaxNamedFiles));
+    QStringList listedNames = names.mid(0, kMaxFileNamesInMessage);
+    if (names.size() > kMaxFileNamesInMessage)
+        listedNames.append(
+            HomeRestore::tr("and %1 more").arg(names.size() - kMaxFileNamesInMessage));
     return listedNames.join(u'\n');
 }
 
@@ -25,20 +26,20 @@ QString truncatedNameList(const QStringList &names)
 HomeRestore::HomeRestore(QObject *parent) : QObject(parent)
 {
     connect(&m_watcher, &QFutureWatcherBase::finished, this,
-            [this] { handleOutcome(m_watcher.result()); });
+            [this] { handleRestoreOutcome(m_watcher.result()); });
 }
 
 void HomeRestore::start(const QStringList &homes, Dialogs &dialogs)
 {
-    m_homes = homes;
+    m_foldersToRestore = homes;
     m_dialogs = &dialogs;
     run(EditedFilePolicy::Refuse);
 }
 
 void HomeRestore::offerRestoreAfterInterruption(Dialogs &dialogs)
 {
-    const QStringList markedFolders = QSettings().value(kFoldersInProgressKey).toStringList();
-    const QStringList homes = interruptedHomes(markedFolders).value_or(markedFolders);
+    const QStringList foldersInProgress = QSettings().value(kFoldersInProgressKey).toStringList();
+    const QStringList homes = interruptedHomes(foldersInProgress).value_or(foldersInProgress);
     if (homes.isEmpty())
         return clearFoldersInProgress();
     dialogs.confirm(
@@ -53,10 +54,10 @@ void HomeRestore::offerRestoreAfterInterruption(Dialogs &dialogs)
 
 void HomeRestore::run(EditedFilePolicy edited)
 {
-    m_watcher.setFuture(QtConcurrent::run(undoLocally, m_homes, edited));
+    m_watcher.setFuture(QtConcurrent::run(undoLocally, m_foldersToRestore, edited));
 }
 
-void HomeRestore::handleOutcome(const Result<RestoreOutcome> &outcome)
+void HomeRestore::handleRestoreOutcome(const Result<RestoreOutcome> &outcome)
 {
     if (outcome && !outcome->edited.isEmpty())
         return confirmReplacingEditedFiles(outcome->edited);
@@ -93,7 +94,7 @@ void markFoldersInProgress(const QStringList &homes)
 {
     QSettings settings;
     settings.setValue(kFoldersInProgressKey, homes);
-    // The marker must reach the disk before the first installation folder is changed.
+    // Save the list of folders before any of them is changed, so that it survives a crash.
     settings.sync();
 }
 

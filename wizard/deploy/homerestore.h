@@ -30,10 +30,10 @@ signals:
 
 private:
     void run(EditedFilePolicy edited);
-    void handleOutcome(const Result<RestoreOutcome> &outcome);
+    void handleRestoreOutcome(const Result<RestoreOutcome> &outcome);
     void confirmReplacingEditedFiles(const QList<EditedFile> &files);
 
-    QStringList m_homes;
+    QStringList m_foldersToRestore;
     QPointer<Dialogs> m_dialogs;
     QFutureWatcher<Result<RestoreOutcome>> m_watcher;
 };

@@ -14,7 +14,7 @@ namespace das {
 
 namespace {
 
-Result<> inspectFolder(HomeReview &review, const ProductProfile &profile)
+Result<> inspectFolder(FolderReview &review, const ProductProfile &profile)
 {
     const Result<QStringList> interrupted = interruptedHomes({review.changes.home});
     if (!interrupted)
@@ -36,7 +36,7 @@ Result<> checkCanUnpack(const NodePlan &node, const DeploymentInput &work)
     return {};
 }
 
-Result<> copyPreviewChanges(HomeReview &review, const ClusterPreview &preview)
+Result<> copyPreviewChanges(FolderReview &review, const ClusterPreview &preview)
 {
     const auto found =
         std::ranges::find(preview.nodes, review.changes.nodeId, &NodePreview::nodeId);
@@ -51,7 +51,7 @@ Result<> copyPreviewChanges(HomeReview &review, const ClusterPreview &preview)
 }
 
 /// Updates `review` for a node that moves, so that it describes the new installation folder.
-void addMove(HomeReview &review, const FolderMove &move, const DeploymentInput &work)
+void applyFolderMove(FolderReview &review, const FolderMove &move, const DeploymentInput &work)
 {
     review.previousHome = move.from;
     review.changes.home = move.to;
@@ -64,13 +64,13 @@ void addMove(HomeReview &review, const FolderMove &move, const DeploymentInput &
             "Choose the zip of the product pack, which is unpacked into this folder")};
 }
 
-HomeReview reviewNodeFolder(const NodeSource &source, const Result<ClusterPreview> &preview,
-                            const DeploymentInput &work)
+FolderReview reviewNodeFolder(const NodeSource &source, const Result<ClusterPreview> &preview,
+                              const DeploymentInput &work)
 {
     const QString &folder = source.node.folderOnThisComputer();
-    HomeReview review{.changes = {source.node.id, folder, {}},
-                      .exists = !folder.isEmpty() && source.path == folder,
-                      .needsUnpacking = needsUnpacking(source.node)};
+    FolderReview review{.changes = {source.node.id, folder, {}},
+                        .exists = !folder.isEmpty() && source.path == folder,
+                        .needsUnpacking = needsUnpacking(source.node)};
     if (!review.isChosen())
         return review;
     const Result<> checked =
@@ -81,7 +81,7 @@ HomeReview reviewNodeFolder(const NodeSource &source, const Result<ClusterPrevie
                 });
             });
     if (const std::optional<FolderMove> move = localFolderMove(source, work.plan))
-        addMove(review, *move, work);
+        applyFolderMove(review, *move, work);
     if (!checked)
         review.problem = checked.error();
     return review;
@@ -89,11 +89,11 @@ HomeReview reviewNodeFolder(const NodeSource &source, const Result<ClusterPrevie
 
 } // namespace
 
-QFuture<QList<HomeReview>> reviewHomesAsync(const DeploymentInput &work,
-                                            const Result<ClusterPreview> &preview)
+QFuture<QList<FolderReview>> reviewNodeFoldersAsync(const DeploymentInput &work,
+                                                    const Result<ClusterPreview> &preview)
 {
-    return QtConcurrent::run([work, preview](QPromise<QList<HomeReview>> &promise) {
-        QList<HomeReview> reviews;
+    return QtConcurrent::run([work, preview](QPromise<QList<FolderReview>> &promise) {
+        QList<FolderReview> reviews;
         for (const NodeSource &source : currentNodeSources(work)) {
             if (promise.isCanceled())
                 break;

@@ -12,7 +12,7 @@
 namespace das {
 
 /// The state of a node's folder on this computer, and the changes to write there.
-struct HomeReview {
+struct FolderReview {
     HomeChanges changes;
     bool exists = false;         ///< True if the folder exists and was compared with the plan.
     bool needsUnpacking = false; ///< True if the product pack must be unpacked there first.
@@ -27,12 +27,12 @@ struct HomeReview {
 
 /// Inspects the folders of all nodes in a worker thread, and takes their changes from `preview`. If
 /// the preview is an error, no folder is writable. The future can be cancelled.
-QFuture<QList<HomeReview>> reviewHomesAsync(const DeploymentInput &work,
-                                            const Result<ClusterPreview> &preview);
+QFuture<QList<FolderReview>> reviewNodeFoldersAsync(const DeploymentInput &work,
+                                                    const Result<ClusterPreview> &preview);
 
-/// Sets the local folder of each node to its folder in `parent`. This is an installation folder
-/// that is named like the node or like the node's `home`, or else a new folder with the node's
-/// name.
+/// Assigns each node a subfolder of `parent` as its local installation folder. An existing
+/// installation is preferred if it is named after the node's ID or its installation path.
+/// Otherwise, the node gets the subfolder with its ID as the name.
 void assignLocalFolders(ClusterPlan &plan, const QString &parent);
 
 /// The installation folder of a node on this computer.

@@ -20,17 +20,17 @@ namespace {
 
 constexpr int kChooseFolderColumn = 4;
 
-bool isUpToDate(const HomeReview &review)
+bool isUpToDate(const FolderReview &review)
 {
     return review.isWritable() && review.changes.files.isEmpty() && review.previousHome.isEmpty();
 }
 
-bool isBlocked(const HomeReview &review)
+bool isBlocked(const FolderReview &review)
 {
     return review.isChosen() && !review.isWritable();
 }
 
-DeployRow plannedFolderRow(const HomeReview &review)
+DeployRow plannedFolderRow(const FolderReview &review)
 {
     const HomeChanges &changes = review.changes;
     if (!review.isChosen())
@@ -66,12 +66,13 @@ QList<RowColumn<DeployRow>> folderColumns()
             {.title = {}}};
 }
 
-/// Deploys to the folders, and returns the paths of the written files. Stores the notes in `notes`.
-Result<QStringList> writeFolders(const QList<HomeReview> &folders, const DeploymentInput &work,
+/// Deploys to the installation folders, and returns the paths of the written files. `notes`
+/// receives any messages for the user.
+Result<QStringList> writeFolders(const QList<FolderReview> &folders, const DeploymentInput &work,
                                  const Progress &progress, QStringList &notes)
 {
     QList<LocalFolder> localFolders;
-    for (const HomeReview &folder : folders)
+    for (const FolderReview &folder : folders)
         localFolders.append({folder.changes, folder.needsUnpacking, folder.previousHome});
     return deployLocally(work, localFolders, progress).map([&notes](const LocalResult &result) {
         notes = result.notes;
@@ -124,10 +125,10 @@ void HomesTarget::refresh()
     if (session().profile() == nullptr)
         return showReviews({});
     m_reviewState = ReviewState::Running;
-    m_watcher.setFuture(reviewHomesAsync(sessionDeploymentInput(session()),
-                                         state == Ready
-                                             ? Result<ClusterPreview>(changes().preview())
-                                             : tl::unexpected(changes().error())));
+    m_watcher.setFuture(reviewNodeFoldersAsync(sessionDeploymentInput(session()),
+                                               state == Ready
+                                                   ? Result<ClusterPreview>(changes().preview())
+                                                   : tl::unexpected(changes().error())));
 }
 
 QString HomesTarget::reasonNotReady() const
@@ -140,9 +141,9 @@ QString HomesTarget::reasonNotReady() const
         return tr("Restoring the files");
     if (!interruptedFolders().isEmpty())
         return tr("Restore the interrupted deployment first");
-    if (const auto blocked = static_cast<int>(std::ranges::count_if(m_reviews, isBlocked));
-        blocked > 0)
-        return tr("%n nodes cannot be changed", nullptr, blocked);
+    if (const auto blockedFolder = static_cast<int>(std::ranges::count_if(m_reviews, isBlocked));
+        blockedFolder > 0)
+        return tr("%n nodes cannot be changed", nullptr, blockedFolder);
     return m_foldersToWrite.isEmpty() ? tr("Choose the folders") : QString();
 }
 
@@ -155,11 +156,11 @@ DeployMessage HomesTarget::readyMessage() const
                 tr("%n nodes may have both old and new files. Restore the previous files first.",
                    nullptr, static_cast<int>(homes.size())),
                 tr("&Restore")};
-    const auto blocked = std::ranges::find_if(m_reviews, isBlocked);
-    if (blocked != m_reviews.cend())
-        return {u"error"_s, tr("%1 cannot be changed").arg(blocked->changes.nodeId),
-                blocked->problem->text(), tr("Chec&k again")};
-    if (std::ranges::none_of(m_reviews, &HomeReview::isChosen))
+    const auto blockedFolder = std::ranges::find_if(m_reviews, isBlocked);
+    if (blockedFolder != m_reviews.cend())
+        return {u"error"_s, tr("%1 cannot be changed").arg(blockedFolder->changes.nodeId),
+                blockedFolder->problem->text(), tr("Chec&k again")};
+    if (std::ranges::none_of(m_reviews, &FolderReview::isChosen))
         return {u"hint"_s, tr("Choose the folders"),
                 tr("Choose a parent folder for all nodes, or a folder in each row. The paths on "
                    "the hosts stay as they are in the plan.")};
@@ -169,17 +170,18 @@ DeployMessage HomesTarget::readyMessage() const
 DeployMessage HomesTarget::plannedMessage() const
 {
     QStringList sentences;
-    if (const auto unpacked = std::ranges::count_if(m_foldersToWrite, &HomeReview::needsUnpacking))
+    if (const auto unpacked =
+            std::ranges::count_if(m_foldersToWrite, &FolderReview::needsUnpacking))
         sentences.append(
             tr("The product pack is unpacked into %n folders first.", nullptr, int(unpacked)));
-    if (!std::ranges::all_of(m_foldersToWrite, &QString::isEmpty, &HomeReview::previousHome))
+    if (!std::ranges::all_of(m_foldersToWrite, &QString::isEmpty, &FolderReview::previousHome))
         sentences.append(tr("A node that moves takes its settings, node ID, index and applications "
                             "along. Its old folder remains for undo."));
     sentences.append(m_foldersToWrite.isEmpty()
                          ? tr("The chosen folders match the plan.")
                          : tr("A backup is kept in das-setup-backup of each installation folder."));
     if (const auto skipped =
-            m_reviews.size() - std::ranges::count_if(m_reviews, &HomeReview::isChosen))
+            m_reviews.size() - std::ranges::count_if(m_reviews, &FolderReview::isChosen))
         sentences.append(tr("%n nodes have no folder and are skipped.", nullptr, int(skipped)));
     if (m_foldersToWrite.isEmpty())
         return {u"ok"_s, tr("No pending changes"), sentences.join(u' '), tr("Chec&k again")};
@@ -233,7 +235,7 @@ QString HomesTarget::actionText() const
 void HomesTarget::confirm(const std::function<void(bool)> &answer)
 {
     QList<NodeFolder> homes;
-    for (const HomeReview &folder : std::as_const(m_foldersToWrite))
+    for (const FolderReview &folder : std::as_const(m_foldersToWrite))
         homes.append({folder.changes.nodeId, folder.changes.home});
     confirmIfServersRunning(homes, session().profile(), page().dialogs(), answer);
 }
@@ -241,12 +243,12 @@ void HomesTarget::confirm(const std::function<void(bool)> &answer)
 void HomesTarget::start()
 {
     QStringList homes;
-    for (const HomeReview &folder : std::as_const(m_foldersToWrite))
+    for (const FolderReview &folder : std::as_const(m_foldersToWrite))
         homes.append(folder.changes.home);
     markFoldersInProgress(homes);
     m_fields->setEnabled(false);
     startWriting([folders = m_foldersToWrite, work = sessionDeploymentInput(session()),
-                  notes = m_notes](const Progress &progress) {
+                  notes = m_deploymentNotes](const Progress &progress) {
         return writeFolders(folders, work, progress, *notes);
     });
 }
@@ -318,13 +320,13 @@ void HomesTarget::invalidateReviews()
     m_reviewState = ReviewState::Outdated;
 }
 
-void HomesTarget::showReviews(const QList<HomeReview> &reviews)
+void HomesTarget::showReviews(const QList<FolderReview> &reviews)
 {
     m_reviewState = ReviewState::Done;
     m_reviews = reviews;
     m_foldersToWrite.clear();
     QList<DeployRow> rows;
-    for (const HomeReview &review : reviews) {
+    for (const FolderReview &review : reviews) {
         rows.append(plannedFolderRow(review));
         if (review.isWritable() && !isUpToDate(review))
             m_foldersToWrite.append(review);
@@ -340,16 +342,17 @@ void HomesTarget::finishWriting(const Result<QStringList> &paths)
     m_fields->setEnabled(true);
     if (paths) {
         m_isResultShown = true;
-        m_model->setAll(DeployState::Done);
+        m_model->setStateOfAllRows(DeployState::Done);
         const QString summary =
             tr("%n files changed. You can undo this deployment on the Backups tab.", nullptr,
                int(paths->size()));
         return emit finished(DeployPhase::Written,
-                             {m_notes->isEmpty() ? u"ok"_s : u"warning"_s,
+                             {m_deploymentNotes->isEmpty() ? u"ok"_s : u"warning"_s,
                               tr("Deployed to %n nodes", nullptr, count()),
-                              (QStringList(summary) + *m_notes).join(u'\n'), tr("&Restore...")});
+                              (QStringList(summary) + *m_deploymentNotes).join(u'\n'),
+                              tr("&Restore...")});
     }
-    m_model->setAll(DeployState::Failed);
+    m_model->setStateOfAllRows(DeployState::Failed);
     if (isStopRequested())
         return emit finished(DeployPhase::Stopped,
                              {u"hint"_s, tr("Stopped. No node was configured"),
@@ -363,7 +366,7 @@ void HomesTarget::finishWriting(const Result<QStringList> &paths)
 QStringList HomesTarget::interruptedFolders() const
 {
     QStringList homes;
-    for (const HomeReview &review : m_reviews) {
+    for (const FolderReview &review : m_reviews) {
         if (review.isInterrupted)
             homes.append(review.changes.home);
     }

@@ -42,7 +42,7 @@ private:
     void chooseFolder(int row);
     void chooseParentFolder();
     void invalidateReviews();
-    void showReviews(const QList<HomeReview> &reviews);
+    void showReviews(const QList<FolderReview> &reviews);
     DeployMessage plannedMessage() const;
     void finishWriting(const Result<QStringList> &paths) override;
     QStringList interruptedFolders() const;
@@ -51,13 +51,13 @@ private:
     DeployModel *m_model;
     QWidget *m_fields;
     PlanTable *m_table;
-    QFutureWatcher<QList<HomeReview>> m_watcher;
+    QFutureWatcher<QList<FolderReview>> m_watcher;
     ReviewState m_reviewState = ReviewState::Outdated;
-    QList<HomeReview> m_reviews; ///< The folders of all nodes, in plan order.
-    /// The notes of the last deployment. Its worker thread writes them before it finishes.
-    std::shared_ptr<QStringList> m_notes = std::make_shared<QStringList>();
-    QList<HomeReview> m_foldersToWrite; ///< The folders that will change.
-    bool m_isResultShown = false;       ///< True while the page shows a successful deployment.
+    QList<FolderReview> m_reviews; ///< The folders of all nodes, in plan order.
+    /// The last deployment's messages for the user. The worker thread stores them before it ends.
+    std::shared_ptr<QStringList> m_deploymentNotes = std::make_shared<QStringList>();
+    QList<FolderReview> m_foldersToWrite; ///< The folders that will change.
+    bool m_isResultShown = false;         ///< True while the page shows a successful deployment.
 };
 
 } // namespace das

@@ -18,8 +18,8 @@ bool isNotReady(const NodeProgress &node)
     return node.hasFailed && node.step == DeploymentStep::Reached;
 }
 
-/// Names the cause and the remedy in `message` if all nodes that have failed share them. A wrong
-/// SSH user, for example, is denied by every host.
+/// If all failed nodes report the same error, shows that error and its advice in `message`. For
+/// example, every host rejects a wrong SSH user name.
 DeployMessage withCommonCause(DeployMessage message, QList<NodeProgress> nodes)
 {
     nodes.removeIf([](const NodeProgress &node) { return !node.hasFailed; });
@@ -82,7 +82,7 @@ void NodeCheckRun::update(const DeploymentInput &work, const SshAccess &access)
 DeploymentOptions NodeCheckRun::optionsFor(DeploymentKind kind, const SshAccess &access) const
 {
     DeploymentOptions options{.kind = kind, .access = access, .skippedNodes = m_skippedNodeIds};
-    options.signIn.trustHostKeys = [accepted = m_acceptedKeys](const QList<HostKey> &keys) {
+    options.signIn.trustHostKeys = [accepted = m_trustedHostKeys](const QList<HostKey> &keys) {
         return std::ranges::all_of(
             keys, [&accepted](const HostKey &key) { return accepted.contains(key.fingerprint); });
     };
@@ -99,16 +99,17 @@ QString NodeCheckRun::reasonNotReady() const
         return tr("The nodes could not be checked");
     if (hasUnknownHostKeys())
         return tr("Compare and trust the host keys");
-    return countUnreachable() > 0 ? tr("Cannot sign in to %n nodes", nullptr, countUnreachable())
-                                  : QString();
+    return countUnreachableNodes() > 0
+               ? tr("Cannot sign in to %n nodes", nullptr, countUnreachableNodes())
+               : QString();
 }
 
-int NodeCheckRun::countUnreachable() const
+int NodeCheckRun::countUnreachableNodes() const
 {
     return int(std::ranges::count_if(m_nodes, isNodeUnreachable));
 }
 
-int NodeCheckRun::countNotReady() const
+int NodeCheckRun::countNodesNotReady() const
 {
     return int(std::ranges::count_if(m_nodes, isNotReady));
 }
@@ -129,13 +130,13 @@ DeployMessage NodeCheckRun::message() const
                 tr("%n unknown host keys", nullptr,
                    int(std::ranges::count_if(m_nodes, &NodeProgress::hasNewHostKey))),
                 tr("Compare the fingerprints in the table with those of the hosts."), tr("Tr&ust")};
-    if (const int count = countUnreachable(); count > 0)
+    if (const int count = countUnreachableNodes(); count > 0)
         return withCommonCause({u"error"_s, tr("%n nodes cannot be reached", nullptr, count),
                                 tr("Select a node and press Enter for details."),
                                 tr("Chec&k again"),
                                 count < m_nodes.size() ? tr("Skip th&ose nodes") : QString()},
                                m_nodes);
-    if (const int count = countNotReady(); count > 0)
+    if (const int count = countNodesNotReady(); count > 0)
         return {u"warning"_s, tr("%n nodes have issues", nullptr, count),
                 tr("Select a node and press Enter for details."), tr("Chec&k again")};
     return allReadyMessage();
@@ -144,11 +145,11 @@ DeployMessage NodeCheckRun::message() const
 DeployMessage NodeCheckRun::allReadyMessage() const
 {
     const int groups = m_nodes.isEmpty() ? 0 : m_nodes.last().group;
-    return {u"ok"_s,
-            tr("%n nodes are ready", nullptr, int(m_nodes.size() - m_skippedNodeIds.size())),
-            tr("Servers start in groups. Each group starts when the one before has joined.") +
-                u' ' + tr("This takes about %n minutes.", nullptr, groups * kMinutesPerGroup),
-            tr("Chec&k again")};
+    return {
+        u"ok"_s, tr("%n nodes are ready", nullptr, int(m_nodes.size() - m_skippedNodeIds.size())),
+        tr("Servers start in groups. Each group starts when the one before has joined.") + u' ' +
+            tr("This takes about %n minutes.", nullptr, groups * kStartMinutesPerServerGroup),
+        tr("Chec&k again")};
 }
 
 void NodeCheckRun::discardResults()
@@ -175,8 +176,8 @@ void NodeCheckRun::skipUnreachableNodes()
 void NodeCheckRun::trustNewHostKeys()
 {
     for (const NodeProgress &node : std::as_const(m_nodes))
-        m_acceptedKeys.append(node.newHostKey);
-    m_acceptedKeys.removeAll(QString());
+        m_trustedHostKeys.append(node.newHostKey);
+    m_trustedHostKeys.removeAll(QString());
     m_isCheckRequested = true;
 }
 

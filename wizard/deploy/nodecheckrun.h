@@ -9,7 +9,7 @@ namespace das {
 
 /// The estimated time to start one group of servers. A server starts in about a minute, but the
 /// servers of a group do not all start at once.
-inline constexpr int kMinutesPerGroup = 3;
+inline constexpr int kStartMinutesPerServerGroup = 3;
 
 /// Checks over SSH whether the nodes are ready for a deployment. The check runs in a worker thread
 /// and changes nothing on the nodes.
@@ -33,9 +33,9 @@ public:
     const QList<NodeProgress> &nodes() const { return m_nodes; }
     /// Returns why the deployment cannot start yet, or an empty string if it can.
     QString reasonNotReady() const;
-    /// Returns the number of reachable nodes that lack a requirement which the deployment does not
-    /// install.
-    int countNotReady() const;
+    /// Returns the number of reachable nodes that lack a prerequisite which the user must provide,
+    /// because the deployment does not install it.
+    int countNodesNotReady() const;
     DeployMessage message() const;
 
     /// Skips the nodes that cannot be reached, and makes the next update() check again.
@@ -55,13 +55,13 @@ signals:
     void changed();
 
 private:
-    int countUnreachable() const;
+    int countUnreachableNodes() const;
     DeployMessage allReadyMessage() const;
 
     ClusterPlan m_plan;
     std::optional<SshAccess> m_access;
     QList<NodeProgress> m_nodes;
-    QStringList m_acceptedKeys;
+    QStringList m_trustedHostKeys;
     QStringList m_skippedNodeIds;
     bool m_isCheckRequested = false;
     bool m_hasStarted = false; ///< True if a check has been started for m_plan and m_access.

@@ -16,7 +16,7 @@ namespace {
 
 const QString kSshPortKey = u"ssh/port"_s;
 
-/// Returns the text settings of the `ssh` key by plan key.
+/// Maps the path of each SSH text setting, such as "ssh/user", to its member of SshPlan.
 QMap<QString, QString SshPlan::*> sshTextSettings()
 {
     return {{u"ssh/user"_s, &SshPlan::user},
@@ -28,7 +28,7 @@ QMap<QString, QString SshPlan::*> sshTextSettings()
 } // namespace
 
 struct RolloutFields::Field {
-    QString planKey; ///< Empty if the value is not part of the plan.
+    QString planKey; ///< The setting's path, such as "ssh/user"; empty if the plan omits it.
     QString objectName;
     QString label;
     QString placeholder;

@@ -10,8 +10,8 @@ namespace das {
 
 class PlanSession;
 
-/// The fields for a deployment over SSH. They edit the `ssh` key of the plan, except for the
-/// password, which DeploymentState keeps in memory.
+/// The input fields for a deployment over SSH. They edit the plan's SSH settings. The password is
+/// not stored in the plan; DeploymentState keeps it in memory.
 class RolloutFields : public QWidget {
     Q_OBJECT
 
@@ -21,7 +21,8 @@ public:
     /// Shows or hides the option to create databases, which needs the database password.
     void setCanCreateDatabases(bool canCreateDatabases);
     bool createsDatabases() const;
-    /// Returns true if the user allows a temporary firewall rule on restarting receivers.
+    /// Returns true if the user allows a temporary firewall rule that closes the event ports of a
+    /// receiver node while it restarts.
     bool closesEventPorts() const;
     /// Returns the field for a plan setting such as "ssh/user", or nullptr if there is none.
     QWidget *fieldFor(const QString &planKey) const;

@@ -31,7 +31,7 @@ void RolloutMarker::begin(const QString &planFile)
     m_lock.tryLock(0);
     QSettings settings;
     settings.setValue(kSshDeploymentInProgressKey, planFile);
-    settings.sync(); // The marker must reach the disk before the first node is changed.
+    settings.sync(); // Save the "in progress" flag now, so that it survives a crash.
 }
 
 void RolloutMarker::end()

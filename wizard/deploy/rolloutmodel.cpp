@@ -15,14 +15,14 @@ QString deploymentStepIcon(const NodeProgress &node, DeploymentStep step)
         return step == DeploymentStep::Reached ? u"ok"_s : u"todo"_s;
     if (node.step >= step)
         return u"ok"_s;
-    // The table has no column for the step Starting, so Started also counts as the step after
-    // Configured.
-    const bool isNext =
+    // Check whether `step` is the node's next deployment step. The table has no "Starting" column,
+    // so "Started" also counts as the step after "Configured".
+    const bool isNextStep =
         int(step) == int(node.step) + 1 ||
         (step == DeploymentStep::Started && node.step == DeploymentStep::Configured);
     if (node.hasFailed && !node.hasNewHostKey())
-        return isNext ? u"error"_s : u"skipped"_s;
-    return node.isBusy() && isNext ? u"running"_s : u"todo"_s;
+        return isNextStep ? u"error"_s : u"skipped"_s;
+    return node.isBusy() && isNextStep ? u"running"_s : u"todo"_s;
 }
 
 RowColumn<NodeProgress> stepColumn(const QString &title, DeploymentStep step)

@@ -33,13 +33,13 @@ QString nodeFileText(const QString &node, const QString &path)
     return node + u": "_s + path;
 }
 
-/// Returns the files that the deployment would write although they are not in `agreed`.
-QStringList findUnreviewedFiles(const QSet<QString> &agreed, const DeploymentReview &review)
+/// Returns the files that the deployment would write although the user has not reviewed them.
+QStringList findUnreviewedFiles(const QSet<QString> &reviewedFiles, const DeploymentReview &review)
 {
     QStringList files;
     for (const auto &[node, paths] : review.files.asKeyValueRange()) {
         for (const QString &path : paths) {
-            if (!agreed.contains(nodeFileText(node, path)))
+            if (!reviewedFiles.contains(nodeFileText(node, path)))
                 files.append(nodeFileText(node, path));
         }
     }
@@ -84,11 +84,11 @@ RolloutTarget::~RolloutTarget()
 
 void RolloutTarget::refresh()
 {
-    m_resumeNode.clear();
+    m_resumeAtNodeId.clear();
     m_canRestore = false;
     m_isReviewShown = false;
-    m_openQuestions = {};
-    m_acceptedHolder.clear();
+    m_pendingConfirmations = {};
+    m_acceptedDeploymentOwner.clear();
     m_unreviewedFiles.clear();
     m_removedNodeCount = 0;
     if (changes().state() == PlannedChanges::State::Ready)
@@ -148,7 +148,7 @@ void RolloutTarget::remedy()
 
 void RolloutTarget::alternative()
 {
-    if (m_openQuestions.review && !m_unreviewedFiles.isEmpty())
+    if (m_pendingConfirmations.review && !m_unreviewedFiles.isEmpty())
         return page().dialogs().showText(tr("Files that were not in the review"),
                                          m_unreviewedFiles.join(u'\n'));
     const auto failedRow = std::ranges::find_if(m_model->rows(), &NodeProgress::hasFailed);
@@ -177,7 +177,7 @@ void RolloutTarget::scrollToFailedNode()
 
 void RolloutTarget::confirm(const std::function<void(bool)> &answer)
 {
-    if (!m_openQuestions.holder.isEmpty())
+    if (!m_pendingConfirmations.deploymentOwner.isEmpty())
         return page().dialogs().confirm(
             tr("Replace the unfinished deployment?"),
             tr("Continue only if nobody else is deploying to these nodes now."),
@@ -188,8 +188,8 @@ void RolloutTarget::confirm(const std::function<void(bool)> &answer)
             tr("The servers of nodes that are not in the plan are stopped, and their original "
                "files are restored."),
             tr("&Remove nodes"), tr("Cancel"), answer);
-    const int count = m_hostCheck->countNotReady();
-    if (count == 0 || !m_resumeNode.isEmpty())
+    const int count = m_hostCheck->countNodesNotReady();
+    if (count == 0 || !m_resumeAtNodeId.isEmpty())
         return answer(true);
     page().dialogs().confirm(tr("%n nodes have issues. Deploy anyway?", nullptr, count),
                              tr("Servers may fail to start or to join."), tr("&Deploy"),
@@ -220,14 +220,15 @@ void RolloutTarget::confirmRestore()
 
 QString RolloutTarget::actionText() const
 {
-    if (m_isReviewShown && m_resumeNode.isEmpty() && changingNodeCount() > 0)
+    if (m_isReviewShown && m_resumeAtNodeId.isEmpty() && changingNodeCount() > 0)
         return tr("&Change %n nodes", nullptr, changingNodeCount());
-    return m_resumeNode.isEmpty() ? tr("&Deploy to %n nodes", nullptr, count())
-                                  : tr("&Resume from %1").arg(m_resumeNode);
+    return m_resumeAtNodeId.isEmpty() ? tr("&Deploy to %n nodes", nullptr, count())
+                                      : tr("&Resume from %1").arg(m_resumeAtNodeId);
 }
 
-/// Returns the files that the user has seen, either in the review or as a difference from it.
-QSet<QString> RolloutTarget::agreedFiles() const
+/// Returns the files to be changed that the user knows about: those on the Review page, and those
+/// that an earlier deployment attempt reported in addition.
+QSet<QString> RolloutTarget::filesShownToUser() const
 {
     QSet<QString> files(m_unreviewedFiles.begin(), m_unreviewedFiles.end());
     for (const NodePreview &node : changes().preview().nodes) {
@@ -237,39 +238,42 @@ QSet<QString> RolloutTarget::agreedFiles() const
     return files;
 }
 
-DeploymentOptions RolloutTarget::takeOptions()
+DeploymentOptions RolloutTarget::takeDeploymentOptions()
 {
     DeploymentOptions options =
         m_hostCheck->optionsFor(m_kind, DeploymentState::of(session()).access());
     // The user has agreed in confirm() to deploy despite the failed checks.
-    options.skipsHostChecks = m_hostCheck->countNotReady() > 0;
+    options.skipsHostChecks = m_hostCheck->countNodesNotReady() > 0;
     if (m_fields->createsDatabases()) {
         DeploymentInput work = sessionDeploymentInput(session());
-        // The database step also tests the passwords that the deployment writes.
+        // Add the passwords that will be written to the nodes, so that the database preparation
+        // step tests them too.
         if (m_kind != DeploymentKind::Undo)
             work.secrets.insert(changes().bundleInput().secrets);
         options.prepareDatabases = databasePreparationStep(work);
     }
-    if (const QString holder = std::exchange(m_openQuestions, {}).holder; !holder.isEmpty())
-        m_acceptedHolder = holder;
-    options.confirmTakeOver = [this, accepted = m_acceptedHolder](const QString &holder) {
-        if (holder != accepted)
-            m_openQuestions.holder = holder;
-        return holder == accepted;
-    };
+    if (const QString deploymentOwner = std::exchange(m_pendingConfirmations, {}).deploymentOwner;
+        !deploymentOwner.isEmpty())
+        m_acceptedDeploymentOwner = deploymentOwner;
+    options.confirmTakeOver =
+        [this, accepted = m_acceptedDeploymentOwner](const QString &deploymentOwner) {
+            if (deploymentOwner != accepted)
+                m_pendingConfirmations.deploymentOwner = deploymentOwner;
+            return deploymentOwner == accepted;
+        };
     options.confirmClosingEventPorts = [isAllowed = m_fields->closesEventPorts()] {
         return isAllowed;
     };
     options.confirmChanges = [this, isUndo = m_kind == DeploymentKind::Undo,
-                              mayStopServers = m_isReviewShown, files = agreedFiles(),
+                              mayStopServers = m_isReviewShown, files = filesShownToUser(),
                               agreedRemovalCount =
                                   m_removedNodeCount](const DeploymentReview &review) {
-        const bool isAgreed = isUndo || ((mayStopServers || !review.stopsServers) &&
-                                         review.removedNodeCount <= agreedRemovalCount &&
-                                         findUnreviewedFiles(files, review).isEmpty());
-        if (!isAgreed)
-            m_openQuestions.review = review;
-        return isAgreed;
+        const bool hasUserApproved = isUndo || ((mayStopServers || !review.stopsServers) &&
+                                                review.removedNodeCount <= agreedRemovalCount &&
+                                                findUnreviewedFiles(files, review).isEmpty());
+        if (!hasUserApproved)
+            m_pendingConfirmations.review = review;
+        return hasUserApproved;
     };
     options.reportPhase = [this](const QString &title) {
         QMetaObject::invokeMethod(this, [this, title] {
@@ -277,7 +281,7 @@ DeploymentOptions RolloutTarget::takeOptions()
             showNodeProgress(m_model->rows());
         });
     };
-    options.stopRequest = [isStopped = newStopCheck()] {
+    options.stopRequest = [isStopped = newStopRequestCheck()] {
         return isStopped() ? StopRequest::AfterStep : StopRequest::None;
     };
     return options;
@@ -296,7 +300,7 @@ void RolloutTarget::start()
     if (m_kind == DeploymentKind::Undo)
         work.plan = planToRestore.value_or(work.plan);
     m_watcher.setFuture(QtConcurrent::run(
-        [work, baseOptions = takeOptions()](QPromise<Result<DeploymentResult>> &promise) {
+        [work, baseOptions = takeDeploymentOptions()](QPromise<Result<DeploymentResult>> &promise) {
             DeploymentOptions options = baseOptions;
             options.reportProgress = [&promise](const QList<NodeProgress> &nodes) {
                 promise.addResult(DeploymentResult{.nodes = nodes});
@@ -334,7 +338,7 @@ QString RolloutTarget::showProgress(int /*done*/)
     return tr("Starting group %1 of %2").arg(starting->group).arg(nodes.last().group);
 }
 
-QString RolloutTarget::stopText() const
+QString RolloutTarget::stopButtonToolTip() const
 {
     return tr("Stops after the current step. Running servers keep running.");
 }
@@ -348,7 +352,8 @@ QString RolloutTarget::progressDetail() const
     }
     return groups.isEmpty() || isStopRequested() || m_kind == DeploymentKind::Undo
                ? QString()
-               : tr("About %n minutes left.", nullptr, int(groups.size()) * kMinutesPerGroup);
+               : tr("About %n minutes left.", nullptr,
+                    int(groups.size()) * kStartMinutesPerServerGroup);
 }
 
 int RolloutTarget::count() const
@@ -373,7 +378,7 @@ void RolloutTarget::finish()
     const Result<DeploymentResult> runResult =
         m_watcher.resultAt(m_watcher.future().resultCount() - 1);
     const DeploymentKind kind = std::exchange(m_kind, DeploymentKind::Deploy);
-    m_resumeNode.clear();
+    m_resumeAtNodeId.clear();
     m_removedNodeCount = 0;
     if (!runResult)
         return emit finished(DeployPhase::Failed,
@@ -383,7 +388,7 @@ void RolloutTarget::finish()
         kind == DeploymentKind::Undo ? !isDone : countNodesAtStep(DeploymentStep::Configured) > 0;
     if (!isDone)
         return finishEarly(*runResult, kind);
-    m_acceptedHolder.clear();
+    m_acceptedDeploymentOwner.clear();
     m_isReviewShown = false;
     m_unreviewedFiles.clear();
     if (kind == DeploymentKind::Deploy)
@@ -395,18 +400,21 @@ void RolloutTarget::finish()
 
 void RolloutTarget::finishEarly(const DeploymentResult &result, DeploymentKind kind)
 {
-    if (!m_openQuestions.holder.isEmpty())
-        return emit finished(DeployPhase::Stopped, takeOverMessage(m_openQuestions.holder));
-    if (m_openQuestions.review) {
-        m_isReviewShown = true;
-        m_unreviewedFiles += findUnreviewedFiles(agreedFiles(), *m_openQuestions.review);
-        m_removedNodeCount = m_openQuestions.review->removedNodeCount;
-        m_model->setRows(m_openQuestions.review->nodes);
+    if (!m_pendingConfirmations.deploymentOwner.isEmpty())
         return emit finished(DeployPhase::Stopped,
-                             withWarning(reviewMessage(), m_openQuestions.review->risks));
+                             takeOverMessage(m_pendingConfirmations.deploymentOwner));
+    if (m_pendingConfirmations.review) {
+        m_isReviewShown = true;
+        m_unreviewedFiles +=
+            findUnreviewedFiles(filesShownToUser(), *m_pendingConfirmations.review);
+        m_removedNodeCount = m_pendingConfirmations.review->removedNodeCount;
+        m_model->setRows(m_pendingConfirmations.review->nodes);
+        return emit finished(DeployPhase::Stopped,
+                             withWarning(reviewMessage(), m_pendingConfirmations.review->risks));
     }
     if (std::ranges::any_of(result.nodes, &NodeProgress::hasNewHostKey)) {
-        // The remedy button then checks the nodes, and the check offers to trust the host keys.
+        // With this flag cleared, the message's button checks the nodes instead of restoring them.
+        // That check lets the user trust the unknown host keys.
         m_canRestore = false;
         return emit finished(DeployPhase::Stopped,
                              {u"hint"_s, tr("Some host keys are unknown"),
@@ -419,7 +427,7 @@ void RolloutTarget::finishEarly(const DeploymentResult &result, DeploymentKind k
     };
     if (const auto next = std::ranges::find_if(result.nodes, hasNotJoined);
         next != result.nodes.end() && kind == DeploymentKind::Deploy)
-        m_resumeNode = next->node;
+        m_resumeAtNodeId = next->node;
     const auto failedNode = std::ranges::find_if(result.nodes, &NodeProgress::hasFailed);
     if (failedNode == result.nodes.end())
         return emit finished(DeployPhase::Stopped, stoppedMessage());
@@ -442,9 +450,9 @@ DeployMessage RolloutTarget::reviewMessage() const
             tr("The table shows the order. Each node joins before the next one stops.")};
 }
 
-DeployMessage RolloutTarget::takeOverMessage(const QString &holder) const
+DeployMessage RolloutTarget::takeOverMessage(const QString &deploymentOwner) const
 {
-    return {u"warning"_s, tr("Another deployment has not finished: %1").arg(holder),
+    return {u"warning"_s, tr("Another deployment has not finished: %1").arg(deploymentOwner),
             tr("Nothing was changed. If someone is deploying now, wait. Otherwise, this deployment "
                "can replace it."),
             remedyButtonText()};
@@ -483,7 +491,7 @@ DeployMessage RolloutTarget::failureMessage(const NodeProgress &node) const
             m_canRestore && !node.details.isEmpty() ? tr("Show lo&g") : QString()};
 }
 
-/// Returns the text of the remedy button after a deployment has stopped or failed.
+/// Returns the text of the button that offers the next action after a stopped or failed deployment.
 QString RolloutTarget::remedyButtonText() const
 {
     return m_canRestore ? tr("Restore all no&des...") : tr("Chec&k again");
@@ -504,8 +512,8 @@ int RolloutTarget::changingNodeCount() const
 
 int RolloutTarget::countNodesAtStep(DeploymentStep step) const
 {
-    // Restored and Removed come after Joined in the enum, but they do not count as further
-    // progress.
+    // Count the nodes from `step` up to Joined. The later enum values, Restored and Removed, do not
+    // mean that a node has progressed further.
     const DeploymentStep last = std::max(step, DeploymentStep::Joined);
     return int(std::ranges::count_if(m_model->rows(), [step, last](const NodeProgress &node) {
         return node.step >= step && node.step <= last;

@@ -16,8 +16,9 @@ class RolloutModel;
 
 /// Deploys to the nodes over SSH, and undoes such a deployment, as the command line does.
 ///
-/// deploy() asks its questions in a worker thread. This class declines every question to which the
-/// user has not agreed yet, shows it when the run has ended, and agrees in the next run.
+/// deploy() asks for confirmations in a worker thread, where no dialog can be shown. This class
+/// therefore answers "no", which ends the run, and then asks the user. If the user agrees, the next
+/// run answers "yes".
 class RolloutTarget : public DeployTarget {
     Q_OBJECT
 
@@ -43,20 +44,20 @@ public:
     void start() override;
     void stop() override;
     QString showProgress(int completedCount) override;
-    QString stopText() const override;
+    QString stopButtonToolTip() const override;
     QString progressDetail() const override;
     int count() const override;
 
 private:
-    /// The questions that were declined during a deployment because the user had not answered them
-    /// yet.
-    struct OpenQuestions {
-        QString holder; ///< The owner of an unfinished deployment. Empty if there is none.
+    /// The confirmations that the last deployment run needed, and that the user has yet to give.
+    struct PendingConfirmations {
+        /// Who started another, unfinished deployment to these nodes. Empty if there is none.
+        QString deploymentOwner;
         std::optional<DeploymentReview> review;
     };
 
-    DeploymentOptions takeOptions();
-    QSet<QString> agreedFiles() const;
+    DeploymentOptions takeDeploymentOptions();
+    QSet<QString> filesShownToUser() const;
     void showNodeProgress(const QList<NodeProgress> &nodes);
     void finish();
     void finishEarly(const DeploymentResult &result, DeploymentKind kind);
@@ -65,7 +66,7 @@ private:
     void showLog(int row);
     void scrollToFailedNode();
     bool canCheckHosts() const;
-    DeployMessage takeOverMessage(const QString &holder) const;
+    DeployMessage takeOverMessage(const QString &deploymentOwner) const;
     DeployMessage deployedMessage() const;
     DeployMessage restoredMessage() const;
     DeployMessage stoppedMessage() const;
@@ -73,8 +74,8 @@ private:
     QString remedyButtonText() const;
     /// Returns true if the deployment has found running servers, which it changes one at a time.
     bool isRunningCluster() const;
-    int
-    changingNodeCount() const; ///< Returns the number of nodes that change in a running cluster.
+    /// Returns the number of nodes that change in a running cluster.
+    int changingNodeCount() const;
     int countNodesAtStep(DeploymentStep step) const;
 
     RolloutModel *m_model;
@@ -84,17 +85,19 @@ private:
     DiagramView *m_drawing;
     /// The deployed plan to undo. If it is not set, the session's plan is used.
     std::optional<ClusterPlan> m_planToRestore;
-    /// The kind of the current run, or of the next one if none is in progress.
+    /// Whether the current or next run deploys the plan or undoes a deployment.
     DeploymentKind m_kind = DeploymentKind::Deploy;
     bool m_canRestore = false;    ///< True if the last run has left changes that can be undone.
     bool m_isReviewShown = false; ///< True if the user has seen which servers will restart.
-    QString m_acceptedHolder; ///< The owner of the deployment that the user has agreed to replace.
+    /// Who started the unfinished deployment that the user has agreed to replace.
+    QString m_acceptedDeploymentOwner;
     /// The worker thread writes this value. Read it only while no run is in progress.
-    OpenQuestions m_openQuestions;
-    /// The files, as "node: path", that an earlier run has found to differ from the review.
+    PendingConfirmations m_pendingConfirmations;
+    /// The files, as "node: path", that the deployment must change although the Review page did not
+    /// list them.
     QStringList m_unreviewedFiles;
     int m_removedNodeCount = 0; ///< Nodes that the next run removes from the cluster.
-    QString m_resumeNode;       ///< The node at which a stopped deployment resumes.
+    QString m_resumeAtNodeId;   ///< The node at which a stopped deployment resumes.
     QString m_phaseTitle;       ///< The title of the phase that the present run has reached.
     RolloutMarker m_inProgressMarker;
     QFutureWatcher<Result<DeploymentResult>> m_watcher;

@@ -56,7 +56,8 @@ DeploymentSyncPage::DeploymentSyncPage(PlanSession &session)
     m_form->addAdvancedRow()->addCheckBox(u"deploymentSync/appendTenantId"_s,
                                           u"appendTenantIdCheck"_s);
     addJarRow();
-    // Missing libraries are usually downloaded, so their issue does not open the Advanced section.
+    // Show the issue about missing SVN client libraries outside the form. The wizard can download
+    // them, so the Advanced section need not open to show their field.
     m_form->setIssueExclusionFilter(
         [](const Issue &issue) { return issue.where == kClientJarsKey; });
     m_form->addWidget(newIssueStrip({kSyncKindKey, kClientJarsKey}, u"syncFindings"_s));

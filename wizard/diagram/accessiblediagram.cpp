@@ -11,7 +11,8 @@ namespace das {
 
 namespace {
 
-/// The card at one position of DiagramView::cards(). It is invalid while there is no such card.
+/// Exposes one card (the box of a node or service) of the cluster diagram to screen readers. It
+/// refers to the card by index, and is invalid while no card has that index.
 class AccessibleCard : public QAccessibleInterface, public QAccessibleActionInterface {
 public:
     AccessibleCard(DiagramView *view, int index) : m_view(view), m_index(index) {}
@@ -121,7 +122,7 @@ private:
     /// Returns the view, or nullptr while it is being destroyed.
     DiagramView *view() const { return qobject_cast<DiagramView *>(object()); }
 
-    /// The registered interfaces of the cards by position. Qt's cache owns them.
+    /// The accessibility ID of each diagram card, by card index. Qt owns the interface objects.
     mutable QHash<int, QAccessible::Id> m_cardIds;
 };
 

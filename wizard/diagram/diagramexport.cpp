@@ -14,27 +14,27 @@ namespace das {
 
 namespace {
 
-// At 192 dots per inch the picture has the size of the page, and is sharp on high-density screens.
-constexpr int kPixelsPerUnit = 2;
-constexpr int kDotsPerMetre = 7559;
+// PNG files are rendered at double resolution (192 dpi), to be sharp on high-density screens.
+constexpr int kPngPixelsPerDrawingUnit = 2;
+constexpr int kPngDotsPerMetre = 7559;
 
-TopologyDiagram layoutSheetDiagram(const DiagramSheet &sheet)
+TopologyDiagram layOutExportDiagram(const DiagramSheet &sheet)
 {
     return layoutTopology(sheet.plan, sheet.profile, sheet.notes.state);
 }
 
-SvgTitle titleOfSheet(const DiagramSheet &sheet)
+SvgTitle exportTitle(const DiagramSheet &sheet)
 {
     SvgTitle title = svgTitle(sheet.notes.name, sheet.plan, sheet.profile, sheet.notes.state);
     title.origin = sheet.origin;
     return title;
 }
 
-/// Paints title and drawing in the light colours, in units of kDiagramPageSize.
-void paintSheet(QPainter &painter, const DiagramSheet &sheet)
+/// Paints the title and the cluster diagram in the light theme, on a page of kDiagramPageSize.
+void paintExportPage(QPainter &painter, const DiagramSheet &sheet)
 {
-    const TopologyDiagram diagram = layoutSheetDiagram(sheet);
-    const DiagramPage page = diagramPage(diagram, titleOfSheet(sheet));
+    const TopologyDiagram diagram = layOutExportDiagram(sheet);
+    const DiagramPage page = diagramPage(diagram, exportTitle(sheet));
     DiagramPainter draw(painter, {.font = sheet.font});
     for (const DiagramText &text : page.title)
         draw.text(text);
@@ -43,15 +43,15 @@ void paintSheet(QPainter &painter, const DiagramSheet &sheet)
     draw.diagram(diagram);
 }
 
-QByteArray sheetAsPng(const DiagramSheet &sheet)
+QByteArray renderAsPng(const DiagramSheet &sheet)
 {
-    QImage image((kDiagramPageSize * kPixelsPerUnit).toSize(), QImage::Format_RGB32);
-    image.setDotsPerMeterX(kDotsPerMetre);
-    image.setDotsPerMeterY(kDotsPerMetre);
+    QImage image((kDiagramPageSize * kPngPixelsPerDrawingUnit).toSize(), QImage::Format_RGB32);
+    image.setDotsPerMeterX(kPngDotsPerMetre);
+    image.setDotsPerMeterY(kPngDotsPerMetre);
     image.fill(Qt::white);
     QPainter painter(&image);
-    painter.scale(kPixelsPerUnit, kPixelsPerUnit);
-    paintSheet(painter, sheet);
+    painter.scale(kPngPixelsPerDrawingUnit, kPngPixelsPerDrawingUnit);
+    paintExportPage(painter, sheet);
     painter.end();
     QBuffer buffer;
     buffer.open(QIODevice::WriteOnly);
@@ -78,9 +78,9 @@ QByteArray renderExport(ExportFormat format, const DiagramSheet &sheet)
 {
     switch (format) {
     case ExportFormat::Svg:
-        return topologySvg(layoutSheetDiagram(sheet), titleOfSheet(sheet));
+        return topologySvg(layOutExportDiagram(sheet), exportTitle(sheet));
     case ExportFormat::Png:
-        return sheetAsPng(sheet);
+        return renderAsPng(sheet);
     case ExportFormat::HtmlReport:
         break;
     }

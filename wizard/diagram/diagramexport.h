@@ -12,17 +12,19 @@ enum class ExportFormat : quint8 { Svg, Png, HtmlReport };
 /// Returns "svg", "png" or "html".
 QString exportFileSuffix(ExportFormat format);
 
-/// The content of an export. It holds only values, so that a worker thread can write it.
+/// The data from which the cluster diagram is exported as SVG, PNG or HTML. It does not refer to
+/// the session, so a worker thread can use it.
 struct DiagramSheet {
     ClusterPlan plan;
     const ProductProfile *profile = nullptr;
-    ReportDetails notes; ///< SVG and PNG use only the name and the state.
+    ReportDetails notes; ///< The report's texts. SVG and PNG files show only its name and state.
     QFont font;
-    QString origin = {}; ///< The note on where the picture comes from. See SvgTitle::origin.
+    QString origin = {}; ///< The program name and export date to print; may be empty.
 };
 
-/// Returns the content of the exported file. The same sheet gives the same SVG and PNG. A report
-/// reads the backups in the installation folders, so do not call this on the GUI thread.
+/// Renders the cluster diagram as a file in `format`. SVG and PNG output is reproducible. Call this
+/// function in a worker thread, because an HTML report reads the backups in the installation
+/// folders.
 QByteArray renderExport(ExportFormat format, const DiagramSheet &sheet);
 
 } // namespace das

@@ -55,12 +55,13 @@ void DiagramPainter::diagram(const TopologyDiagram &diagram, const QString &sele
         box(shape);
         if (shape.id != selectedId)
             continue;
-        constexpr qreal kRingWidth = 2.4;
-        m_painter.setPen(QPen(highlight, kRingWidth));
+        constexpr qreal kSelectionRingWidth = 2.4;
+        m_painter.setPen(QPen(highlight, kSelectionRingWidth));
         m_painter.setBrush(Qt::NoBrush);
-        m_painter.drawRoundedRect(
-            shape.rect.adjusted(-kRingWidth, -kRingWidth, kRingWidth, kRingWidth),
-            shape.radius + kRingWidth, shape.radius + kRingWidth);
+        m_painter.drawRoundedRect(shape.rect.adjusted(-kSelectionRingWidth, -kSelectionRingWidth,
+                                                      kSelectionRingWidth, kSelectionRingWidth),
+                                  shape.radius + kSelectionRingWidth,
+                                  shape.radius + kSelectionRingWidth);
     }
     for (const DiagramArrow &shape : diagram.arrows)
         arrow(shape);
@@ -117,16 +118,17 @@ void DiagramPainter::icon(const DiagramIcon &icon)
         return;
     }
     // The icon is placed on whole pixels, because a scaled pixmap would be blurred.
-    const QRectF mapped = m_painter.worldTransform().mapRect(icon.rect);
-    const int side = std::max(1, qRound(mapped.width()));
-    const QPointF half(side / 2.0, side / 2.0);
+    const QRectF deviceRect = m_painter.worldTransform().mapRect(icon.rect);
+    const int sideLength = std::max(1, qRound(deviceRect.width()));
+    const QPointF halfSize(sideLength / 2.0, sideLength / 2.0);
     m_painter.save();
     m_painter.setWorldTransform({});
-    m_painter.translate((mapped.center() - half).toPoint() + half);
+    m_painter.translate((deviceRect.center() - halfSize).toPoint() + halfSize);
     if (icon.name == markIcon(Mark::Busy))
         m_painter.rotate(m_look.spinnerAngle);
-    m_painter.drawPixmap(-half, iconPixmap(icon.name, colour(icon.colour), symbolColour,
-                                           {side, side}, m_painter.device()->devicePixelRatioF()));
+    m_painter.drawPixmap(-halfSize, iconPixmap(icon.name, colour(icon.colour), symbolColour,
+                                               {sideLength, sideLength},
+                                               m_painter.device()->devicePixelRatioF()));
     m_painter.restore();
 }
 

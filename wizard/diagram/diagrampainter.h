@@ -10,7 +10,7 @@ class QPalette;
 
 namespace das {
 
-/// The colours and the font of a drawing. The defaults are those of an export.
+/// The colours and the font of the cluster diagram. The defaults are meant for exported files.
 struct DiagramLook {
     DiagramPalette palette = kLightPalette;
     QFont font; ///< Only the family is used; the drawing has its own sizes.
@@ -21,7 +21,7 @@ struct DiagramLook {
 
 DiagramPalette diagramPalette(const QPalette &palette);
 
-/// Paints the shapes of a drawing, in the drawing's units.
+/// Paints the boxes, arrows, texts and icons of the cluster diagram, in diagram coordinates.
 class DiagramPainter {
 public:
     DiagramPainter(QPainter &painter, DiagramLook look);

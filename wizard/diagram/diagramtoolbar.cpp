@@ -15,21 +15,21 @@ DiagramToolBar::DiagramToolBar()
     : m_progress(new ElidedLabel(1, ElidedLabel::TextColour::Secondary))
 {
     auto *row = newLayout<QHBoxLayout>(this);
-    addTestAll();
+    addTestAllButton();
     m_progress->setObjectName(u"topologyExportLabel"_s);
     m_progress->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     row->addWidget(m_progress, 1);
-    addExport();
-    setCollapsibleButtons({m_export, m_testAll});
+    addExportButton();
+    setCollapsibleButtons({m_exportButton, m_testAllButton});
 }
 
-void DiagramToolBar::showTests(bool isRunning, bool hasTargets, const QString &text)
+void DiagramToolBar::showTestState(bool isRunning, bool hasTargets, const QString &text)
 {
     const bool wasRunning = m_isTesting;
     m_isTesting = isRunning;
-    m_testAll->setIcon(icon(isRunning ? u"close"_s : u"plug"_s));
-    m_testAll->setText(isRunning ? tr("S&top test") : tr("&Test all"));
-    m_testAll->setEnabled(hasTargets);
+    m_testAllButton->setIcon(icon(isRunning ? u"close"_s : u"plug"_s));
+    m_testAllButton->setText(isRunning ? tr("S&top test") : tr("&Test all"));
+    m_testAllButton->setEnabled(hasTargets);
     if (!text.isEmpty())
         m_progress->setText(text);
     if (wasRunning && !isRunning)
@@ -41,7 +41,7 @@ void DiagramToolBar::showProgress(const QString &text, bool busy)
     m_progress->setText(text);
     if (!busy)
         announce(*m_progress, text);
-    m_export->setEnabled(!busy);
+    m_exportButton->setEnabled(!busy);
 }
 
 QToolButton *DiagramToolBar::addButton(const QString &iconName, const QString &text,
@@ -57,16 +57,16 @@ QToolButton *DiagramToolBar::addButton(const QString &iconName, const QString &t
     return button;
 }
 
-void DiagramToolBar::addTestAll()
+void DiagramToolBar::addTestAllButton()
 {
-    m_testAll = addButton(u"plug"_s, tr("&Test all"), u"testAllButton"_s);
-    m_testAll->setToolTip(tr("Test the connections of the whole plan (Ctrl+T)"));
-    connect(m_testAll, &QToolButton::clicked, this, &DiagramToolBar::testAllRequested);
+    m_testAllButton = addButton(u"plug"_s, tr("&Test all"), u"testAllButton"_s);
+    m_testAllButton->setToolTip(tr("Test the connections of the whole plan (Ctrl+T)"));
+    connect(m_testAllButton, &QToolButton::clicked, this, &DiagramToolBar::testAllRequested);
 }
 
-void DiagramToolBar::addExport()
+void DiagramToolBar::addExportButton()
 {
-    m_export = addButton(u"export"_s, tr("&Export..."), u"topologyExportButton"_s);
+    m_exportButton = addButton(u"export"_s, tr("&Export..."), u"topologyExportButton"_s);
     auto *menu = new QMenu(this);
     menu->setObjectName(u"topologyExportMenu"_s);
     const auto addFormatAction = [this, menu](const QString &text, const QString &name,
@@ -78,8 +78,9 @@ void DiagramToolBar::addExport()
     addFormatAction(tr("&PNG, for documents and mail..."), u"png"_s, ExportFormat::Png);
     menu->addSection(tr("Includes all nodes and databases"));
     addFormatAction(tr("&Report as HTML..."), u"report-html"_s, ExportFormat::HtmlReport);
-    connect(m_export, &QToolButton::clicked, menu,
-            [this, menu] { menu->popup(m_export->mapToGlobal(QPoint(0, m_export->height()))); });
+    connect(m_exportButton, &QToolButton::clicked, menu, [this, menu] {
+        menu->popup(m_exportButton->mapToGlobal(QPoint(0, m_exportButton->height())));
+    });
 }
 
 } // namespace das

@@ -17,7 +17,7 @@ public:
     DiagramToolBar();
 
     /// Shows the state of the connection tests. An empty `text` keeps the current text.
-    void showTests(bool isRunning, bool hasTargets, const QString &text);
+    void showTestState(bool isRunning, bool hasTargets, const QString &text);
     /// Shows the progress of an export. No other export can begin while `busy` is true.
     void showProgress(const QString &text, bool busy);
 
@@ -27,11 +27,11 @@ signals:
 
 private:
     QToolButton *addButton(const QString &iconName, const QString &text, const QString &objectName);
-    void addTestAll();
-    void addExport();
+    void addTestAllButton();
+    void addExportButton();
 
-    QToolButton *m_testAll = nullptr;
-    QToolButton *m_export = nullptr;
+    QToolButton *m_testAllButton = nullptr;
+    QToolButton *m_exportButton = nullptr;
     ElidedLabel *m_progress;
     bool m_isTesting = false;
 };

@@ -23,7 +23,7 @@ namespace {
 
 constexpr qreal kDiagramFontPixels = 13;
 constexpr int kDiagramMargin = 12;
-// The limits of the scale, where 1 makes a card's name as large as the text of the window.
+// The zoom limits of the diagram. At 1, node names are as large as the window's normal text.
 constexpr qreal kSmallestScale = 0.62;
 constexpr qreal kLargestScale = 1.5;
 
@@ -47,20 +47,21 @@ qreal gapInDirection(const QRectF &from, const QRectF &to, int arrowKey)
 /// is none. Cards in the same row or column are preferred.
 QString neighbourOfCard(const QList<DiagramBox> &cards, const DiagramBox &from, int arrowKey)
 {
-    constexpr qreal kSidewaysWeight = 3;
+    constexpr qreal kSidewaysOffsetPenalty = 3;
     const bool isHorizontal = arrowKey == Qt::Key_Left || arrowKey == Qt::Key_Right;
-    QString nearest = from.id;
-    qreal leastCost = std::numeric_limits<qreal>::max();
+    QString nearestCardId = from.id;
+    qreal lowestWeightedDistance = std::numeric_limits<qreal>::max();
     for (const DiagramBox &card : cards) {
         const qreal gap = gapInDirection(from.rect, card.rect, arrowKey);
         const QPointF offset = card.rect.center() - from.rect.center();
-        const qreal cost = gap + kSidewaysWeight * std::abs(isHorizontal ? offset.y() : offset.x());
-        if (gap >= 0 && cost < leastCost) {
-            leastCost = cost;
-            nearest = card.id;
+        const qreal weightedDistance =
+            gap + kSidewaysOffsetPenalty * std::abs(isHorizontal ? offset.y() : offset.x());
+        if (gap >= 0 && weightedDistance < lowestWeightedDistance) {
+            lowestWeightedDistance = weightedDistance;
+            nearestCardId = card.id;
         }
     }
-    return nearest;
+    return nearestCardId;
 }
 
 void scrollToRange(QScrollBar &bar, int first, int last)
@@ -156,8 +157,8 @@ void DiagramView::changeEvent(QEvent *event)
 void DiagramView::focusInEvent(QFocusEvent * /*event*/)
 {
     viewport()->update();
-    // Qt announces the view's focus after this event, so the card's focus is announced in a queued
-    // call.
+    // Screen readers must hear about the selected card last. Queue that notification, because Qt
+    // announces the view itself after this event.
     QMetaObject::invokeMethod(this, &DiagramView::notifyFocusedCard, Qt::QueuedConnection);
 }
 
@@ -174,7 +175,8 @@ void DiagramView::mousePressEvent(QMouseEvent *event)
 
 void DiagramView::mouseDoubleClickEvent(QMouseEvent *event)
 {
-    // The first click has selected the card, and may have resized the drawing under the pointer.
+    // Activate the card that the first click selected, not the one under the pointer, because
+    // selecting a card may have resized the diagram.
     if (event->button() == Qt::LeftButton && !m_selectedId.isEmpty())
         emit selectionActivated();
 }
@@ -219,7 +221,8 @@ void DiagramView::updateScale()
 {
     const QSizeF drawing = m_diagram.bounds.size().expandedTo({1, 1});
     const QSize margins(2 * kDiagramMargin, 2 * kDiagramMargin);
-    // The scale ignores the scroll bars, which would otherwise appear and disappear in turn.
+    // Compute the zoom as if there were no scroll bars. Otherwise, showing a scroll bar would
+    // change the zoom, and the bar would flicker on and off.
     const QSizeF availableSize = maximumViewportSize() - margins;
     const qreal unit = QFontInfo(font()).pixelSize() / kDiagramFontPixels;
     m_scale = std::clamp(std::min(availableSize.width() / drawing.width(),
@@ -248,7 +251,7 @@ void DiagramView::scrollToSelection()
     scrollToRange(*verticalScrollBar(), rect.top(), rect.bottom());
 }
 
-/// Reports the cards whose name or state has changed.
+/// Tells screen readers which cards of the diagram have changed their name or state.
 void DiagramView::notifyScreenReader(const QList<DiagramBox> &previousCards)
 {
     if (!QAccessible::isActive())

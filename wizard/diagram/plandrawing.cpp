@@ -40,10 +40,11 @@ PlanDrawing::PlanDrawing(PlanSession &session, PlanPage &page)
     column->addWidget(m_panel);
     m_panel->hide();
     connect(m_view, &DiagramView::selectionChanged, this, &PlanDrawing::showSelection);
-    connect(m_view, &DiagramView::selectionActivated, this, &PlanDrawing::goToSelection);
-    connect(m_panel, &SelectionPanel::goToFieldRequested, this, &PlanDrawing::goToSelection);
-    connect(m_panel, &SelectionPanel::fixRequested, this, &PlanDrawing::fixSelection);
-    connect(m_toolBar, &DiagramToolBar::testAllRequested, this, &PlanDrawing::testOrStop);
+    connect(m_view, &DiagramView::selectionActivated, this, &PlanDrawing::goToSelectedCardField);
+    connect(m_panel, &SelectionPanel::goToFieldRequested, this,
+            &PlanDrawing::goToSelectedCardField);
+    connect(m_panel, &SelectionPanel::fixRequested, this, &PlanDrawing::fixSelectedCardIssue);
+    connect(m_toolBar, &DiagramToolBar::testAllRequested, this, &PlanDrawing::startOrStopTests);
     connect(m_toolBar, &DiagramToolBar::exportRequested, this, &PlanDrawing::exportTo);
     connect(&m_tests, &ConnectionTests::changed, this, [this] {
         if (m_page.isVisible())
@@ -59,7 +60,7 @@ void PlanDrawing::reload()
     m_services = topologyServices(plan, m_session.profile(), m_state);
     m_view->setDiagram(layoutTopology(plan, m_session.profile(), m_state));
     showSelection();
-    showTests();
+    showTestState();
 }
 
 void PlanDrawing::testConnections()
@@ -71,7 +72,7 @@ void PlanDrawing::testConnections()
         emit m_page.goToFieldRequested(planKeyForPassword(missing.first()));
 }
 
-void PlanDrawing::testOrStop()
+void PlanDrawing::startOrStopTests()
 {
     if (m_tests.counts().runningCount > 0)
         m_tests.stop();
@@ -79,13 +80,14 @@ void PlanDrawing::testOrStop()
         testConnections();
 }
 
-void PlanDrawing::showTests()
+void PlanDrawing::showTestState()
 {
     const ConnectionTestCounts counts = m_tests.counts();
-    m_toolBar->showTests(counts.runningCount > 0, counts.targetCount > 0, testsText(counts));
+    m_toolBar->showTestState(counts.runningCount > 0, counts.targetCount > 0,
+                             testStatusText(counts));
 }
 
-QString PlanDrawing::testsText(const ConnectionTestCounts &counts) const
+QString PlanDrawing::testStatusText(const ConnectionTestCounts &counts) const
 {
     QString text = progressText(counts, counts.targetCount - counts.runningCount,
                                 counts.targetCount, tr("Nothing was changed."));
@@ -130,13 +132,13 @@ void PlanDrawing::showSelection()
     m_panel->setVisible(!id.isEmpty());
 }
 
-void PlanDrawing::goToSelection()
+void PlanDrawing::goToSelectedCardField()
 {
     const std::optional<Issue> issue = issueOfSelection();
     emit m_page.goToFieldRequested(issue ? issue->where : m_view->selectedCard().where);
 }
 
-void PlanDrawing::fixSelection()
+void PlanDrawing::fixSelectedCardIssue()
 {
     // Move the focus away from the fix button, which disappears together with the issue.
     m_view->setFocus();
@@ -144,8 +146,8 @@ void PlanDrawing::fixSelection()
         m_session.applyFix(*issue);
 }
 
-/// Returns the worst issue of the selected card. An issue of the plan is preferred to an equally
-/// severe result of a connection test.
+/// Returns the most severe issue of the selected node or service. A validation issue takes
+/// precedence over an equally severe result of a connection test.
 std::optional<Issue> PlanDrawing::issueOfSelection() const
 {
     const QString id = m_view->selectedCard().id;
@@ -157,7 +159,7 @@ std::optional<Issue> PlanDrawing::issueOfSelection() const
     return testIssue;
 }
 
-/// Returns the worst connection test of the selected card if it has failed or warned.
+/// Returns the most severe connection test failure or warning of the selected node or service.
 std::optional<Issue> PlanDrawing::testIssueOfSelection() const
 {
     const QString id = m_view->selectedCard().id;
@@ -166,16 +168,17 @@ std::optional<Issue> PlanDrawing::testIssueOfSelection() const
         const QString element = diagramElementId(report, m_session.plan());
         return (element.startsWith(quorumKey({})) ? QString(kHBaseBox) : element) != id;
     });
-    const ProbeReport *worst = worstReport(reports);
-    if (worst == nullptr ||
-        (worst->status != ProbeStatus::Failed && worst->status != ProbeStatus::Warned))
+    const ProbeReport *worstTestReport = worstReport(reports);
+    if (worstTestReport == nullptr || (worstTestReport->status != ProbeStatus::Failed &&
+                                       worstTestReport->status != ProbeStatus::Warned))
         return std::nullopt;
     Issue issue;
-    issue.id = worst->probe;
-    issue.severity = worst->status == ProbeStatus::Failed ? Severity::Error : Severity::Warning;
-    issue.where = worst->where;
-    issue.message = worst->summary;
-    issue.detail = worst->hint;
+    issue.id = worstTestReport->probe;
+    issue.severity =
+        worstTestReport->status == ProbeStatus::Failed ? Severity::Error : Severity::Warning;
+    issue.where = worstTestReport->where;
+    issue.message = worstTestReport->summary;
+    issue.detail = worstTestReport->hint;
     return issue;
 }
 

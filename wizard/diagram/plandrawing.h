@@ -19,7 +19,7 @@ class PlanDrawing : public QWidget {
     Q_OBJECT
 
 public:
-    /// The widget opens its dialogs and goes to fields through `page`, which contains it.
+    /// Creates the widget. It uses the containing `page` to open dialogs and to navigate to fields.
     PlanDrawing(PlanSession &session, PlanPage &page);
 
     /// Draws the session's current plan. Call it from PlanPage::load().
@@ -28,13 +28,13 @@ public:
     void testConnections();
 
 private:
-    void testOrStop();
-    void showTests();
-    QString testsText(const ConnectionTestCounts &counts) const;
+    void startOrStopTests();
+    void showTestState();
+    QString testStatusText(const ConnectionTestCounts &counts) const;
 
     void showSelection();
-    void goToSelection();
-    void fixSelection();
+    void goToSelectedCardField();
+    void fixSelectedCardIssue();
     std::optional<Issue> issueOfSelection() const;
     std::optional<Issue> testIssueOfSelection() const;
 

@@ -26,27 +26,27 @@ QString issueToolTipText(const Issue &issue)
 
 SelectionPanel::SelectionPanel(QWidget *parent)
     : Panel(parent),
-      m_name(new ElidedLabel(1, ElidedLabel::TextColour::Text, QFont::DemiBold)),
+      m_nameLabel(new ElidedLabel(1, ElidedLabel::TextColour::Text, QFont::DemiBold)),
       m_icon(new StateIcon),
-      m_issue(new ElidedLabel(1)),
+      m_issueLabel(new ElidedLabel(1)),
       m_ports(new ElidedLabel(2, ElidedLabel::TextColour::Secondary)),
       m_fixButton(newButton({}, u"topologyFixButton"_s)),
       m_goToButton(newButton({}, u"topologyGoToButton"_s))
 {
     setObjectName(u"topologySelectionPanel"_s);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
-    m_name->setObjectName(u"topologySelectionName"_s);
-    m_issue->setObjectName(u"topologySelectionFinding"_s);
+    m_nameLabel->setObjectName(u"topologySelectionName"_s);
+    m_issueLabel->setObjectName(u"topologySelectionFinding"_s);
     m_ports->setObjectName(u"topologySelectionPorts"_s);
     m_ports->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     const Grid grid(this);
     auto *row = newLayout<QHBoxLayout>(this);
     auto *texts = newLayout<QVBoxLayout>(nullptr, 0);
     auto *titleRow = newLayout<QHBoxLayout>();
-    titleRow->addWidget(m_name);
+    titleRow->addWidget(m_nameLabel);
     titleRow->addSpacing(grid.lines(1.0 / 3));
     titleRow->addWidget(m_icon, 0, Qt::AlignTop);
-    titleRow->addWidget(m_issue);
+    titleRow->addWidget(m_issueLabel);
     titleRow->addStretch();
     texts->addLayout(titleRow);
     texts->addWidget(m_ports);
@@ -62,15 +62,15 @@ void SelectionPanel::showBox(const QString &title, const QString &details, const
                              const std::optional<Issue> &issue)
 {
     m_icon->setVisible(issue.has_value());
-    m_issue->setVisible(issue.has_value());
+    m_issueLabel->setVisible(issue.has_value());
     m_fixButton->setVisible(issue && issue->fix.apply);
-    m_name->setText(title);
+    m_nameLabel->setText(title);
     m_ports->setText(details);
     m_goToButton->setText(goToText);
     if (!issue)
         return;
     m_icon->setIcon(severityIconName(issue->severity));
-    m_issue->setText(issue->message, issueToolTipText(*issue));
+    m_issueLabel->setText(issue->message, issueToolTipText(*issue));
     m_fixButton->setText(issue->fix.label);
 }
 

@@ -28,9 +28,9 @@ signals:
     void goToFieldRequested();
 
 private:
-    ElidedLabel *m_name;
+    ElidedLabel *m_nameLabel;
     StateIcon *m_icon;
-    ElidedLabel *m_issue;
+    ElidedLabel *m_issueLabel;
     ElidedLabel *m_ports;
     QPushButton *m_fixButton;
     QPushButton *m_goToButton;

@@ -19,7 +19,7 @@ KeyPairRows::KeyPairRows(Form &form, const PlanPage &page)
     : QObject(&form),
       m_form(form),
       m_session(form.session()),
-      m_keys(ClusterKeys::of(form.session())),
+      m_clusterKeys(ClusterKeys::of(form.session())),
       m_checkBox(new QCheckBox(tr("Give the cluster its own ke&y pair"))),
       m_checkBoxRow(form.addRow())
 {
@@ -30,7 +30,7 @@ KeyPairRows::KeyPairRows(Form &form, const PlanPage &page)
                             [this](const ClusterPlan & /*plan*/) { refresh(); });
     connect(m_checkBox, &QCheckBox::clicked, this, &KeyPairRows::setKeyPairEnabled);
     connect(&m_session, &PlanSession::planReplaced, this, [this] { m_removedKeystore.clear(); });
-    connect(&m_keys, &ClusterKeys::changed, this, &KeyPairRows::refresh);
+    connect(&m_clusterKeys, &ClusterKeys::changed, this, &KeyPairRows::refresh);
     addKeystoreRow(page);
 }
 
@@ -47,8 +47,8 @@ void KeyPairRows::addKeystoreRow(const PlanPage &page)
                           },
                       .write =
                           [](ClusterPlan &plan, const QString &text) {
-                              // A path that is still being typed must not be mistaken for the
-                              // special value kKeystoreToBeCreated.
+                              // Prefix "./" if the typed path happens to equal
+                              // kKeystoreToBeCreated, the placeholder that requests a new keystore.
                               plan.security.keystore =
                                   text == kKeystoreToBeCreated ? u"./"_s + text : text;
                           }});
@@ -75,9 +75,9 @@ void KeyPairRows::addCertificateRow()
                                 "A PKCS12 keystore is first copied into the JKS format."));
     m_certificateRow->explanation()->setTextInteractionFlags(Qt::TextSelectableByMouse);
     connect(renewButton, &QPushButton::clicked, this,
-            [this] { m_keys.provideKeystore(CertificateRenewal::Renew); });
+            [this] { m_clusterKeys.provideKeystore(CertificateRenewal::Renew); });
     connect(m_exportButton, &QPushButton::clicked, this,
-            [this] { m_keys.provideKeystore(CertificateRenewal::Keep); });
+            [this] { m_clusterKeys.provideKeystore(CertificateRenewal::Keep); });
 }
 
 void KeyPairRows::setKeystore(const QString &keystore)
@@ -86,10 +86,10 @@ void KeyPairRows::setKeystore(const QString &keystore)
                      [&keystore](ClusterPlan &plan) { plan.security.keystore = keystore; });
 }
 
-void KeyPairRows::setKeyPairEnabled(bool isOn)
+void KeyPairRows::setKeyPairEnabled(bool isKeyPairEnabled)
 {
     const QString removed = std::exchange(m_removedKeystore, m_session.plan().security.keystore);
-    if (isOn)
+    if (isKeyPairEnabled)
         setKeystore(removed.isEmpty() ? QString(kKeystoreToBeCreated) : removed);
     else
         setKeystore({});
@@ -97,9 +97,10 @@ void KeyPairRows::setKeyPairEnabled(bool isOn)
 
 void KeyPairRows::refresh()
 {
-    const bool isOn = !m_session.plan().security.keystore.isEmpty();
-    m_checkBox->setChecked(isOn);
-    m_checkBox->setEnabled(isOn || !m_removedKeystore.isEmpty() || findKeytool().has_value());
+    const bool isKeyPairEnabled = !m_session.plan().security.keystore.isEmpty();
+    m_checkBox->setChecked(isKeyPairEnabled);
+    m_checkBox->setEnabled(isKeyPairEnabled || !m_removedKeystore.isEmpty() ||
+                           findKeytool().has_value());
     m_checkBoxRow->setExplanation(keyPairExplanation());
     const KeystoreSurvey survey = m_session.packs().keystore.value_or(KeystoreSurvey());
     m_certificateRow->setVisible(hasKeystoreFile(m_session.plan()) && survey.certificate &&
@@ -116,26 +117,26 @@ QString KeyPairRows::keyPairExplanation() const
         return keytool.error().message + u'.';
     if (m_session.plan().security.keystore.isEmpty())
         return tr("Each node keeps the key that it has.");
-    return m_keys.errorText().isEmpty()
+    return m_clusterKeys.errorText().isEmpty()
                ? tr("The key pair is created beside the plan when you reach the Review page.")
-               : m_keys.errorText();
+               : m_clusterKeys.errorText();
 }
 
 QString KeyPairRows::certificateExplanation() const
 {
-    if (m_keys.isBusy())
-        return m_keys.reasonNotReady();
+    if (m_clusterKeys.isBusy())
+        return m_clusterKeys.reasonNotReady();
     const std::optional<ServerCertificate> certificate =
         m_session.packs().keystore.value_or(KeystoreSurvey()).certificate;
-    if (!m_keys.errorText().isEmpty() || !certificate)
-        return m_keys.errorText();
-    const QString validity =
+    if (!m_clusterKeys.errorText().isEmpty() || !certificate)
+        return m_clusterKeys.errorText();
+    const QString validUntilText =
         tr("It is valid until %1.").arg(certificate->expiryTime.date().toString(Qt::ISODate));
     const QFileInfo file(
         certificateFileOf(m_session.resolvePath(m_session.plan().security.keystore)));
     if (!file.exists())
-        return validity;
-    return validity + u' ' +
+        return validUntilText;
+    return validUntilText + u' ' +
            tr("Copy %1 to each publisher, and import it there:").arg(file.filePath()) + u'\n' +
            certificateImportCommand(m_session.plan(), file.fileName());
 }

@@ -28,14 +28,14 @@ public:
 private:
     void addKeystoreRow(const PlanPage &page);
     void setKeystore(const QString &keystore);
-    void setKeyPairEnabled(bool isOn);
+    void setKeyPairEnabled(bool isKeyPairEnabled);
     void refresh();
     QString keyPairExplanation() const;
     QString certificateExplanation() const;
 
     Form &m_form;
     PlanSession &m_session;
-    ClusterKeys &m_keys;
+    ClusterKeys &m_clusterKeys;
     QCheckBox *m_checkBox;
     FormRow *m_checkBoxRow;
     FormRow *m_certificateRow = nullptr;

@@ -146,8 +146,8 @@ void removeRows(ClusterPlan &plan, const QList<int> &rows)
 
 void moveRowsOneStep(ClusterPlan &plan, const QList<int> &rows, int direction)
 {
-    // A row cannot move if it is at the edge of the table, or if only selected rows lie between it
-    // and that edge. blockedRow is the position at which this applies to the current row.
+    // blockedRow is the row that cannot move any further. It starts at the edge of the table, and
+    // moves inwards as selected rows pile up against that edge.
     qsizetype blockedRow = direction < 0 ? 0 : plan.nodes.size() - 1;
     for (const int row : direction < 0 ? rows : QList<int>(rows.crbegin(), rows.crend())) {
         if (row != blockedRow)

@@ -240,7 +240,7 @@ private:
 void assignPortsToPasted(const ClusterPlan &plan, const ProductProfile *profile,
                          const PastedTable &paste, QList<PastedNode> &pastedNodes)
 {
-    ClusterPlan planWithSettledPorts = plan;
+    ClusterPlan planWithAssignedPorts = plan;
     QList<PastedNode *> nodesNeedingPorts;
     QSet<qsizetype> nodeIndexesNeedingPorts;
     for (PastedNode &pastedNode : pastedNodes) {
@@ -251,17 +251,17 @@ void assignPortsToPasted(const ClusterPlan &plan, const ProductProfile *profile,
             nodesNeedingPorts.append(&pastedNode);
             nodeIndexesNeedingPorts.insert(pastedNode.index);
         } else {
-            planWithSettledPorts.nodes[pastedNode.index] = pastedNode.node;
+            planWithAssignedPorts.nodes[pastedNode.index] = pastedNode.node;
         }
     }
     QSet<QString> occupiedAddresses;
-    for (qsizetype i = planWithSettledPorts.nodes.size() - 1; i >= 0; --i) {
+    for (qsizetype i = planWithAssignedPorts.nodes.size() - 1; i >= 0; --i) {
         if (nodeIndexesNeedingPorts.contains(i))
-            planWithSettledPorts.nodes.removeAt(i);
+            planWithAssignedPorts.nodes.removeAt(i);
         else
-            occupiedAddresses.insert(planWithSettledPorts.nodes[i].ip);
+            occupiedAddresses.insert(planWithAssignedPorts.nodes[i].ip);
     }
-    FreePorts freePorts(planWithSettledPorts, profile);
+    FreePorts freePorts(planWithAssignedPorts, profile);
     for (PastedNode *pastedNode : nodesNeedingPorts) {
         NodePlan nodeWithFreePorts = pastedNode->node;
         freePorts.assignPorts(nodeWithFreePorts);

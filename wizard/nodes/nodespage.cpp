@@ -144,8 +144,8 @@ void NodesPage::load(const ClusterPlan &plan)
     // Some DAS versions cannot save the event processor's state in a high-availability cluster, so
     // hide that option for them (facts: event processing, state).
     const ProductProfile *profile = session().profile();
-    m_saveProcessorStateRow->setVisible(profile != nullptr &&
-                                        profile->traits.supportsHaPersistence);
+    m_processorPersistenceRow->setVisible(profile != nullptr &&
+                                          profile->traits.supportsHaPersistence);
     const auto analyzerCount = static_cast<int>(plan.nodesWith(Role::Analyzer).size());
     m_analyzerCountLabel->setText(tr("of %n analyzers", nullptr, analyzerCount));
     updateTabIcons();
@@ -227,9 +227,9 @@ void NodesPage::addAdvancedTabFields()
     row->addLineEdit({u"spark/symbolicLink"_s, u"sparkSymbolicLinkEdit"_s});
     row->setExplanation(tr("On every node, this link leads to the installation folder."));
 
-    m_saveProcessorStateRow = m_advancedForm->addRow();
-    m_saveProcessorStateRow->addCheckBox(u"eventProcessor/persistence"_s, u"persistenceCheck"_s);
-    m_saveProcessorStateRow->setExplanation(
+    m_processorPersistenceRow = m_advancedForm->addRow();
+    m_processorPersistenceRow->addCheckBox(u"eventProcessor/persistence"_s, u"persistenceCheck"_s);
+    m_processorPersistenceRow->setExplanation(
         tr("Receivers in HA mode resume their queries after a restart."));
 
     row = m_advancedForm->addRow();

@@ -53,7 +53,7 @@ private:
     Form *m_securityForm = nullptr;
     Form *m_advancedForm = nullptr;
     QLabel *m_analyzerCountLabel = nullptr;
-    FormRow *m_saveProcessorStateRow = nullptr;
+    FormRow *m_processorPersistenceRow = nullptr;
 };
 
 } // namespace das

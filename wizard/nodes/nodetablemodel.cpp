@@ -317,9 +317,9 @@ QVariant NodeTableModel::displayTextAt(const QModelIndex &index) const
 bool NodeTableModel::holdsDerivedValue(const QModelIndex &index) const
 {
     const NodeColumn column = columnAt(index.column());
-    const bool sessionUpdatesColumn =
+    const bool isColumnAutoDerived =
         column == NodeColumn::Home ? m_session.isNew() : m_session.isAutoDeriveEnabled();
-    if (!sessionUpdatesColumn || !isNameOrPathColumn(column) || column == NodeColumn::Id)
+    if (!isColumnAutoDerived || !isNameOrPathColumn(column) || column == NodeColumn::Id)
         return false;
     NodePlan scratchNode = m_nodes[index.row()];
     const QString text = cellText(scratchNode, column);

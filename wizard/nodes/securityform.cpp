@@ -33,7 +33,8 @@ FormRow *SecurityForm::addPasswordRow(const QString &label, const QString &name,
     auto *field = new PasswordField(session(), name, objectName + u"Edit"_s);
     row->addField(label, field, planKeyForPassword(name), kNameFieldChars,
                   [row, name](const ClusterPlan &plan) {
-                      // A new keystore gets its password when it is created.
+                      // Hide the keystore password until the keystore file exists, because the
+                      // password is generated together with the file.
                       row->setVisible(name == kKeystorePasswordName
                                           ? hasKeystoreFile(plan)
                                           : generatedPasswordNames(plan).contains(name));

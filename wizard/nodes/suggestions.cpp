@@ -68,7 +68,7 @@ QString withWordSuffixReplaced(const QString &text, const QString &from, const Q
     return endOfLastMatch == 0 ? QString() : result + text.sliced(endOfLastMatch);
 }
 
-QStringList memberOfEachNode(const ClusterPlan &plan, QString NodePlan::*member)
+QStringList fieldValuesOfAllNodes(const ClusterPlan &plan, QString NodePlan::*member)
 {
     QStringList values;
     for (const NodePlan &node : plan.nodes)
@@ -147,7 +147,7 @@ QString firstUnusedName(const QString &name, const QStringList &usedNames)
 
 QString firstUnusedNodeId(const ClusterPlan &plan, const QString &id)
 {
-    return firstUnusedName(id, memberOfEachNode(plan, &NodePlan::id));
+    return firstUnusedName(id, fieldValuesOfAllNodes(plan, &NodePlan::id));
 }
 
 QString withNodeIdReplaced(const QString &text, const QString &fromId, const QString &toId)
@@ -196,7 +196,7 @@ void fillNamesFromTemplate(const ClusterPlan &plan, const NodePlan &templateNode
     }
     if (node.database.isEmpty() && !templateNode.database.isEmpty())
         node.database = firstUnusedName(incrementedName(templateNode.database, 1),
-                                        memberOfEachNode(plan, &NodePlan::database));
+                                        fieldValuesOfAllNodes(plan, &NodePlan::database));
     if (node.home.isEmpty())
         // Continue the numbering of the installation folders: /opt/das1 becomes /opt/das2.
         node.home = incrementedFolder(templateNode.home, 1);

@@ -95,8 +95,8 @@ bool PlanPage::focusField(const QString &planKey)
 
 void PlanPage::focusInitialField()
 {
-    // Missing jars are usually downloaded on the Review page, so their fields do not take the
-    // focus.
+    // Do not give the initial focus to an empty jar path field, because the Review page offers to
+    // download missing jars.
     const QStringList jarKeys = emptyJarSettingKeys(plan());
     QList<Issue> issues = missingValueIssues();
     issues.removeIf([&jarKeys](const Issue &issue) { return jarKeys.contains(issue.where); });

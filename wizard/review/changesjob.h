@@ -31,12 +31,13 @@ struct NodePreview {
     std::optional<FolderMove> move = {}; ///< Set if the node moves to another installation folder.
 };
 
-/// The pending changes of the nodes, in plan order. Without a product pack, nodes that have neither
-/// a folder nor a snapshot are omitted.
+/// The pending changes of the nodes, in plan order. If the product pack is missing, a node is
+/// omitted unless it has a local folder or a saved copy of its files to compare with.
 struct ClusterPreview {
     QList<NodePreview> nodes;
     DeploymentPasswords passwords; ///< The passwords from which `nodes` were computed.
-    /// The passwords for bundles and deployments over SSH, which do not start from local folders.
+    /// The passwords to write into node bundles and SSH deployments. They can differ from
+    /// `passwords`, because these methods ignore the installation folders on this computer.
     DeploymentPasswords bundlePasswords;
 
     int fileCount() const;

@@ -36,10 +36,10 @@ private:
     PlannedChanges &m_changes;
     StateIcon *m_icon;
     QLabel *m_headline;
-    QLabel *m_values;
+    QLabel *m_changedValuesLabel;
     QLabel *m_notes;
-    QHBoxLayout *m_buttons;
-    QPushButton *m_causeButton;
+    QHBoxLayout *m_buttonLayout;
+    QPushButton *m_goToErrorButton;
     QPushButton *m_passwordButton;
     PasswordChange *m_passwordChange = nullptr; ///< Created on first use.
 };

@@ -39,15 +39,15 @@ ChangesView::ChangesView(PlannedChanges &changes)
     setAccessibleName(tr("Changes"));
     setChildrenCollapsible(false);
     setHandleWidth(Grid(this).lines(1.0 / 2));
-    addWidget(createTreeSide());
-    addWidget(createDiffSide());
+    addWidget(createTreePane());
+    addWidget(createDiffPane());
     setStretchFactor(1, 1);
     setSizes({Grid(this).chars(kTreeWidthChars), Grid(this).chars(2 * kTreeWidthChars)});
     connect(&m_changes, &PlannedChanges::changed, this, &ChangesView::fillTree);
     auto *findShortcut = new QShortcut(QKeySequence::Find, this);
     connect(findShortcut, &QShortcut::activated, this, [this] {
-        m_search->setFocus(Qt::ShortcutFocusReason);
-        m_search->selectAll();
+        m_searchEdit->setFocus(Qt::ShortcutFocusReason);
+        m_searchEdit->selectAll();
     });
     fillTree();
 }
@@ -57,30 +57,30 @@ ChangesView::~ChangesView()
     // Child widgets emit signals during their destruction, when this object's members are already
     // gone.
     m_tree->selectionModel()->disconnect(this);
-    m_diff->disconnect(this);
+    m_diffView->disconnect(this);
 }
 
 void ChangesView::goToNextChange(bool forward)
 {
-    const int next = m_diff->currentChange() + (forward ? 1 : -1);
-    if (m_fileIndex >= 0 && next >= 0 && next < m_diff->changeCount())
-        return m_diff->setCurrentChange(next);
+    const int next = m_diffView->currentChange() + (forward ? 1 : -1);
+    if (m_fileIndex >= 0 && next >= 0 && next < m_diffView->changeCount())
+        return m_diffView->setCurrentChange(next);
     if (m_tree->goToNeighbourFile(m_nodeIndex, m_fileIndex, forward) && !forward)
-        m_diff->setCurrentChange(m_diff->changeCount() - 1);
+        m_diffView->setCurrentChange(m_diffView->changeCount() - 1);
 }
 
 void ChangesView::hideEvent(QHideEvent *event)
 {
     QSplitter::hideEvent(event);
-    m_showPasswords->setChecked(false);
+    m_showPasswordsCheckBox->setChecked(false);
 }
 
 bool ChangesView::eventFilter(QObject *watched, QEvent *event)
 {
-    if (watched == m_search && event->type() == QEvent::KeyPress) {
+    if (watched == m_searchEdit && event->type() == QEvent::KeyPress) {
         const auto *key = static_cast<QKeyEvent *>(event);
-        if (key->key() == Qt::Key_Escape && !m_search->text().isEmpty()) {
-            m_search->clear();
+        if (key->key() == Qt::Key_Escape && !m_searchEdit->text().isEmpty()) {
+            m_searchEdit->clear();
             return true;
         }
         if (key->key() == Qt::Key_Return || key->key() == Qt::Key_Enter) {
@@ -91,51 +91,51 @@ bool ChangesView::eventFilter(QObject *watched, QEvent *event)
     return QSplitter::eventFilter(watched, event);
 }
 
-QWidget *ChangesView::createTreeSide()
+QWidget *ChangesView::createTreePane()
 {
     auto *side = new QWidget;
     auto *layout = newLayout<QVBoxLayout>(side);
-    m_search = new QLineEdit;
-    m_search->setObjectName(u"changesSearchEdit"_s);
-    m_search->setPlaceholderText(tr("Find node, file, or value"));
-    m_search->setAccessibleName(tr("Find node, file, or value"));
-    setHelp(*m_search,
+    m_searchEdit = new QLineEdit;
+    m_searchEdit->setObjectName(u"changesSearchEdit"_s);
+    m_searchEdit->setPlaceholderText(tr("Find node, file, or value"));
+    m_searchEdit->setAccessibleName(tr("Find node, file, or value"));
+    setHelp(*m_searchEdit,
             tr("Filters the tree. Press Enter to go to the tree, or Escape to clear the filter."));
-    m_search->setClearButtonEnabled(true);
-    m_search->addAction(icon(u"search"_s), QLineEdit::LeadingPosition)
-        ->setText(m_search->accessibleName());
-    m_search->installEventFilter(this);
-    connect(m_search, &QLineEdit::textChanged, m_tree, &ChangeTree::search);
-    layout->addWidget(m_search);
+    m_searchEdit->setClearButtonEnabled(true);
+    m_searchEdit->addAction(icon(u"search"_s), QLineEdit::LeadingPosition)
+        ->setText(m_searchEdit->accessibleName());
+    m_searchEdit->installEventFilter(this);
+    connect(m_searchEdit, &QLineEdit::textChanged, m_tree, &ChangeTree::search);
+    layout->addWidget(m_searchEdit);
     connect(m_tree->selectionModel(), &QItemSelectionModel::currentChanged, this,
             &ChangesView::showCurrent);
     layout->addWidget(m_tree, 1);
     return side;
 }
 
-QWidget *ChangesView::createDiffSide()
+QWidget *ChangesView::createDiffPane()
 {
     auto *side = new QWidget;
     auto *layout = newLayout<QVBoxLayout>(side, 1.0 / 3);
     auto *optionsRow = new WrappingRow(1);
     auto *groupingRow = newLayout<QHBoxLayout>();
-    m_grouping = new QComboBox;
-    m_grouping->setObjectName(u"changesGroupingCombo"_s);
-    m_grouping->setAccessibleName(tr("Group by"));
-    setHelp(*m_grouping, tr("Groups the changes by node or by file."));
-    m_grouping->addItems({tr("Group by node"), tr("Group by file")});
-    connect(m_grouping, &QComboBox::currentIndexChanged, this, &ChangesView::fillTree);
+    m_groupingComboBox = new QComboBox;
+    m_groupingComboBox->setObjectName(u"changesGroupingCombo"_s);
+    m_groupingComboBox->setAccessibleName(tr("Group by"));
+    setHelp(*m_groupingComboBox, tr("Groups the changes by node or by file."));
+    m_groupingComboBox->addItems({tr("Group by node"), tr("Group by file")});
+    connect(m_groupingComboBox, &QComboBox::currentIndexChanged, this, &ChangesView::fillTree);
     m_lineCountLabel = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
     m_lineCountLabel->setObjectName(u"changesCounts"_s);
-    m_showPasswords = new QCheckBox(tr("Show pass&words"));
-    m_showPasswords->setObjectName(u"showPasswordsCheck"_s);
-    setHelp(*m_showPasswords, tr("Passwords are hidden again when you leave the page."));
-    connect(m_showPasswords, &QCheckBox::toggled, this, &ChangesView::showFile);
-    groupingRow->addWidget(m_grouping);
+    m_showPasswordsCheckBox = new QCheckBox(tr("Show pass&words"));
+    m_showPasswordsCheckBox->setObjectName(u"showPasswordsCheck"_s);
+    setHelp(*m_showPasswordsCheckBox, tr("Passwords are hidden again when you leave the page."));
+    connect(m_showPasswordsCheckBox, &QCheckBox::toggled, this, &ChangesView::showFile);
+    groupingRow->addWidget(m_groupingComboBox);
     groupingRow->addStretch();
     groupingRow->addWidget(m_lineCountLabel);
     optionsRow->addLayout(groupingRow, 1);
-    optionsRow->addWidget(m_showPasswords);
+    optionsRow->addWidget(m_showPasswordsCheckBox);
     layout->addLayout(optionsRow);
 
     auto *fileRow = new QHBoxLayout;
@@ -164,22 +164,22 @@ QWidget *ChangesView::createDiffSide()
         fileRow->addWidget(widget);
     layout->addLayout(fileRow);
 
-    m_diff = new DiffView;
-    m_diff->setObjectName(u"changesDiff"_s);
-    m_diff->setAccessibleName(tr("Changes in the file"));
-    connect(m_diff, &DiffView::currentChangeChanged, this, &ChangesView::refreshPosition);
-    layout->addWidget(m_diff, 1);
+    m_diffView = new DiffView;
+    m_diffView->setObjectName(u"changesDiff"_s);
+    m_diffView->setAccessibleName(tr("Changes in the file"));
+    connect(m_diffView, &DiffView::currentChangeChanged, this, &ChangesView::updatePositionLabel);
+    layout->addWidget(m_diffView, 1);
     return side;
 }
 
 void ChangesView::fillTree()
 {
     const ClusterPreview &preview = m_changes.preview();
-    const bool isByNode = m_grouping->currentIndex() == 0;
+    const bool isGroupedByNode = m_groupingComboBox->currentIndex() == 0;
     m_nodeIndex = -1;
     m_fileIndex = -1;
-    m_model->show(preview,
-                  isByNode ? ChangeTreeModel::Grouping::ByNode : ChangeTreeModel::Grouping::ByFile);
+    m_model->show(preview, isGroupedByNode ? ChangeTreeModel::Grouping::ByNode
+                                           : ChangeTreeModel::Grouping::ByFile);
     m_lineCountLabel->setText(tr("%n lines", nullptr, preview.lineCount()));
     m_tree->goToFirstFile();
     if (!m_tree->currentIndex().isValid())
@@ -200,7 +200,7 @@ void ChangesView::showCurrent(const QModelIndex &index)
         showFile();
     }
     if (const int line = index.data(ChangeTreeModel::LineRole).toInt(); line > 0)
-        m_diff->goToLine(line);
+        m_diffView->goToLine(line);
 }
 
 void ChangesView::showFile()
@@ -209,7 +209,7 @@ void ChangesView::showFile()
     if (m_nodeIndex < 0 || m_nodeIndex >= nodes.size()) {
         m_fileLabel->setText({});
         m_nodeLabel->clear();
-        m_diff->show({});
+        m_diffView->show({});
         return;
     }
     const NodePreview &node = nodes[m_nodeIndex];
@@ -217,23 +217,25 @@ void ChangesView::showFile()
     m_fileLabel->setText(file.change.path);
     m_nodeLabel->setText(tr("on %1").arg(node.nodeId));
     if (file.change.isBinary)
-        return m_diff->showNote(file.change.isNew
-                                    ? tr("This file is added. It is not text: %1.")
-                                          .arg(locale().formattedDataSize(file.change.after.size()))
-                                    : tr("This file is replaced. It is not text."));
-    const int change = m_diff->currentChange();
-    m_diff->show({m_showPasswords->isChecked() ? file.unmaskedDiff : file.masked.unified,
-                  file.masked.addedLineCount, file.masked.removedLineCount});
-    if (sender() == m_showPasswords && change > 0)
-        m_diff->setCurrentChange(change);
+        return m_diffView->showNote(
+            file.change.isNew ? tr("This file is added. It is not text: %1.")
+                                    .arg(locale().formattedDataSize(file.change.after.size()))
+                              : tr("This file is replaced. It is not text."));
+    const int change = m_diffView->currentChange();
+    m_diffView->show(
+        {m_showPasswordsCheckBox->isChecked() ? file.unmaskedDiff : file.masked.unified,
+         file.masked.addedLineCount, file.masked.removedLineCount});
+    if (sender() == m_showPasswordsCheckBox && change > 0)
+        m_diffView->setCurrentChange(change);
 }
 
-void ChangesView::refreshPosition()
+void ChangesView::updatePositionLabel()
 {
-    m_positionLabel->setText(
-        m_diff->changeCount() == 0
-            ? QString()
-            : tr("Change %1 of %2").arg(m_diff->currentChange() + 1).arg(m_diff->changeCount()));
+    m_positionLabel->setText(m_diffView->changeCount() == 0
+                                 ? QString()
+                                 : tr("Change %1 of %2")
+                                       .arg(m_diffView->currentChange() + 1)
+                                       .arg(m_diffView->changeCount()));
 }
 
 void ChangesView::copyDiff() const

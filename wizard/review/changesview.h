@@ -32,25 +32,25 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    QWidget *createTreeSide();
-    QWidget *createDiffSide();
+    QWidget *createTreePane();
+    QWidget *createDiffPane();
     void fillTree();
     void showCurrent(const QModelIndex &index);
     void showFile();
-    void refreshPosition();
+    void updatePositionLabel();
     void copyDiff() const;
 
     PlannedChanges &m_changes;
     ChangeTreeModel *m_model;
     ChangeTree *m_tree;
-    QLineEdit *m_search = nullptr;
-    QComboBox *m_grouping = nullptr;
+    QLineEdit *m_searchEdit = nullptr;
+    QComboBox *m_groupingComboBox = nullptr;
     ElidedLabel *m_lineCountLabel = nullptr;
-    QCheckBox *m_showPasswords = nullptr;
+    QCheckBox *m_showPasswordsCheckBox = nullptr;
     ElidedLabel *m_fileLabel = nullptr;
     QLabel *m_nodeLabel = nullptr;
     QLabel *m_positionLabel = nullptr;
-    DiffView *m_diff = nullptr;
+    DiffView *m_diffView = nullptr;
     int m_nodeIndex = -1;
     int m_fileIndex = -1;
 };

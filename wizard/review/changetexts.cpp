@@ -31,14 +31,14 @@ bool isFirstConfiguration(const NodePreview &node)
 /// Returns an empty string if a value is missing, secret or an XML fragment.
 QString valueDifferenceText(const Change &edit)
 {
-    const auto isPlain = [](const QString &value) {
+    const auto isSingleLineText = [](const QString &value) {
         return !value.isEmpty() && !value.contains(u'<') && !value.contains(u'\n');
     };
-    if (edit.secret || !isPlain(edit.before) || !isPlain(edit.after))
+    if (edit.secret || !isSingleLineText(edit.before) || !isSingleLineText(edit.after))
         return {};
-    static const QRegularExpression boundary(u"(?<=[/:?&;@])|(?=[/:?&;@])"_s);
-    QStringList before = edit.before.split(boundary, Qt::SkipEmptyParts);
-    QStringList after = edit.after.split(boundary, Qt::SkipEmptyParts);
+    static const QRegularExpression urlDelimiterPattern(u"(?<=[/:?&;@])|(?=[/:?&;@])"_s);
+    QStringList before = edit.before.split(urlDelimiterPattern, Qt::SkipEmptyParts);
+    QStringList after = edit.after.split(urlDelimiterPattern, Qt::SkipEmptyParts);
     const auto canShorten = [&] { return before.size() > 1 && after.size() > 1; };
     while (canShorten() && before.first() == after.first()) {
         before.removeFirst();
@@ -73,7 +73,7 @@ QStringList describeChanges(const NodePreview &node)
 }
 
 /// Returns a line for each distinct move between installation folders, with the affected nodes.
-QStringList moveLines(const ClusterPreview &preview)
+QStringList folderMoveTextLines(const ClusterPreview &preview)
 {
     QMap<QString, QStringList> nodesByMove;
     for (const NodePreview &node : preview.nodes) {
@@ -146,7 +146,7 @@ QStringList changedValueLines(const ClusterPreview &preview)
         }
     }
     const qsizetype shownCount = texts.size() > kMaxValueLines ? kMaxValueLines - 1 : texts.size();
-    QStringList lines = moveLines(preview);
+    QStringList lines = folderMoveTextLines(preview);
     for (const QString &text : texts.first(shownCount)) {
         const QStringList &nodes = nodesByText[text];
         lines.append(Text::tr("%1 (%2)").arg(

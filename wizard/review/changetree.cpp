@@ -132,7 +132,7 @@ ChangeTree::ChangeTree(ChangeTreeModel &changes) : m_changes(changes)
 
 void ChangeTree::search(const QString &text)
 {
-    // Only the first results are expanded. This number of rows is more than fits on a screen.
+    // Expand only this many search results, which is enough to fill the screen.
     constexpr int kMaxExpandedRows = 30;
     const int node = currentIndex().data(Model::NodeRole).toInt();
     const int file = currentIndex().data(Model::FileRole).toInt();

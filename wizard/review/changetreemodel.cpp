@@ -11,7 +11,7 @@ namespace das {
 
 namespace {
 
-QString linesText(const FilePreview &file)
+QString changedLineCountText(const FilePreview &file)
 {
     if (file.change.isNew)
         return ChangeTreeModel::tr("new");
@@ -228,8 +228,8 @@ QString ChangeTreeModel::titleText(const Row &row) const
     const Change &change = changeOf(row);
     const QString name = editTitle(change.editId);
     const QString value = change.after.contains(u'\n') ? QString() : change.after;
-    const bool isShown = !value.isEmpty() && !value.startsWith(u'<') && !change.secret;
-    return isShown ? name + u": "_s + value : name;
+    const bool canShowValue = !value.isEmpty() && !value.startsWith(u'<') && !change.secret;
+    return canShowValue ? name + u": "_s + value : name;
 }
 
 QString ChangeTreeModel::detailText(const Row &row) const
@@ -249,7 +249,7 @@ QString ChangeTreeModel::countText(const Row &row) const
                                        : tr("%n nodes", nullptr, int(row.nodeIds.size()));
     if (row.kind == Kind::Node)
         return tr("%n files", nullptr, int(nodeOf(row).files.size()));
-    return row.kind == Kind::File ? linesText(fileOf(row)) : QString();
+    return row.kind == Kind::File ? changedLineCountText(fileOf(row)) : QString();
 }
 
 QString ChangeTreeModel::toolTipText(const Row &row) const

@@ -8,9 +8,9 @@
 
 namespace das {
 
-/// The tree model of the pending changes. The levels are either node, file and change, or file and
-/// change with equal changes of several nodes merged. Texts are created on demand, because there
-/// can be very many rows.
+/// The tree model of the pending changes. Grouped by node, its levels are node, file and change.
+/// Grouped by file, they are file and change, and identical changes of several nodes share a row.
+/// Texts are created on demand, because there can be very many rows.
 class ChangeTreeModel : public QAbstractItemModel {
     Q_OBJECT
 

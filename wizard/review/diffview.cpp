@@ -15,13 +15,13 @@ namespace das {
 
 namespace {
 
-constexpr int kBarWidth = 3;
+constexpr int kCurrentChangeBarWidth = 3;
 
 /// Replaces the asterisks of masked passwords in `text` with bullets.
 QString withPasswordBullets(QString text)
 {
-    static const QRegularExpression mask(u"(?<!\\*)\\*{8}(?!\\*)"_s);
-    return text.replace(mask, QString(kMaskedPassword.size(), u'\u2022'));
+    static const QRegularExpression maskedPasswordPattern(u"(?<!\\*)\\*{8}(?!\\*)"_s);
+    return text.replace(maskedPasswordPattern, QString(kMaskedPassword.size(), u'\u2022'));
 }
 
 } // namespace
@@ -53,8 +53,8 @@ void DiffView::show(const FileDiff &diff)
         texts.append(row.text);
     setPlainText(texts.join(u'\n'));
     placeGutter();
-    markLines();
-    m_current = -1;
+    highlightChangedLines();
+    m_currentChangeIndex = -1;
     setCurrentChange(m_changes.isEmpty() ? -1 : 0);
 }
 
@@ -66,16 +66,16 @@ void DiffView::showNote(const QString &text)
 
 void DiffView::setCurrentChange(int change)
 {
-    m_current = change >= 0 && change < changeCount() ? change : -1;
-    if (m_current >= 0) {
-        const Span &span = m_changes[m_current];
+    m_currentChangeIndex = change >= 0 && change < changeCount() ? change : -1;
+    if (m_currentChangeIndex >= 0) {
+        const ChangedRowRange &span = m_changes[m_currentChangeIndex];
         // Scroll so that the heading and the context lines above the change stay visible.
         const QTextBlock top = document()->findBlockByNumber(std::max(0, span.first - 4));
         verticalScrollBar()->setValue(top.firstLineNumber());
         setTextCursor(QTextCursor(document()->findBlockByNumber(span.first)));
     }
     m_gutter->update();
-    emit currentChangeChanged(m_current);
+    emit currentChangeChanged(m_currentChangeIndex);
 }
 
 void DiffView::goToLine(int lineAfter)
@@ -98,7 +98,7 @@ void DiffView::changeEvent(QEvent *event)
 {
     QPlainTextEdit::changeEvent(event);
     if (event->type() == QEvent::PaletteChange)
-        markLines();
+        highlightChangedLines();
     if (event->type() == QEvent::ApplicationFontChange)
         applyFont();
 }
@@ -115,7 +115,7 @@ void DiffView::setRows(const FileDiff &diff)
 {
     m_rows.clear();
     m_changes.clear();
-    m_current = -1;
+    m_currentChangeIndex = -1;
     Row next;
     for (const QStringView line : QStringTokenizer(diff.unified, u'\n')) {
         if (line.startsWith(u'@'))
@@ -129,15 +129,17 @@ void DiffView::setRows(const FileDiff &diff)
 /// numbers.
 void DiffView::addHeading(QStringView hunkHeader, Row &next)
 {
-    static const QRegularExpression hunk(uR"(^@@ -(\d+)(?:,(\d+))? \+(\d+)(?:,(\d+))? @@)"_s);
-    const QRegularExpressionMatch match = hunk.match(hunkHeader);
+    static const QRegularExpression hunkHeaderPattern(
+        uR"(^@@ -(\d+)(?:,(\d+))? \+(\d+)(?:,(\d+))? @@)"_s);
+    const QRegularExpressionMatch match = hunkHeaderPattern.match(hunkHeader);
     next.before = match.captured(1).toInt();
     next.after = match.captured(3).toInt();
     // A deleted file has only old line numbers.
     const int first = next.after > 0 ? next.after : next.before;
-    const int lengthGroup = next.after > 0 ? 4 : 2;
-    const int extraLineCount =
-        match.hasCaptured(lengthGroup) ? match.captured(lengthGroup).toInt() - 1 : 0;
+    const int lineCountCaptureGroup = next.after > 0 ? 4 : 2;
+    const int extraLineCount = match.hasCaptured(lineCountCaptureGroup)
+                                   ? match.captured(lineCountCaptureGroup).toInt() - 1
+                                   : 0;
     m_rows.append(
         {RowKind::Heading, 0, 0, tr("Lines %1 to %2").arg(first).arg(first + extraLineCount)});
     m_changes.append({-1, -1});
@@ -149,7 +151,7 @@ void DiffView::addLine(QStringView line, Row &next)
                          : line.startsWith(u'-') ? RowKind::Removed
                                                  : RowKind::Context;
     if (kind != RowKind::Context) {
-        Span &span = m_changes.last();
+        ChangedRowRange &span = m_changes.last();
         span.last = int(m_rows.size());
         span.first = span.first < 0 ? span.last : span.first;
     }
@@ -160,14 +162,14 @@ void DiffView::addLine(QStringView line, Row &next)
                    withPasswordBullets(line.sliced(1).toString())});
 }
 
-void DiffView::markLines()
+void DiffView::highlightChangedLines()
 {
     m_selections.clear();
     for (int i = 0; i < m_rows.size();) {
         const Row &row = m_rows[i];
         if (row.kind == RowKind::Heading) {
-            markRows(i, i, palette().color(QPalette::AlternateBase));
-            markRange(i, 0, row.text.size(), palette().color(QPalette::AlternateBase));
+            highlightRows(i, i, palette().color(QPalette::AlternateBase));
+            highlightRange(i, 0, row.text.size(), palette().color(QPalette::AlternateBase));
             m_selections.last().format.setForeground(
                 secondaryTextColour(palette(), QPalette::Base));
         }
@@ -181,34 +183,34 @@ void DiffView::markLines()
             const RowKind kind = m_rows[first].kind;
             while (end < m_rows.size() && m_rows[end].kind == kind)
                 ++end;
-            markRows(
+            highlightRows(
                 first, end - 1,
                 diffColour(kind == RowKind::Added ? DiffColour::AddedLine : DiffColour::RemovedLine,
                            palette()));
         }
-        markWords(i, end);
+        highlightChangedWords(i, end);
         i = end;
     }
     setExtraSelections(m_selections);
 }
 
 /// Highlights the changed words by pairing the nth removed line with the nth added line.
-void DiffView::markWords(int first, int end)
+void DiffView::highlightChangedWords(int first, int end)
 {
     int middle = first;
     while (middle < end && m_rows[middle].kind == RowKind::Removed)
         ++middle;
     for (int i = 0; first + i < middle && middle + i < end; ++i) {
         const WordMarks marks = wordMarks(m_rows[first + i].text, m_rows[middle + i].text);
-        markRange(first + i, marks.before.start, marks.before.length,
-                  diffColour(DiffColour::RemovedWords, palette()));
-        markRange(middle + i, marks.after.start, marks.after.length,
-                  diffColour(DiffColour::AddedWords, palette()));
+        highlightRange(first + i, marks.before.start, marks.before.length,
+                       diffColour(DiffColour::RemovedWords, palette()));
+        highlightRange(middle + i, marks.after.start, marks.after.length,
+                       diffColour(DiffColour::AddedWords, palette()));
     }
 }
 
 /// Colours the rows from `first` to `last` across the full width, including wrapped lines.
-void DiffView::markRows(int first, int last, const QColor &colour)
+void DiffView::highlightRows(int first, int last, const QColor &colour)
 {
     QTextEdit::ExtraSelection selection;
     selection.format.setBackground(colour);
@@ -221,7 +223,7 @@ void DiffView::markRows(int first, int last, const QColor &colour)
     m_selections.append(selection);
 }
 
-void DiffView::markRange(int row, qsizetype start, qsizetype length, const QColor &colour)
+void DiffView::highlightRange(int row, qsizetype start, qsizetype length, const QColor &colour)
 {
     if (length == 0)
         return;
@@ -240,17 +242,18 @@ void DiffView::applyFont()
     placeGutter();
 }
 
-int DiffView::numberWidth() const
+int DiffView::lineNumberWidth() const
 {
-    int highest = 99;
+    int highestLineNumber = 99;
     for (const Row &row : m_rows)
-        highest = std::max({highest, row.before, row.after});
-    return fontMetrics().horizontalAdvance(QString::number(highest)) + 2 * Grid(this).chars(0.8);
+        highestLineNumber = std::max({highestLineNumber, row.before, row.after});
+    return fontMetrics().horizontalAdvance(QString::number(highestLineNumber)) +
+           2 * Grid(this).chars(0.8);
 }
 
 int DiffView::gutterWidth() const
 {
-    return kBarWidth + 2 * numberWidth() + Grid(this).chars(2);
+    return kCurrentChangeBarWidth + 2 * lineNumberWidth() + Grid(this).chars(2);
 }
 
 void DiffView::placeGutter()
@@ -277,7 +280,7 @@ void DiffView::paintGutter(const QRect &dirty) const
                            blockBoundingRect(block).height());
     }
     painter.setPen(hairlineColour(palette(), QPalette::Base));
-    const int edge = kBarWidth + 2 * numberWidth();
+    const int edge = kCurrentChangeBarWidth + 2 * lineNumberWidth();
     painter.drawLine(edge, dirty.top(), edge, dirty.bottom());
 }
 
@@ -290,12 +293,13 @@ void DiffView::paintGutterRow(QPainter &painter, const QRect &row, int number) c
     else if (isChange(line.kind))
         painter.fillRect(
             row, diffColour(isAdded ? DiffColour::AddedLine : DiffColour::RemovedLine, palette()));
-    if (m_current >= 0 && number >= m_changes[m_current].first &&
-        number <= m_changes[m_current].last)
-        painter.fillRect(0, row.top(), kBarWidth, row.height(),
+    if (m_currentChangeIndex >= 0 && number >= m_changes[m_currentChangeIndex].first &&
+        number <= m_changes[m_currentChangeIndex].last)
+        painter.fillRect(0, row.top(), kCurrentChangeBarWidth, row.height(),
                          palette().color(QPalette::Highlight));
-    const int width = numberWidth();
-    QRect cell(kBarWidth, row.top(), width - Grid(this).chars(0.8), fontMetrics().height());
+    const int width = lineNumberWidth();
+    QRect cell(kCurrentChangeBarWidth, row.top(), width - Grid(this).chars(0.8),
+               fontMetrics().height());
     painter.setPen(secondaryTextColour(palette(), QPalette::Base));
     if (line.before > 0)
         painter.drawText(cell, Qt::AlignRight | Qt::AlignVCenter, QString::number(line.before));
@@ -305,8 +309,9 @@ void DiffView::paintGutterRow(QPainter &painter, const QRect &row, int number) c
     if (!isChange(line.kind))
         return;
     painter.setPen(isAdded ? successColour(palette()) : severityColour(Severity::Error, palette()));
-    const QRect sign(kBarWidth + 2 * width, row.top(), Grid(this).chars(2), cell.height());
-    painter.drawText(sign, Qt::AlignCenter, isAdded ? u"+"_s : u"\u2212"_s);
+    const QRect plusMinusRect(kCurrentChangeBarWidth + 2 * width, row.top(), Grid(this).chars(2),
+                              cell.height());
+    painter.drawText(plusMinusRect, Qt::AlignCenter, isAdded ? u"+"_s : u"\u2212"_s);
 }
 
 } // namespace das

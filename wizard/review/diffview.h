@@ -20,7 +20,7 @@ public:
 
     int changeCount() const { return int(m_changes.size()); }
     /// Returns the zero-based index of the current change, or -1 if there is none.
-    int currentChange() const { return m_current; }
+    int currentChange() const { return m_currentChangeIndex; }
     void setCurrentChange(int change);
     /// Goes to the change that contains line `lineAfter` of the new file, or else to the next
     /// change.
@@ -44,7 +44,7 @@ private:
         QString text;
     };
     /// The first and last changed row of a hunk.
-    struct Span {
+    struct ChangedRowRange {
         int first = 0;
         int last = 0;
     };
@@ -56,22 +56,22 @@ private:
     void setRows(const FileDiff &diff);
     void addHeading(QStringView hunkHeader, Row &next);
     void addLine(QStringView line, Row &next);
-    void markLines();
-    void markWords(int first, int end);
-    void markRows(int first, int last, const QColor &colour);
-    void markRange(int row, qsizetype start, qsizetype length, const QColor &colour);
+    void highlightChangedLines();
+    void highlightChangedWords(int first, int end);
+    void highlightRows(int first, int last, const QColor &colour);
+    void highlightRange(int row, qsizetype start, qsizetype length, const QColor &colour);
     void applyFont();
     void placeGutter();
-    int numberWidth() const;
+    int lineNumberWidth() const;
     int gutterWidth() const;
     void paintGutter(const QRect &dirty) const;
     void paintGutterRow(QPainter &painter, const QRect &row, int number) const;
 
     QList<Row> m_rows;
-    QList<Span> m_changes;
+    QList<ChangedRowRange> m_changes;
     QList<QTextEdit::ExtraSelection> m_selections;
     QWidget *m_gutter; ///< The gutter, which lies in the left viewport margin.
-    int m_current = -1;
+    int m_currentChangeIndex = -1;
 };
 
 } // namespace das

@@ -22,7 +22,7 @@ namespace {
 
 constexpr qreal kPasswordChangeWidthChars = 64;
 
-bool isPassedSignIn(const ProbeReport &report)
+bool isSuccessfulSignIn(const ProbeReport &report)
 {
     return report.check == "sign-in"_L1 &&
            (report.status == ProbeStatus::Passed || report.status == ProbeStatus::Warned);
@@ -127,7 +127,7 @@ void PasswordChange::showTestResult()
     if (failure != reports.end())
         return showState(
             tr("The test failed, so the nodes keep their password. %1").arg(failure->summary));
-    if (std::ranges::none_of(reports, isPassedSignIn))
+    if (std::ranges::none_of(reports, isSuccessfulSignIn))
         return showState(tr("This computer could not sign in, so the nodes keep their password."));
     PlannedChanges::of(m_session).replacePassword(passwordName());
     closeAndReturnFocus();

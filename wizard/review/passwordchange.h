@@ -11,8 +11,8 @@ namespace das {
 class PasswordField;
 class PlanSession;
 
-/// Asks for a new password and tests it. Only a password with which this computer can sign in
-/// becomes a pending change of the nodes.
+/// A popover that asks for a service's new password and tests it. The password is scheduled for
+/// deployment to the nodes only if signing in with it succeeds.
 class PasswordChange : public Popover {
     Q_OBJECT
 

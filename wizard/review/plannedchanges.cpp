@@ -16,7 +16,7 @@ PlannedChanges::PlannedChanges(PlanSession &session) : QObject(&session), m_sess
 {
     connect(&session, &PlanSession::planChanged, this, &PlannedChanges::invalidate);
     connect(&session, &PlanSession::secretsChanged, this, [this] {
-        m_replacements.removeIf([this](Secrets::iterator entry) {
+        m_replacementPasswords.removeIf([this](Secrets::iterator entry) {
             return m_session.secrets().value(entry.key()) != entry.value();
         });
         invalidate();
@@ -44,8 +44,8 @@ void PlannedChanges::request()
     const DeploymentInput input = sessionDeploymentInput(m_session);
     if (input.profile == nullptr)
         return setNotPossible({tr("Choose a supported product")}, u"product"_s);
-    const auto hasOwnFiles = [](const NodeSource &source) { return !source.path.isEmpty(); };
-    if (input.source.isEmpty() && std::ranges::none_of(currentNodeSources(input), hasOwnFiles))
+    const auto hasExistingFiles = [](const NodeSource &source) { return !source.path.isEmpty(); };
+    if (input.source.isEmpty() && std::ranges::none_of(currentNodeSources(input), hasExistingFiles))
         return setNotPossible({tr("Choose a product pack")}, u"source"_s);
     if (input.plan.nodes.isEmpty())
         return setNotPossible({tr("Add nodes to the plan")}, u"nodes"_s);
@@ -56,13 +56,13 @@ void PlannedChanges::request()
 
 void PlannedChanges::replacePassword(const QString &name)
 {
-    m_replacements.insert(name, m_session.secrets().value(name));
+    m_replacementPasswords.insert(name, m_session.secrets().value(name));
     invalidate();
 }
 
 void PlannedChanges::keepPasswords()
 {
-    m_replacements.clear();
+    m_replacementPasswords.clear();
     invalidate();
 }
 

@@ -24,20 +24,20 @@ public:
     /// Discards the changes. Call this when the files of the nodes may have changed.
     void invalidate();
 
-    /// Makes the entered password `name` replace the password on the nodes, until the user edits it
-    /// again.
+    /// Schedules the password `name`, as the user entered it, to replace the current password on
+    /// the nodes. Editing the password again cancels the replacement.
     void replacePassword(const QString &name);
     /// Cancels all password replacements, so that the nodes keep their passwords.
     void keepPasswords();
-    QStringList replacedPasswords() const { return m_replacements.keys(); }
+    QStringList replacedPasswords() const { return m_replacementPasswords.keys(); }
 
     State state() const { return m_state; }
     /// Returns the pending changes. They are empty unless the state is Ready.
     const ClusterPreview &preview() const { return m_preview; }
-    /// Returns the input for bundles or a deployment over SSH. If the state is not Ready, it has
-    /// the passwords that the user has entered.
+    /// Returns the plan and passwords with which to create bundles or deploy over SSH. Until the
+    /// pending changes are computed, it contains only the passwords that the user has entered.
     DeploymentInput bundleInput() const;
-    /// Returns the reason for the state NotPossible.
+    /// Returns why the changes cannot be computed. Valid if the state is NotPossible.
     const Error &error() const { return m_error; }
     /// Returns the ID of the step on which the user can correct error(), such as "start".
     const QString &stepToFix() const { return m_stepToFix; }
@@ -54,8 +54,8 @@ private:
     QFutureWatcher<Result<ClusterPreview>> m_watcher; ///< Watches only the newest computation.
     State m_state = State::Outdated;
     ClusterPreview m_preview;
-    Secrets m_replacements; ///< The tested passwords that replace those of the nodes.
-    QString m_planFile;     ///< The file against which the plan's relative paths were resolved.
+    Secrets m_replacementPasswords; ///< The tested passwords that replace those of the nodes.
+    QString m_planFile; ///< The file against which the plan's relative paths were resolved.
     Error m_error;
     QString m_stepToFix;
 };

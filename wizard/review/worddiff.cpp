@@ -17,7 +17,7 @@ bool isInsideWord(const QString &line, qsizetype at)
     return at > 0 && at < line.size() && isWordCharacter(line[at - 1]) && isWordCharacter(line[at]);
 }
 
-WordMark trimmedText(const QString &line)
+WordMark trimmedTextRange(const QString &line)
 {
     const qsizetype start =
         std::ranges::find_if_not(line, [](QChar c) { return c.isSpace(); }) - line.begin();
@@ -38,10 +38,11 @@ WordMarks wordMarks(const QString &before, const QString &after)
     while (suffix < shorterLength - prefix &&
            before[before.size() - suffix - 1] == after[after.size() - suffix - 1])
         ++suffix;
-    const qsizetype commonLength = prefix + suffix - std::min(prefix, trimmedText(before).start);
+    const qsizetype commonLength =
+        prefix + suffix - std::min(prefix, trimmedTextRange(before).start);
     const qsizetype longerLength = std::max(before.trimmed().size(), after.trimmed().size());
     if (commonLength * 3 < longerLength)
-        return {trimmedText(before), trimmedText(after)};
+        return {trimmedTextRange(before), trimmedTextRange(after)};
     while (isInsideWord(before, prefix) || isInsideWord(after, prefix))
         --prefix;
     while (isInsideWord(before, before.size() - suffix) ||

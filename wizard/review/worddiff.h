@@ -20,8 +20,9 @@ struct WordMarks {
     bool operator==(const WordMarks &) const = default;
 };
 
-/// Returns the range that differs between two lines, extended to whole words. If the lines have
-/// less than a third in common, their whole text is marked, without leading and trailing spaces.
+/// Returns the ranges to highlight in the old and new version of a line: the differing part,
+/// extended to whole words. If the versions have less than a third in common, the ranges cover the
+/// whole lines, except for leading and trailing spaces.
 WordMarks wordMarks(const QString &before, const QString &after);
 
 } // namespace das

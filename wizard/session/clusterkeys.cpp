@@ -22,12 +22,12 @@ ClusterKeys &ClusterKeys::of(PlanSession &session)
 
 ClusterKeys::ClusterKeys(PlanSession &session) : QObject(&session), m_session(session)
 {
-    m_surveyTimer.setSingleShot(true);
-    m_surveyTimer.setInterval(300ms);
-    connect(&m_surveyTimer, &QTimer::timeout, this, &ClusterKeys::startSurvey);
-    connect(&m_surveyWatcher, &QFutureWatcherBase::finished, this, [this] {
-        if (!m_surveyWatcher.isCanceled())
-            m_session.setKeystoreSurvey(m_surveyWatcher.result());
+    m_inspectionDelayTimer.setSingleShot(true);
+    m_inspectionDelayTimer.setInterval(300ms);
+    connect(&m_inspectionDelayTimer, &QTimer::timeout, this, &ClusterKeys::startKeystoreInspection);
+    connect(&m_inspectionWatcher, &QFutureWatcherBase::finished, this, [this] {
+        if (!m_inspectionWatcher.isCanceled())
+            m_session.setKeystoreSurvey(m_inspectionWatcher.result());
         emit changed();
     });
     connect(&m_keytoolWatcher, &QFutureWatcherBase::finished, this, [this] {
@@ -40,9 +40,10 @@ ClusterKeys::ClusterKeys(PlanSession &session) : QObject(&session), m_session(se
         m_errorText.clear();
         m_isBusy = false;
     });
-    connect(&session, &PlanSession::planChanged, this, &ClusterKeys::scheduleSurveyIfChanged);
-    connect(&session, &PlanSession::secretsChanged, this, &ClusterKeys::scheduleSurveyIfChanged);
-    scheduleSurveyIfChanged();
+    connect(&session, &PlanSession::planChanged, this, &ClusterKeys::scheduleInspectionIfChanged);
+    connect(&session, &PlanSession::secretsChanged, this,
+            &ClusterKeys::scheduleInspectionIfChanged);
+    scheduleInspectionIfChanged();
 }
 
 void ClusterKeys::createIfPending()
@@ -70,7 +71,7 @@ void ClusterKeys::provideKeystore(CertificateRenewal renewal)
         return;
     m_isBusy = true;
     m_errorText.clear();
-    m_keystoreBeforeRun = m_session.plan().security.keystore;
+    m_keystoreBeforeKeytool = m_session.plan().security.keystore;
     GeneratedPasswords &passwords = GeneratedPasswords::of(m_session);
     if (!hasKeystoreFile(m_session.plan()) && !m_session.secrets().contains(kKeystorePasswordName))
         m_session.setSecret(kKeystorePasswordName, generatePassword());
@@ -106,27 +107,27 @@ ClusterPlan ClusterKeys::resolvedPlan() const
 }
 
 /// Schedules a new inspection if the keystore or its password has changed.
-void ClusterKeys::scheduleSurveyIfChanged()
+void ClusterKeys::scheduleInspectionIfChanged()
 {
     const QString keystore = resolvedPlan().security.keystore;
     const QString password = m_session.secrets().value(kKeystorePasswordName);
-    if (keystore == m_surveyedKeystore && password == m_surveyedPassword)
+    if (keystore == m_inspectedKeystorePath && password == m_inspectedKeystorePassword)
         return;
-    m_surveyedPassword = password;
-    m_surveyWatcher.setFuture({});
+    m_inspectedKeystorePassword = password;
+    m_inspectionWatcher.setFuture({});
     m_errorText.clear();
-    if (std::exchange(m_surveyedKeystore, keystore) != keystore)
+    if (std::exchange(m_inspectedKeystorePath, keystore) != keystore)
         m_session.setKeystoreSurvey(std::nullopt);
     if (hasKeystoreFile(m_session.plan()))
-        m_surveyTimer.start();
+        m_inspectionDelayTimer.start();
     emit changed();
 }
 
-void ClusterKeys::startSurvey()
+void ClusterKeys::startKeystoreInspection()
 {
     if (hasKeystoreFile(m_session.plan()))
-        m_surveyWatcher.setFuture(
-            QtConcurrent::run(surveyKeystoreFile, m_surveyedKeystore, m_surveyedPassword));
+        m_inspectionWatcher.setFuture(QtConcurrent::run(surveyKeystoreFile, m_inspectedKeystorePath,
+                                                        m_inspectedKeystorePassword));
 }
 
 void ClusterKeys::startKeytool(CertificateRenewal renewal)
@@ -141,11 +142,11 @@ void ClusterKeys::finish(const Result<KeyPair> &pair)
     m_isBusy = false;
     if (!pair) {
         m_errorText = pair.error().text();
-    } else if (m_session.plan().security.keystore == m_keystoreBeforeRun) {
-        if (m_keystoreBeforeRun == kKeystoreToBeCreated)
+    } else if (m_session.plan().security.keystore == m_keystoreBeforeKeytool) {
+        if (m_keystoreBeforeKeytool == kKeystoreToBeCreated)
             m_createdKeystore = pair->keystore;
         storeKeystoreInPlan(pair->keystore);
-        startSurvey();
+        startKeystoreInspection();
     }
     emit changed();
 }

@@ -12,8 +12,8 @@ class PlanSession;
 
 /// Creates, renews and inspects the keystore of the open plan in a worker thread.
 ///
-/// A new plan starts with kKeystoreToBeCreated. Its key pair is created when the plan is reviewed,
-/// because the certificate needs the names of the nodes.
+/// A new plan has the placeholder kKeystoreToBeCreated instead of a keystore path. The key pair is
+/// not created until the plan is reviewed, because the certificate needs the names of the nodes.
 class ClusterKeys : public QObject {
     Q_OBJECT
 
@@ -41,21 +41,22 @@ private:
     explicit ClusterKeys(PlanSession &session);
     /// Returns the plan with the absolute path of its keystore.
     ClusterPlan resolvedPlan() const;
-    void scheduleSurveyIfChanged();
-    void startSurvey();
+    void scheduleInspectionIfChanged();
+    void startKeystoreInspection();
     void startKeytool(CertificateRenewal renewal);
     void finish(const Result<KeyPair> &pair);
     void storeKeystoreInPlan(const QString &keystore);
 
     PlanSession &m_session;
     QString m_createdKeystore; ///< The keystore that was created for the open plan, if any.
-    QString m_surveyedKeystore;
-    QString m_surveyedPassword;
-    QString m_keystoreBeforeRun; ///< The plan's keystore setting when provideKeystore() was called.
+    QString m_inspectedKeystorePath;
+    QString m_inspectedKeystorePassword;
+    QString
+        m_keystoreBeforeKeytool; ///< The plan's keystore setting when provideKeystore() was called.
     QString m_errorText;
     bool m_isBusy = false;
-    QTimer m_surveyTimer;
-    QFutureWatcher<KeystoreSurvey> m_surveyWatcher;
+    QTimer m_inspectionDelayTimer;
+    QFutureWatcher<KeystoreSurvey> m_inspectionWatcher;
     QFutureWatcher<Result<KeyPair>> m_keytoolWatcher;
 };
 

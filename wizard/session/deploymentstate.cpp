@@ -7,13 +7,13 @@ namespace das {
 
 namespace {
 
-QStringList sortedHostHomePairs(const ClusterPlan &plan)
+QStringList sortedNodeLocations(const ClusterPlan &plan)
 {
-    QStringList hostHomePairs;
+    QStringList nodeLocations;
     for (const NodePlan &node : plan.nodes)
-        hostHomePairs.append(node.ip + u':' + node.home);
-    hostHomePairs.sort();
-    return hostHomePairs;
+        nodeLocations.append(node.ip + u':' + node.home);
+    nodeLocations.sort();
+    return nodeLocations;
 }
 
 } // namespace
@@ -32,8 +32,8 @@ DeploymentState::DeploymentState(PlanSession &session) : QObject(&session), m_se
 
 bool DeploymentState::isRunning() const
 {
-    return !m_runningHostHomePairs.isEmpty() &&
-           m_runningHostHomePairs == sortedHostHomePairs(m_session.plan());
+    return !m_runningNodeLocations.isEmpty() &&
+           m_runningNodeLocations == sortedNodeLocations(m_session.plan());
 }
 
 SshAccess DeploymentState::access() const
@@ -48,8 +48,8 @@ void DeploymentState::reload()
 {
     const QList<DeploymentRecord> pastDeployments = deploymentRecords(m_session.plan());
     const bool isRunning = !pastDeployments.isEmpty() && pastDeployments.first().isRunning;
-    m_runningHostHomePairs =
-        isRunning ? sortedHostHomePairs(pastDeployments.first().plan) : QStringList();
+    m_runningNodeLocations =
+        isRunning ? sortedNodeLocations(pastDeployments.first().plan) : QStringList();
     emit changed();
 }
 

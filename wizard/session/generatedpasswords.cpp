@@ -44,7 +44,7 @@ GeneratedPasswords::GeneratedPasswords(PlanSession &session) : QObject(&session)
 void GeneratedPasswords::setKeyring(Keyring &keyring)
 {
     m_keyring = &keyring;
-    for (const QString &name : std::as_const(m_requiredNames))
+    for (const QString &name : std::as_const(m_requiredPasswordNames))
         load(name, false);
 }
 
@@ -62,7 +62,7 @@ void GeneratedPasswords::save()
 
 void GeneratedPasswords::saveThenCall(const std::function<void(const Result<> &)> &onDone)
 {
-    const QStringList names = unsavedNames();
+    const QStringList names = unsavedPasswordNames();
     if (names.isEmpty())
         return onDone({});
     if (m_planFile.isEmpty())
@@ -96,7 +96,7 @@ QString GeneratedPasswords::storageText(const QString &name) const
     if (hasPassword && name == kKeystorePasswordName &&
         isWrongForKeystore(m_session, m_session.secrets().value(name)))
         return tr("This password does not open the keystore, so it is not saved.");
-    if (hasPassword && !unsavedNames().contains(name))
+    if (hasPassword && !unsavedPasswordNames().contains(name))
         return m_savedPasswords.value(name).isInKeyring
                    ? tr("The password is saved in the keyring, not in the plan.")
                    : tr("The password is saved in %1, which only you can read.")
@@ -114,21 +114,21 @@ QString GeneratedPasswords::storageText(const QString &name) const
 /// plan, whose cluster may already have one.
 void GeneratedPasswords::loadRequiredPasswords()
 {
-    const bool isOtherPlan =
+    const bool hasOpenPlanChanged =
         std::exchange(m_planId, m_session.openPlanId()) != m_session.openPlanId();
-    if (isOtherPlan) {
+    if (hasOpenPlanChanged) {
         m_planFile = m_session.filePath();
-        m_requiredNames.clear();
+        m_requiredPasswordNames.clear();
         m_savedPasswords.clear();
         m_errorText.clear();
     }
     const QStringList names = generatedPasswordNames(m_session.plan());
-    const QStringList previousNames = std::exchange(m_requiredNames, names);
+    const QStringList previousNames = std::exchange(m_requiredPasswordNames, names);
     if (previousNames.contains(kAdminPasswordName) && !names.contains(kAdminPasswordName))
         m_session.setSecret(kAdminPasswordName, std::nullopt);
     for (const QString &name : names) {
         if (!previousNames.contains(name))
-            load(name, name == kAdminPasswordName && (!isOtherPlan || m_session.isNew()));
+            load(name, name == kAdminPasswordName && (!hasOpenPlanChanged || m_session.isNew()));
     }
 }
 
@@ -155,7 +155,7 @@ void GeneratedPasswords::load(const QString &name, bool generatesIfAbsent)
         if (reply.kind == KeyringReply::Done)
             applySavedPassword(name, {reply.password, true});
         else if (generatesIfAbsent && reply.kind != KeyringReply::Denied &&
-                 m_requiredNames.contains(name) && !m_session.secrets().contains(name))
+                 m_requiredPasswordNames.contains(name) && !m_session.secrets().contains(name))
             generate(name);
     };
     if (m_keyring == nullptr || m_planFile.isEmpty())
@@ -166,14 +166,14 @@ void GeneratedPasswords::load(const QString &name, bool generatesIfAbsent)
 void GeneratedPasswords::applySavedPassword(const QString &name, const SavedPassword &saved)
 {
     m_savedPasswords.insert(name, saved);
-    if (m_requiredNames.contains(name) && !m_session.secrets().contains(name))
+    if (m_requiredPasswordNames.contains(name) && !m_session.secrets().contains(name))
         m_session.setSecret(name, saved.password);
     emit changed();
 }
 
-QStringList GeneratedPasswords::unsavedNames() const
+QStringList GeneratedPasswords::unsavedPasswordNames() const
 {
-    QStringList names = m_requiredNames;
+    QStringList names = m_requiredPasswordNames;
     names.removeIf([this](const QString &name) {
         const QString password = m_session.secrets().value(name);
         return password.isEmpty() || password == m_savedPasswords.value(name).password ||

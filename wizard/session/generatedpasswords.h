@@ -30,7 +30,8 @@ public:
     /// Starts saving each password that has changed. Does nothing while the plan has no file.
     void save();
     /// Saves the passwords like save(), and then calls `onDone` with the result. The call is
-    /// immediate if the keyring is not involved. Fails if a password needs a plan file.
+    /// immediate if the keyring is not involved. Fails if there is a password to save but the plan
+    /// has no file yet.
     void saveThenCall(const std::function<void(const Result<> &)> &onDone);
     /// Returns a sentence that says where the password `name` is saved, or why it is not.
     QString storageText(const QString &name) const;
@@ -50,15 +51,16 @@ private:
     void saveAfterPlanSaved();
     void load(const QString &name, bool generatesIfAbsent);
     void applySavedPassword(const QString &name, const SavedPassword &saved);
-    QStringList unsavedNames() const;
-    /// Returns a callback that calls `onReply` unless another plan file has been opened since.
+    QStringList unsavedPasswordNames() const;
+    /// Wraps `onReply` so that a late keyring reply is dropped if another plan file has been
+    /// opened.
     Keyring::ReplyCallback guardedByCurrentPlan(const Keyring::ReplyCallback &onReply);
 
     PlanSession &m_session;
     Keyring *m_keyring = nullptr;
-    QString m_planId;            ///< The ID of the open plan, to which the following members refer.
-    QString m_planFile;          ///< The plan file for which the passwords in m_saved were saved.
-    QStringList m_requiredNames; ///< The names of the passwords that the plan needs.
+    QString m_planId;   ///< The ID of the open plan, to which the following members refer.
+    QString m_planFile; ///< The plan file for which the passwords in m_saved were saved.
+    QStringList m_requiredPasswordNames; ///< The names of the passwords that the plan needs.
     QMap<QString, SavedPassword> m_savedPasswords;
     /// The reason why the secrets file could not be read or written. Empty if there is no error.
     QString m_errorText;

@@ -71,7 +71,8 @@ QString domainForName(const QString &clusterName)
     return name.isEmpty() ? QString(kNewPlanDomain) : name + u".das.domain"_s;
 }
 
-/// Returns the index of the node whose folder or snapshot contains `file`, or -1 if there is none.
+/// Returns the index of the node to which `file` belongs, or -1 if there is none. The file may be
+/// in the node's folder or in the copy of its files that was imported over SSH.
 qsizetype indexOfNodeWithFile(const ClusterPlan &plan, const QString &file)
 {
     const auto node = std::ranges::find_if(plan.nodes, [&file](const NodePlan &candidate) {
@@ -170,7 +171,8 @@ const QList<Issue> &PlanSession::issues() const
 {
     if (!m_isIssueCacheValid && !m_isValidationDeferred) {
         m_issues = validate(m_plan, profile(), m_packSurveys);
-        // A pending key pair is not reported, because ClusterKeys creates it automatically.
+        // Hide the issue that the keystore does not exist yet, because ClusterKeys creates it
+        // automatically.
         m_issues.removeIf([](const Issue &issue) { return issue.id == "keystore.pending"_L1; });
         for (Issue &issue : m_issues)
             issue.fix = fixForWindow(issue.fix);
@@ -195,14 +197,15 @@ QList<Issue> PlanSession::allIssues() const
 
 QList<Issue> PlanSession::importIssues() const
 {
-    const auto valueIn = [](const ClusterPlan &plan, const Issue &issue) {
+    const auto affectedSettingValue = [](const ClusterPlan &plan, const Issue &issue) {
         return valueAt(plan, issue.where).value_or(PlanValue()).value;
     };
     QList<Issue> remainingIssues;
     for (Issue issue : m_importIssues) {
-        if (valueIn(m_plan, issue) != valueIn(m_importedPlan, issue))
+        if (affectedSettingValue(m_plan, issue) != affectedSettingValue(m_importedPlan, issue))
             continue;
-        // Show the issue at the node whose files it concerns, even if all nodes share the setting.
+        // Attach the issue to the node in whose file it was found, even if the setting is
+        // cluster-wide.
         if (const qsizetype index = indexOfNodeWithFile(m_importedPlan, issue.place.file);
             index >= 0) {
             const NodePlan *node = m_plan.node(m_importedPlan.nodes[index].id);
@@ -220,7 +223,8 @@ void PlanSession::setImportIssues(const QList<Issue> &issues)
     m_importIssues = issues;
     m_importIssues.removeIf([](const Issue &issue) { return !issue.id.startsWith("import."_L1); });
     m_importedPlan = m_plan;
-    // Issues name a file in a snapshot as "HOST:FOLDER/PATH", so keep that prefix for each node.
+    // For a node that was imported over SSH, issues refer to files as "HOST:FOLDER/PATH". Store
+    // that prefix, so that each issue can be matched to its node later.
     for (NodePlan &node : m_importedPlan.nodes) {
         if (node.snapshot.isEmpty() || m_importIssues.isEmpty())
             continue;

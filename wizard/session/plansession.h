@@ -49,15 +49,15 @@ public:
     /// Returns the validation issues, errors first. In a new plan, issues about fields that the
     /// user has not filled in yet are left out; missingValueIssues() returns those.
     const QList<Issue> &issues() const;
-    /// Returns all issues that the window counts and marks: issues(), importIssues() and the
-    /// results of the connection tests, with errors first. Only errors in issues() block a
-    /// deployment, because the others describe the nodes or the view from this computer.
+    /// Returns all issues that the window shows: issues(), importIssues() and the results of the
+    /// connection tests, with errors first. Only errors in issues() block a deployment, because the
+    /// others are not faults of the plan itself.
     QList<Issue> allIssues() const;
     /// Returns the issues that the import has found in the files of the nodes, except for those
     /// whose setting has been edited since.
     QList<Issue> importIssues() const;
-    /// Stores those `issues` that the import itself has reported. A deployment clears them by
-    /// passing an empty list.
+    /// Stores the issues that were found while importing a cluster. Only issues whose ID starts
+    /// with "import." are kept. Pass an empty list to clear them after a deployment.
     void setImportIssues(const QList<Issue> &issues);
     /// Stores the failures and warnings of the connection tests. No signal is emitted;
     /// ConnectionTests::changed() reports the change.

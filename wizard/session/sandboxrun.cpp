@@ -58,8 +58,8 @@ void SandboxRun::stop()
     setState(State::Stopped);
 }
 
-/// Starts the sandbox, and returns only after the run is cancelled, because the servers end with
-/// the thread that has started them.
+/// Starts the local trial cluster (sandbox), and blocks until the run is cancelled. The thread must
+/// stay alive, because the server processes exit when it ends.
 void SandboxRun::runInThread(QPromise<void> &promise, int runNumber, const QString &folder,
                              const QString &pack)
 {

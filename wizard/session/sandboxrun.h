@@ -11,8 +11,8 @@ namespace das {
 
 class PlanSession;
 
-/// Runs the sandbox (sandbox/sandbox.h) of a session in the background. The sandbox stops when
-/// another plan replaces its plan, or when the session ends.
+/// Runs the sandbox, a trial cluster on this computer (see sandbox/sandbox.h), in the background.
+/// The sandbox stops when the user switches to another plan, or when the session ends.
 class SandboxRun : public QObject {
     Q_OBJECT
 
@@ -21,17 +21,17 @@ public:
         Stopped,
         Starting,
         Failed,
-        Ready, ///< The servers are running, but the session still has another plan.
+        Ready, ///< The servers are running, but their plan is not open in the wizard yet.
         Open,  ///< The servers are running, and the session has the sandbox's plan.
     };
 
-    /// Returns the session's object, which is created on first use.
+    /// Returns the instance for `session`, creating it on first use.
     static SandboxRun &of(PlanSession &session);
     ~SandboxRun() override;
 
     /// Starts the sandbox in `folder`. `pack` is the zip from WSO2, or empty for the sample pack.
     void start(const QString &folder, const QString &pack = {});
-    /// Gives the session the plan and the passwords of a sandbox that is ready.
+    /// Opens the plan and passwords of the running trial cluster in the wizard.
     void openPlan();
     /// Stops the sandbox without waiting for it.
     void stop();

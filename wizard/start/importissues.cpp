@@ -36,10 +36,10 @@ QString importIssueCountsText(const QList<Issue> &issues)
 ImportIssues::ImportIssues(QWidget *host)
     : Popover(host),
       m_title(newHeading({})),
-      m_counts(new SecondaryLabel),
+      m_issueCountsLabel(new SecondaryLabel),
       m_list(new IssuesView(u"readingList"_s, tr("Import results"))),
       m_fixButton(newButton({}, u"readingFixButton"_s)),
-      m_unmanagedPart(createUnmanagedPart())
+      m_unmanagedSettingsSection(createUnmanagedSettingsSection())
 {
     setObjectName(u"readingFindings"_s);
     setAccessibleName(m_list->accessibleName());
@@ -47,10 +47,10 @@ ImportIssues::ImportIssues(QWidget *host)
     m_list->setMinimumHeight(Grid(this).lines(kImportIssuesHeightLines));
     auto *layout = newLayout<QVBoxLayout>(content());
     layout->addWidget(m_title);
-    layout->addWidget(m_counts);
+    layout->addWidget(m_issueCountsLabel);
     layout->addWidget(m_list, 1);
     layout->addWidget(m_fixButton, 0, Qt::AlignLeading);
-    layout->addWidget(m_unmanagedPart, 1);
+    layout->addWidget(m_unmanagedSettingsSection, 1);
     connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this,
             &ImportIssues::updateFixButton);
     connect(m_fixButton, &QPushButton::clicked, this,
@@ -62,7 +62,7 @@ ImportIssues::ImportIssues(QWidget *host)
     });
 }
 
-QWidget *ImportIssues::createUnmanagedPart()
+QWidget *ImportIssues::createUnmanagedSettingsSection()
 {
     const QList<RowColumn<ImportSummaryRow>> columns{{tr("Setting"), &ImportSummaryRow::name},
                                                      {tr("Value"), &ImportSummaryRow::value},
@@ -104,7 +104,7 @@ QLayout *ImportIssues::buildFooter()
 void ImportIssues::openFor(const ImportedCluster &cluster, QWidget *anchor)
 {
     m_title->setText(tr("%n nodes imported", nullptr, static_cast<int>(cluster.plan.nodes.size())));
-    m_counts->setText(
+    m_issueCountsLabel->setText(
         tr("%1. Check the plan, then save it.").arg(importIssueCountsText(cluster.issues)));
     QList<IssueRow> rows;
     for (Issue issue : cluster.issues) {
@@ -123,10 +123,10 @@ void ImportIssues::openFor(const ImportedCluster &cluster, QWidget *anchor)
     m_list->selectFirstIssue();
     updateFixButton();
     m_list->setVisible(!rows.isEmpty());
-    QList<ImportSummaryRow> unmanaged = cluster.settings;
-    unmanaged.removeIf([](const ImportSummaryRow &row) { return row.isPlanned; });
-    m_unmanagedSettings->setRows(unmanaged);
-    m_unmanagedPart->setVisible(!unmanaged.isEmpty());
+    QList<ImportSummaryRow> unmanagedSettings = cluster.settings;
+    unmanagedSettings.removeIf([](const ImportSummaryRow &row) { return row.isPlanned; });
+    m_unmanagedSettings->setRows(unmanagedSettings);
+    m_unmanagedSettingsSection->setVisible(!unmanagedSettings.isEmpty());
     openAt(anchor, Grid(this).chars(kImportIssuesWidthChars));
 }
 

@@ -15,8 +15,8 @@ class RowsModel;
 /// Returns a text such as "2 errors, 1 warning, 1 hint", or "no issues".
 QString importIssueCountsText(const QList<Issue> &issues);
 
-/// Shows the issues of an import, and the settings that it has found but that a plan does not
-/// manage.
+/// A popover that lists the issues found while importing a cluster. It also lists the imported
+/// cluster's settings that DAS Setup does not manage.
 class ImportIssues : public Popover {
     Q_OBJECT
 
@@ -26,24 +26,25 @@ public:
     void openFor(const ImportedCluster &cluster, QWidget *anchor);
 
 signals:
-    /// Emitted when the user wants to go to the field of the plan key `where`.
+    /// Emitted when the user activates an issue. `where` is the path of the affected setting, such
+    /// as "cluster/domain".
     void activated(const QString &where);
     void fixRequested(const das::Issue &issue);
     void reviewRequested();
 
 private:
-    QWidget *createUnmanagedPart();
+    QWidget *createUnmanagedSettingsSection();
     QLayout *buildFooter();
     void copyAll() const;
     void updateFixButton();
 
     QLabel *m_title;
-    QLabel *m_counts;
+    QLabel *m_issueCountsLabel;
     IssuesView *m_list;
     QList<Issue> m_issues; ///< The issue of each row in m_list.
     QPushButton *m_fixButton;
     RowsModel<ImportSummaryRow> *m_unmanagedSettings = nullptr;
-    QWidget *m_unmanagedPart;
+    QWidget *m_unmanagedSettingsSection;
 };
 
 } // namespace das

@@ -11,14 +11,14 @@ namespace das {
 
 namespace {
 
-/// A node in the miniature: its grid position, and the roles that colour its stripe.
-struct Box {
+/// A node in the small picture of a deployment pattern, with its grid position and its roles.
+struct NodeBox {
     int column;
     int row;
     Roles roles;
 };
 
-QList<Box> patternBoxes(Pattern pattern)
+QList<NodeBox> patternBoxes(Pattern pattern)
 {
     const Roles everyRole = Role::Receiver | Role::Indexer | Role::Analyzer | Role::Dashboard;
     switch (pattern) {
@@ -40,7 +40,7 @@ constexpr qreal kColumnPitch = 2.74;
 constexpr qreal kTopGap = 0.4;
 constexpr qreal kBoxRadius = 1.0 / 6;
 
-QRectF patternBoxRect(const Box &box, const Grid &grid)
+QRectF patternBoxRect(const NodeBox &box, const Grid &grid)
 {
     const QPointF corner(box.column * grid.lines(kColumnPitch) + 0.5,
                          grid.lines(kTopGap) + box.row * grid.lines(1.52) + 0.5);
@@ -51,18 +51,18 @@ QRectF patternBoxRect(const Box &box, const Grid &grid)
 void paintStripe(QPainter &painter, const QRectF &box, const Grid &grid, Roles roles,
                  const QPalette &palette)
 {
-    const QList<Role> bands = rolesAsList(roles);
-    if (bands.isEmpty())
+    const QList<Role> stripeRoles = rolesAsList(roles);
+    if (stripeRoles.isEmpty())
         return;
     QPainterPath outline;
     outline.addRoundedRect(box, grid.lines(kBoxRadius), grid.lines(kBoxRadius));
     painter.save();
     painter.setClipPath(outline);
-    const qreal height = box.height() / static_cast<qreal>(bands.size());
-    for (qsizetype i = 0; i < bands.size(); ++i)
+    const qreal height = box.height() / static_cast<qreal>(stripeRoles.size());
+    for (qsizetype i = 0; i < stripeRoles.size(); ++i)
         painter.fillRect(
             QRectF(box.left(), box.top() + static_cast<qreal>(i) * height, grid.lines(0.3), height),
-            roleColour(bands[i], palette));
+            roleColour(stripeRoles[i], palette));
     painter.restore();
 }
 
@@ -87,14 +87,14 @@ void PatternPicture::paintEvent(QPaintEvent * /*event*/)
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     const Grid grid(this);
-    const QList<Box> boxes = patternBoxes(m_pattern);
+    const QList<NodeBox> boxes = patternBoxes(m_pattern);
     const QColor line = mixColours(palette().color(QPalette::Active, QPalette::Base),
                                    palette().color(QPalette::Active, QPalette::Text), 0.27);
     painter.setPen(line);
     const qreal networkLineY = height() - 0.5;
     qreal first = width();
     qreal last = 0;
-    for (const Box &box : boxes) {
+    for (const NodeBox &box : boxes) {
         const qreal x = qRound(patternBoxRect(box, grid).center().x()) + 0.5;
         painter.drawLine(QPointF(x, patternBoxRect(box, grid).bottom()), QPointF(x, networkLineY));
         first = std::min(first, x);
@@ -105,7 +105,7 @@ void PatternPicture::paintEvent(QPaintEvent * /*event*/)
     QPen edge(checkBoxBorderColour(palette()));
     if (m_pattern == Pattern::Custom)
         edge.setStyle(Qt::DashLine);
-    for (const Box &box : boxes) {
+    for (const NodeBox &box : boxes) {
         const QRectF rect = patternBoxRect(box, grid);
         painter.setPen(Qt::NoPen);
         painter.setBrush(palette().color(QPalette::Active, QPalette::Base));

@@ -26,7 +26,7 @@ struct ProductFamily {
     const char *name;
     const char *heading;
 };
-constexpr std::array kFamilies{
+constexpr std::array kProductFamilies{
     ProductFamily{"wso2das-"_L1, QT_TRANSLATE_NOOP("das::ProductChoice", "Data Analytics Server"),
                   QT_TRANSLATE_NOOP("das::ProductChoice", "Standalone analytics")},
     ProductFamily{"wso2am-analytics-"_L1,
@@ -73,7 +73,7 @@ QStandardItemModel *newFamilyModel(QObject *parent)
 {
     auto *model = new QStandardItemModel(parent);
     const char *heading = nullptr;
-    for (const ProductFamily &family : kFamilies) {
+    for (const ProductFamily &family : kProductFamilies) {
         const QString headingText = ProductChoice::tr(family.heading);
         if (heading == nullptr || ProductChoice::tr(heading) != headingText) {
             auto *item = new QStandardItem(headingText);
@@ -125,10 +125,11 @@ ProductChoice::ProductChoice(PlanSession &session)
 
 void ProductChoice::load(const ClusterPlan &plan)
 {
-    const auto *family = std::ranges::find_if(kFamilies, [&plan](const ProductFamily &candidate) {
-        return plan.product.startsWith(candidate.idPrefix);
-    });
-    const bool isKnown = family != kFamilies.end();
+    const auto *family =
+        std::ranges::find_if(kProductFamilies, [&plan](const ProductFamily &candidate) {
+            return plan.product.startsWith(candidate.idPrefix);
+        });
+    const bool isKnown = family != kProductFamilies.end();
     m_productCombo->setCurrentIndex(isKnown ? m_productCombo->findData(QString(family->idPrefix))
                                             : -1);
     m_versionCombo->clear();

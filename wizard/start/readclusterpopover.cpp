@@ -22,7 +22,7 @@ namespace {
 
 constexpr qreal kImportPopoverWidthChars = 84; // The width is in average characters.
 /// The cluster in WSO2's guide has seven nodes. A longer list scrolls.
-constexpr int kMaxHomeRows = 7;
+constexpr int kMaxVisibleFolderRows = 7;
 
 Result<ImportedCluster> importFromFolders(const QStringList &homes)
 {
@@ -34,7 +34,7 @@ Result<ImportedCluster> importFromFolders(const QStringList &homes)
 
 ReadClusterPopover::ReadClusterPopover(QWidget *host)
     : Popover(host),
-      m_homes(new PathList(u"home"_s, kMaxHomeRows,
+      m_homes(new PathList(u"home"_s, kMaxVisibleFolderRows,
                            {.accessibleName = tr("Installation folders"),
                             .addButtonText = tr("&Add folder..."),
                             .iconName = u"folder"_s}))
@@ -44,7 +44,7 @@ ReadClusterPopover::ReadClusterPopover(QWidget *host)
     QVBoxLayout *layout = createTitledLayout(tr("Import existing cluster"));
     layout->addWidget(new SecondaryLabel(
         tr("DAS Setup changes nothing on the nodes and does not import passwords.")));
-    layout->addLayout(buildAddress());
+    layout->addLayout(createAddressRow());
     m_foldersHint =
         new SecondaryLabel(tr("Or add the installation folder of each node. You can also "
                               "drop folders or snapshots here."));
@@ -65,14 +65,14 @@ ReadClusterPopover::~ReadClusterPopover()
 
 void ReadClusterPopover::openWith(const QStringList &homes, QWidget *anchor)
 {
-    addHomes(homes);
+    addInstallationFolders(homes);
     if (isHidden())
         openAt(anchor, Grid(this).chars(kImportPopoverWidthChars));
     if (!homes.isEmpty())
         m_homes->setFocus();
 }
 
-void ReadClusterPopover::addHomes(const QStringList &homes)
+void ReadClusterPopover::addInstallationFolders(const QStringList &homes)
 {
     if (homes.isEmpty())
         return;
@@ -93,10 +93,10 @@ void ReadClusterPopover::dragEnterEvent(QDragEnterEvent *event)
 void ReadClusterPopover::dropEvent(QDropEvent *event)
 {
     event->acceptProposedAction();
-    addHomes(draggedFolders(*event->mimeData()));
+    addInstallationFolders(draggedFolders(*event->mimeData()));
 }
 
-QLayout *ReadClusterPopover::buildAddress()
+QLayout *ReadClusterPopover::createAddressRow()
 {
     m_address = new QLineEdit;
     m_address->setObjectName(u"readAddressEdit"_s);
@@ -121,7 +121,7 @@ QLayout *ReadClusterPopover::buildAddress()
 
 void ReadClusterPopover::describePasswordField()
 {
-    const bool isForSsh = m_remote.question() == RemoteImport::Question::SshPassword;
+    const bool isForSsh = m_remoteImport.question() == RemoteImport::Question::SshPassword;
     m_password->setPlaceholderText(isForSsh ? tr("SSH password") : tr("Password for sudo"));
     m_password->setAccessibleName(m_password->placeholderText());
     setHelp(*m_password, isForSsh ? tr("The password of the SSH user. It is not saved.")
@@ -147,8 +147,8 @@ QLayout *ReadClusterPopover::buildFooter()
     connect(m_importButton, &QPushButton::clicked, this, &ReadClusterPopover::accept);
     m_skipButton = newButton(tr("&Skip"), u"readSkipButton"_s);
     connect(m_skipButton, &QPushButton::clicked, this, [this] {
-        m_remote.decline();
-        runImport(m_remote);
+        m_remoteImport.decline();
+        runImport(m_remoteImport);
     });
     auto *buttons = newLayout<QHBoxLayout>();
     buttons->addStretch();
@@ -169,10 +169,10 @@ void ReadClusterPopover::accept()
 {
     if (!m_importButton->isEnabled())
         return;
-    if (m_remote.asksForPassword())
-        m_remote.setPassword(m_password->text());
-    runImport(m_remote.question() == RemoteImport::Question::None ? RemoteImport(addresses())
-                                                                  : m_remote);
+    if (m_remoteImport.asksForPassword())
+        m_remoteImport.setPassword(m_password->text());
+    runImport(m_remoteImport.question() == RemoteImport::Question::None ? RemoteImport(addresses())
+                                                                        : m_remoteImport);
 }
 
 void ReadClusterPopover::runImport(const RemoteImport &remote)
@@ -191,7 +191,7 @@ void ReadClusterPopover::runImport(const RemoteImport &remote)
                 attempt.cluster = attempt.remote.import(newSnapshotFolder(), {}, paths);
             promise.addResult(attempt);
         }));
-    m_remote = RemoteImport();
+    m_remoteImport = RemoteImport();
     showStatus(u"running"_s, tr("Importing. You can keep working."));
     refresh();
 }
@@ -203,7 +203,7 @@ void ReadClusterPopover::finishImport()
     const ImportAttempt attempt = m_watcher.result();
     resetImport();
     if (!attempt.cluster) {
-        m_remote = attempt.remote;
+        m_remoteImport = attempt.remote;
         showQuestion();
     } else if (!*attempt.cluster) {
         showStatus(u"error"_s, attempt.cluster->error().text());
@@ -215,16 +215,16 @@ void ReadClusterPopover::finishImport()
 
 void ReadClusterPopover::showQuestion()
 {
-    const QStringList &hosts = m_remote.subjects();
+    const QStringList &hosts = m_remoteImport.subjects();
     const auto count = static_cast<int>(hosts.size());
-    const bool needsPassword = m_remote.asksForPassword();
-    const QString passwordRequest = m_remote.question() == RemoteImport::Question::SshPassword
+    const bool needsPassword = m_remoteImport.asksForPassword();
+    const QString passwordRequest = m_remoteImport.question() == RemoteImport::Question::SshPassword
                                         ? tr("Enter the SSH password for %1.")
                                         : tr("Enter the password for sudo on %1.");
     describePasswordField();
     refresh();
     showStatus(u"hint"_s, needsPassword ? passwordRequest.arg(hosts.first())
-                          : m_remote.question() == RemoteImport::Question::HostKeys
+                          : m_remoteImport.question() == RemoteImport::Question::HostKeys
                               ? tr("%n unknown host keys. Trust them?", nullptr, count) + u'\n' +
                                     hosts.join(u'\n')
                               : tr("Sign in to %n more hosts of the cluster?", nullptr, count) +
@@ -237,11 +237,11 @@ void ReadClusterPopover::resetImport()
 {
     m_watcher.cancel();
     m_watcher.setFuture({});
-    m_remote = RemoteImport();
+    m_remoteImport = RemoteImport();
     m_password->clear();
-    const bool isAddress = std::ranges::all_of(addresses(), isSshAddress);
+    const bool areAddressesValid = std::ranges::all_of(addresses(), isSshAddress);
     showStatus({},
-               !isAddress || (addresses().isEmpty() && m_homes->paths().isEmpty())
+               !areAddressesValid || (addresses().isEmpty() && m_homes->paths().isEmpty())
                    ? tr("Enter USER@HOST, or add one installation folder per node.")
                    : tr("The plan takes the value that most nodes have. Differences are listed for "
                         "review."));
@@ -251,7 +251,7 @@ void ReadClusterPopover::resetImport()
 void ReadClusterPopover::refresh()
 {
     using enum RemoteImport::Question;
-    const RemoteImport::Question question = m_remote.question();
+    const RemoteImport::Question question = m_remoteImport.question();
     const auto count = static_cast<int>(m_homes->paths().size());
     const bool isRemote = !addresses().isEmpty();
     m_importButton->setText(question == HostKeys     ? tr("Trust")
@@ -260,12 +260,13 @@ void ReadClusterPopover::refresh()
                                                      : tr("Import %n nodes", nullptr, count));
     m_importButton->setEnabled(
         (isRemote ? std::ranges::all_of(addresses(), isSshAddress) : count > 0) &&
-        !m_watcher.isRunning() && (!m_remote.asksForPassword() || !m_password->text().isEmpty()));
-    // The folder list is hidden during a question, which needs the space.
+        !m_watcher.isRunning() &&
+        (!m_remoteImport.asksForPassword() || !m_password->text().isEmpty()));
+    // Hide the folder list to make room while the import waits for an answer, such as a password.
     m_foldersHint->setVisible(question == None);
     m_homes->setVisible(question == None);
     m_skipButton->setVisible(question != None);
-    m_password->setVisible(m_remote.asksForPassword());
+    m_password->setVisible(m_remoteImport.asksForPassword());
 }
 
 void ReadClusterPopover::showStatus(const QString &iconName, const QString &text)

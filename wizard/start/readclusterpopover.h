@@ -26,7 +26,7 @@ public:
 
     /// Opens the popover and adds `homes` to the folders that it already lists.
     void openWith(const QStringList &homes, QWidget *anchor);
-    void addHomes(const QStringList &homes);
+    void addInstallationFolders(const QStringList &homes);
 
 signals:
     void addFolderRequested();
@@ -38,14 +38,14 @@ protected:
     void dropEvent(QDropEvent *event) override;
 
 private:
-    /// The result of the worker thread. If `cluster` is not set, `remote` has a question for the
-    /// user.
+    /// The result of one attempt to import a cluster. If `cluster` is not set, the import needs an
+    /// answer from the user, such as an SSH password, and `remote` says which.
     struct ImportAttempt {
         RemoteImport remote;
         std::optional<Result<ImportedCluster>> cluster;
     };
 
-    QLayout *buildAddress();
+    QLayout *createAddressRow();
     QLayout *buildFooter();
     void describePasswordField();
     QStringList addresses() const;
@@ -64,11 +64,13 @@ private:
     QLabel *m_statusLabel = nullptr;
     QPushButton *m_importButton = nullptr;
     QPushButton *m_skipButton = nullptr;
-    RemoteImport m_remote; ///< The import over SSH that is waiting for the user's answer, if any.
+    RemoteImport
+        m_remoteImport; ///< The import over SSH that is waiting for the user's answer, if any.
     QFutureWatcher<ImportAttempt> m_watcher;
 };
 
-/// Returns the local folders and snapshot files among the dragged `data`.
+/// Returns the dragged paths that can be imported: local folders, and snapshot files with a saved
+/// copy of a node's configuration.
 QStringList draggedFolders(const QMimeData &data);
 
 } // namespace das

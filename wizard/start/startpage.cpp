@@ -87,7 +87,7 @@ bool StartPage::focusField(const QString &where)
 {
     if (m_pack == nullptr || where != "source"_L1)
         return false;
-    // While both fields are empty, the user begins with the name.
+    // Focus the cluster name in a new, blank plan, and otherwise the path of the product pack.
     const bool isBlank = plan().name.isEmpty() && plan().source.isEmpty() && session().isNew();
     (isBlank ? m_name : m_pack->findChild<QLineEdit *>())->setFocus(Qt::OtherFocusReason);
     return true;
@@ -172,7 +172,7 @@ void StartPage::addDeferredWidgets()
     delete body()->takeAt(body()->count() - 1);
     body()->addWidget(newIssueStrip({u"product"_s, u"pattern"_s}, u"startFindings"_s));
     body()->addSpacing(Grid(this).lines(1.0 / 2));
-    addTrialButtons();
+    addSandboxAndExampleButtons();
     addImportPanel();
     addRecentPlans();
     body()->addStretch(1);
@@ -195,12 +195,12 @@ void StartPage::addDeferredWidgets()
     }
     for (QWidget *row : rows)
         row->findChild<QLabel *>()->setMinimumWidth(labelWidth);
-    QList<QWidget *> stops = tabStops();
-    stops.removeIf(
+    QList<QWidget *> tabOrder = tabStops();
+    tabOrder.removeIf(
         [&existingTabStops](const QWidget *stop) { return existingTabStops.contains(stop); });
-    stops += existingTabStops;
-    for (qsizetype i = 1; i < stops.size(); ++i)
-        setTabOrder(stops[i - 1], stops[i]);
+    tabOrder += existingTabStops;
+    for (qsizetype i = 1; i < tabOrder.size(); ++i)
+        setTabOrder(tabOrder[i - 1], tabOrder[i]);
     if (!isVisible())
         return;
     reload();
@@ -247,7 +247,7 @@ void StartPage::addCards()
     body()->addLayout(ChoiceCard::createRow(m_cards.values()));
 }
 
-void StartPage::addTrialButtons()
+void StartPage::addSandboxAndExampleButtons()
 {
     QPushButton *sandbox = newButton(tr("&Try it on this computer"), u"sandboxButton"_s, u"plug"_s);
     setHelp(*sandbox,
@@ -315,7 +315,8 @@ void StartPage::choosePattern(Pattern pattern)
     });
 }
 
-/// Starts the sandbox with the zip that the user has chosen, or else with the sample pack.
+/// Starts a trial cluster on this computer from the chosen product zip, or from the built-in sample
+/// if none is chosen.
 void StartPage::startSandbox()
 {
     const QString folder = QDir::homePath() + u"/das-setup/sandbox-"_s;
@@ -348,7 +349,7 @@ void StartPage::openImportPopover(const QStringList &homes)
         connect(m_importPopover, &ReadClusterPopover::addFolderRequested, this, [this] {
             dialogs().chooseFolder(
                 tr("Add the installation folder of a node"), u"homes"_s,
-                [this](const QString &path) { m_importPopover->addHomes({path}); });
+                [this](const QString &path) { m_importPopover->addInstallationFolders({path}); });
         });
     }
     m_importPopover->openWith(homes, m_importButton);
@@ -406,18 +407,18 @@ void StartPage::applyImportFix(const Issue &issue)
 
 void StartPage::loadRecentPlans()
 {
-    constexpr int kMaxShown = 4; // More rows do not fit on the page with the cards.
+    constexpr int kMaxShownRecentPlans = 4; // More rows do not fit on the page with the cards.
     QList<RecentPlan> plans;
-    for (const QString &path : recentPlanPaths().mid(0, kMaxShown))
+    for (const QString &path : recentPlanPaths().mid(0, kMaxShownRecentPlans))
         plans.append(describeRecentPlan(path, QDateTime::currentDateTime()));
     if (m_recentList == nullptr) {
         if (plans.isEmpty())
             return;
-        const auto nameOf = [](const RecentPlan &plan) {
+        const auto recentPlanName = [](const RecentPlan &plan) {
             return QFileInfo(plan.path).completeBaseName();
         };
         m_recentPlansModel = new RowsModel<RecentPlan>(
-            {{.title = tr("Recent plan"), .text = nameOf, .toolTip = &RecentPlan::path},
+            {{.title = tr("Recent plan"), .text = recentPlanName, .toolTip = &RecentPlan::path},
              {tr("Product"), &RecentPlan::product},
              {tr("Nodes"), &RecentPlan::nodes},
              {tr("Saved"), &RecentPlan::saved}},
@@ -432,7 +433,7 @@ void StartPage::loadRecentPlans()
         body()->insertWidget(body()->count() - 1, m_recentList);
     }
     m_recentPlansModel->setRows(plans);
-    m_recentList->setVisibleRowRange(1, kMaxShown);
+    m_recentList->setVisibleRowRange(1, kMaxShownRecentPlans);
     m_recentList->setVisible(!plans.isEmpty());
 }
 

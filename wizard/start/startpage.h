@@ -46,7 +46,7 @@ private:
     void addDeferredWidgets();
     QWidget *createNameRow();
     void addCards();
-    void addTrialButtons();
+    void addSandboxAndExampleButtons();
     void addButtonRow(const QString &title, const QList<QPushButton *> &buttons);
     void addImportPanel();
     void addRecentPlans();

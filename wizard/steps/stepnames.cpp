@@ -11,32 +11,32 @@ namespace das {
 
 namespace {
 
-struct StepName {
+struct StepInfo {
     QLatin1StringView id;
     const char *title;
     /// The top-level keys of the plan that the step's page edits, separated by spaces.
     QLatin1StringView keys = {};
 };
-constexpr std::array kStepNames{
-    StepName{"start"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Product"),
+constexpr std::array kStepInfos{
+    StepInfo{"start"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Product"),
              "name source product pattern"_L1},
-    StepName{"nodes"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Nodes"),
+    StepInfo{"nodes"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Nodes"),
              "nodes cluster spark eventProcessor security admin keystore"_L1},
-    StepName{"databases"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Databases"),
+    StepInfo{"databases"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Databases"),
              "connections databases registry"_L1},
-    StepName{"event-store"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Event store"),
+    StepInfo{"event-store"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Event store"),
              "eventStore hosts"_L1},
-    StepName{"deployment-synchronizer"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Synchronizer"),
+    StepInfo{"deployment-synchronizer"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Synchronizer"),
              "deploymentSync svn"_L1},
-    StepName{"review"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Review")},
-    StepName{"write"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Deploy"), "ssh"_L1},
-    StepName{"cluster"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Cluster")},
+    StepInfo{"review"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Review")},
+    StepInfo{"write"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Deploy"), "ssh"_L1},
+    StepInfo{"cluster"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Cluster")},
 };
 
-const StepName &stepNamed(const QString &id)
+const StepInfo &stepInfoForId(const QString &id)
 {
-    const auto *step = std::ranges::find(kStepNames, id, &StepName::id);
-    Q_ASSERT(step != kStepNames.end());
+    const auto *step = std::ranges::find(kStepInfos, id, &StepInfo::id);
+    Q_ASSERT(step != kStepInfos.end());
     return *step;
 }
 
@@ -45,37 +45,37 @@ const StepName &stepNamed(const QString &id)
 QStringList stepIds()
 {
     QStringList ids;
-    for (const StepName &step : kStepNames)
+    for (const StepInfo &step : kStepInfos)
         ids.append(step.id);
     return ids;
 }
 
 QString stepTitle(const QString &id)
 {
-    return QCoreApplication::translate("das::StepNames", stepNamed(id).title);
+    return QCoreApplication::translate("das::StepNames", stepInfoForId(id).title);
 }
 
 QStringList stepKeys(const QString &id)
 {
-    return QString(stepNamed(id).keys).split(u' ', Qt::SkipEmptyParts);
+    return QString(stepInfoForId(id).keys).split(u' ', Qt::SkipEmptyParts);
 }
 
 QString stepForPlanKey(const QString &where)
 {
     const QString key = where.section(u'/', 0, 0);
-    const auto *step = std::ranges::find_if(kStepNames, [&key](const StepName &candidate) {
+    const auto *step = std::ranges::find_if(kStepInfos, [&key](const StepInfo &candidate) {
         return stepKeys(candidate.id).contains(key);
     });
-    return step == kStepNames.end() ? QString() : step->id;
+    return step == kStepInfos.end() ? QString() : step->id;
 }
 
 QString replaceCommandsWithPageNames(QString text, QString *step)
 {
-    static const QList<std::pair<QString, QString>> verbs{
+    static const QList<std::pair<QString, QString>> commandStepPairs{
         {u"das-setup diff"_s, u"review"_s},
         {u"das-setup deploy --local"_s, u"write"_s},
         {u"das-setup databases"_s, u"databases"_s}};
-    for (const auto &[verb, id] : verbs) {
+    for (const auto &[verb, id] : commandStepPairs) {
         if (!text.contains(verb))
             continue;
         const QString page =

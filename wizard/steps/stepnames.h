@@ -15,8 +15,8 @@ QString stepTitle(const QString &id);
 
 /// Returns the top-level keys of the plan that the step's page edits, such as "eventStore".
 QStringList stepKeys(const QString &id);
-/// Returns the step whose page edits the setting `where`, such as "cluster/domain", or an empty
-/// string if there is none.
+/// Returns the ID of the wizard step that edits the setting at the path `where`, such as
+/// "cluster/domain". Returns an empty string if there is none.
 QString stepForPlanKey(const QString &where);
 
 /// Replaces command names in a message from the model, such as "das-setup diff", with the names of

@@ -10,7 +10,8 @@ namespace das {
 /// The state of a step, which determines its icon.
 enum class StepState : quint8 { NotVisited, Complete, Warning, Error, Running, Locked, NotNeeded };
 
-/// The state and summary of a step in the side panel. A page reports them without regard to issues.
+/// The state and summary of a wizard step in the side panel. The page provides them, and
+/// combineStatusWithIssues() adds the page's errors and warnings.
 struct StepStatus {
     QString summary = {}; ///< A few words about the page's values, such as "2 Spark masters".
     StepState state = StepState::Complete;
@@ -30,7 +31,7 @@ struct StateText {
 
 /// Appends a full stop to `text` unless it is empty or has one.
 QString withFullStop(const QString &text);
-/// Returns `sentence`, followed by the advice of `fix` if the user must apply the fix by hand.
+/// Returns `sentence`. If `fix` cannot be applied automatically, its instructions are appended.
 QString withAdvice(const QString &sentence, const Fix &fix);
 
 struct IssueCounts {

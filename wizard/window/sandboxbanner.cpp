@@ -36,7 +36,7 @@ SandboxBanner::SandboxBanner(SetupWizard &wizard, PlanSession &session)
     layout()->setContentsMargins(grid.lines(1.5), grid.lines(1.0 / 2), grid.lines(1.5), 0);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
 
-    // QWizard keeps all pages in one vertical layout.
+    // Find the widget that holds QWizard's pages, so that the banner can go into its layout.
     const QWidget *pageFrame = wizard.page(wizard.stepIds().first())->parentWidget();
     static_cast<QBoxLayout *>(pageFrame->layout())->insertWidget(0, this);
 

@@ -11,8 +11,8 @@ class PlanSession;
 class SandboxRun;
 class SetupWizard;
 
-/// Shows the state of the session's sandbox above every page, with a button that opens or ends the
-/// sandbox. The banner is hidden while there is no sandbox.
+/// A banner above every page that shows the state of the local trial cluster (sandbox). Its button
+/// opens or ends the sandbox. The banner is hidden while there is no sandbox.
 class SandboxBanner : public QWidget {
     Q_OBJECT
 

@@ -90,7 +90,7 @@ void WizardFooter::showIssue(const QString &text, const QString &iconName)
     // The tool tip repeats the text, because the button may truncate it.
     m_issueButton->setToolTip(text);
     m_issueButton->setIcon(iconName.isEmpty() ? QIcon() : icon(iconName));
-    // The button is a custom button of QWizard, which stays visible even without a text.
+    // Hide the button explicitly, because QWizard shows a custom button even if its text is empty.
     m_issueButton->setVisible(!text.isEmpty());
 }
 
