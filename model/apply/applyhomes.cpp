@@ -81,9 +81,9 @@ Result<QList<HomeChanges>> resolveChangedHomes(QList<HomeChanges> homes)
     return homes;
 }
 
-/// Returns `mode`, adding the group-read bit of the existing file `targetPath` if the server may
-/// read that file through its group. That is assumed for a file that is not world-readable, and
-/// for a file whose owner is root but whose group is not.
+/// Returns the permission bits `mode`, plus group read access if the server may depend on it to
+/// read the existing file `targetPath`. This is assumed if the file is not world-readable, or if
+/// root owns it but has assigned it to another group.
 int modeWithGroupReadIfNeeded(const QString &targetPath, int mode)
 {
     const std::optional<struct stat> status = readFileStatus(targetPath).value_or(std::nullopt);

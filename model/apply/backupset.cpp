@@ -29,7 +29,7 @@ QByteArray formatHashField(const QString &hash)
     return hash.isEmpty() ? "-" : hash.toLatin1();
 }
 
-Result<QList<BackupFileRecord>> readSavedFilesList(const QString &path)
+Result<QList<BackupFileRecord>> readBackupFileList(const QString &path)
 {
     const Result<QByteArray> bytes = readRegularFile(path);
     if (!bytes)
@@ -74,7 +74,7 @@ Result<BackupSet> readBackup(const QString &home, const QString &name)
 {
     BackupSet backup{home, name, {}, {}, {}, {}, {}, {}};
     const QDir folder(backup.folder());
-    const Result<QList<BackupFileRecord>> files = readSavedFilesList(folder.filePath(u"list"_s));
+    const Result<QList<BackupFileRecord>> files = readBackupFileList(folder.filePath(u"list"_s));
     if (!files)
         return tl::unexpected(files.error());
     backup.files = *files;
@@ -216,7 +216,7 @@ Result<> replaceMetadataFile(const BackupSet &backup, const QString &name, const
         .and_then([&] { return renameFile(path + temporarySuffix, path); });
 }
 
-Result<QByteArray> formatSavedFilesList(const QList<BackupFileRecord> &files)
+Result<QByteArray> formatBackupFileList(const QList<BackupFileRecord> &files)
 {
     QByteArray listContent;
     for (const BackupFileRecord &file : files) {

@@ -107,6 +107,6 @@ Result<> replaceMetadataFile(const BackupSet &backup, const QString &name, const
 
 /// Returns the text of a backup's file list, with one line for each changed file. Fails if a path
 /// contains a line break.
-Result<QByteArray> formatSavedFilesList(const QList<BackupFileRecord> &files);
+Result<QByteArray> formatBackupFileList(const QList<BackupFileRecord> &files);
 
 } // namespace das

@@ -54,8 +54,8 @@ private:
     const QList<DeployedFile> &m_deployedFiles;
 };
 
-/// Makes `changes` apply to the files that are now on disk. The changes were computed against the
-/// original files, but earlier deployments have since replaced `deployedFiles`.
+/// Adjusts `changes` so that they start from the files that are now on disk. They were computed
+/// against the original files, but earlier deployments have since replaced `deployedFiles`.
 void rebaseOntoCurrentFiles(NodeChanges &changes, const QList<DeployedFile> &deployedFiles)
 {
     for (const DeployedFile &file : deployedFiles) {

@@ -76,7 +76,7 @@ Result<> copyCurrentFilesIntoBackup(BackupSet &backup)
             !renameResult)
             return renameResult;
     }
-    const Result<QByteArray> fileListContent = formatSavedFilesList(backup.files);
+    const Result<QByteArray> fileListContent = formatBackupFileList(backup.files);
     return fileListContent ? replaceMetadataFile(backup, u"list"_s, *fileListContent)
                            : tl::unexpected(fileListContent.error());
 }
@@ -221,7 +221,9 @@ Result<QList<BackupSet>> lockAndFindBackupsToRestore(const QStringList &homes,
 Result<RestoreOutcome> restoreHomes(const QStringList &homes, EditedFilePolicy editedFilePolicy)
 {
     const FolderOwnerScope ownerScope(homes);
-    std::vector<HomeLock> locks; // Declared after `ownerScope`, so the locks are released first.
+    // Declared last, so that the locks are released while this thread still acts as the folders'
+    // owner.
+    std::vector<HomeLock> locks;
     const Result<QList<BackupSet>> backups = lockAndFindBackupsToRestore(homes, locks);
     if (!backups)
         return tl::unexpected(backups.error());

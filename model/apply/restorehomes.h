@@ -22,7 +22,8 @@ struct RestoredHome {
     QString backup;    ///< The path of the backup, which now ends in ".restored".
     QStringList files; ///< The paths of the restored files, relative to `home`.
     bool wasInterrupted = false;
-    /// If the restore has undone a move to another installation folder, the path of that folder.
+    /// Set if the undone deployment had moved the node to another installation folder. It is the
+    /// path of that other folder.
     QString movedBackFromHome = {};
 };
 

@@ -71,7 +71,7 @@ Result<> createBackup(BackupSet &backup, qsizetype homeIndex,
         !storeFilesResult)
         return storeFilesResult;
     backup.folders = foldersToCreate(backup);
-    const Result<QByteArray> fileListContent = formatSavedFilesList(backup.files);
+    const Result<QByteArray> fileListContent = formatBackupFileList(backup.files);
     if (!fileListContent)
         return tl::unexpected(fileListContent.error());
     for (const auto &[name, bytes] :

@@ -14,7 +14,7 @@
 #include <QDirIterator>
 #include <QFileInfo>
 
-// Q_INIT_RESOURCE declares a function of the global namespace.
+// This function is outside the namespace, because Q_INIT_RESOURCE works only in the global one.
 static void initAnsibleResources()
 {
     Q_INIT_RESOURCE(ansible);
@@ -34,10 +34,10 @@ const QByteArray kRunbookNote =
     "The bundles are `../bundles/HOST.zip`. They contain no passwords: Ansible adds them when it "
     "sends a bundle.\n";
 
-QByteArray resource(const QString &name)
+QByteArray readAnsibleResource(const QString &name)
 {
     return readFile(kAnsibleResourceFolder + name)
-        .value_or(QByteArray()); // Resources are compiled in.
+        .value_or(QByteArray()); // Reading a built-in resource cannot fail.
 }
 
 /// Returns the names of the resources that every export contains unchanged.
@@ -54,7 +54,8 @@ QStringList playbookFiles()
     return names;
 }
 
-// resources/ansible/action_plugins/das_node.py replaces the placeholders.
+// The text that stands in for a password in an exported bundle; %1 is the password's name. During
+// the deployment, resources/ansible/action_plugins/das_node.py inserts the real password.
 const QString kPasswordPlaceholderTemplate = kPasswordPlaceholderPrefix + u"%1:\"@"_s;
 constexpr QByteArrayView kPlaceholderStart = "@das-setup:";
 
@@ -63,8 +64,8 @@ QByteArray hashPlaceholder(const QString &path)
     return u"@das-setup:sha256:%1@"_s.arg(path).toUtf8();
 }
 
-/// Returns a placeholder for each password of the plan. A placeholder contains a quotation mark,
-/// which shows how its position in a document escapes that character.
+/// Returns a placeholder for each password of the plan. Each placeholder contains a quotation mark.
+/// The way in which a file escapes that mark shows how the real password must be escaped there.
 Secrets passwordPlaceholders(const ClusterPlan &plan)
 {
     Secrets placeholders;
@@ -98,48 +99,49 @@ public:
     AnsibleExport(const DeploymentInput &work, const QString &folder, OtherPlanFiles otherPlan)
         : m_profile(*work.profile),
           m_plan(work.plan),
-          m_stage(folder, work, otherPlan),
+          m_stagedOutput(folder, work, otherPlan),
           m_bundles(m_profile, m_plan)
     {
-        stageFixedFiles();
+        stagePlaybooksAndVariables();
     }
 
     Result<> stageBundles(DeploymentInput work, const Progress &progress)
     {
-        // A node with a snapshot keeps its optional passwords unless new ones were entered.
-        DeploymentInput snapshotWork = work;
-        snapshotWork.secrets = passwordPlaceholders(m_plan);
+        // A node that was imported from a snapshot (a copy of its configuration) already has its
+        // optional passwords. Use placeholders only for those that the user has entered again.
+        DeploymentInput inputForImportedNodes = work;
+        inputForImportedNodes.secrets = passwordPlaceholders(m_plan);
         for (const QString &name : optionalSecretNames(m_plan)) {
             if (!work.secrets.contains(name) && !work.isPreview)
-                snapshotWork.secrets.remove(name);
+                inputForImportedNodes.secrets.remove(name);
         }
         work.secrets = passwordPlaceholders(m_plan);
         DeploymentChangeCalculator changesFromPack(work);
-        DeploymentChangeCalculator changesFromSnapshots(snapshotWork);
-        const QList<NodeSource> starts = bundleSources(work);
-        for (qsizetype i = 0; i < m_hosts.size() && m_stage.check(); ++i) {
+        DeploymentChangeCalculator changesFromSnapshots(inputForImportedNodes);
+        const QList<NodeSource> nodeSources = bundleSources(work);
+        for (qsizetype i = 0; i < m_hosts.size() && m_stagedOutput.check(); ++i) {
             const NodePlan &node = m_plan.nodes[i];
             if (progress && !progress(int(i)))
                 return fail(Text::tr("stopped; nothing was changed"));
             Result<NodeChanges> changes =
                 (node.snapshot.isEmpty() && node.templateNodeId.isEmpty() ? changesFromPack
                                                                           : changesFromSnapshots)
-                    .changesFor(starts[i]);
+                    .changesFor(nodeSources[i]);
             if (!changes)
                 return tl::unexpected(changes.error());
             if (Result<> staged = stageNode(node, m_hosts[i], *changes); !staged)
                 return staged;
-            changes->files.clear(); // The remaining steps do not need the contents.
+            changes->files.clear(); // Free the file contents, which are now in the bundle.
             m_changes.append(std::move(*changes));
         }
-        if (m_stage.check())
+        if (m_stagedOutput.check())
             stageClusterFolder();
-        return m_stage.check();
+        return m_stagedOutput.check();
     }
 
     Result<ExportResult> place()
     {
-        return m_stage.place().map([this](const QStringList &paths) {
+        return m_stagedOutput.place().map([this](const QStringList &paths) {
             return ExportResult{paths, notesOfNodes(m_changes)};
         });
     }
@@ -147,27 +149,28 @@ public:
 private:
     void add(const QString &name, const QByteArray &bytes)
     {
-        m_stage.add(name, bytes, kPublicFileMode);
+        m_stagedOutput.add(name, bytes, kPublicFileMode);
     }
 
     /// Adds a file that the user edits, unless an earlier export of this plan has created it.
     void addEditableFile(const QString &name, const QByteArray &bytes,
                          QFileDevice::Permissions permissions)
     {
-        if (m_stage.replacesOtherPlan() || !QFileInfo::exists(m_stage.target() + u'/' + name))
-            m_stage.add(name, bytes, permissions);
+        if (m_stagedOutput.replacesOtherPlan() ||
+            !QFileInfo::exists(m_stagedOutput.target() + u'/' + name))
+            m_stagedOutput.add(name, bytes, permissions);
     }
 
-    void stageFixedFiles()
+    void stagePlaybooksAndVariables()
     {
         initAnsibleResources();
         for (const QString &name : playbookFiles())
-            add(name, resource(name));
+            add(name, readAnsibleResource(name));
         add(u"inventory.yml"_s, ansibleInventory(m_plan));
         const QString groupVarsFolder = u"group_vars/all/"_s;
         add(groupVarsFolder + u"plan.yml"_s, ansibleGroupVars(m_profile, m_plan));
-        addEditableFile(groupVarsFolder + kAnsibleSettingsFile, resource(kAnsibleSettingsFile),
-                        kPublicFileMode);
+        addEditableFile(groupVarsFolder + kAnsibleSettingsFile,
+                        readAnsibleResource(kAnsibleSettingsFile), kPublicFileMode);
         addEditableFile(groupVarsFolder + u"vault.yml"_s, ansibleVault(m_plan), kPrivateFileMode);
     }
 
@@ -178,7 +181,7 @@ private:
                 file.bytes.insert(file.bytes.indexOf("\n\n") + 1, kRunbookNote);
             add(u"cluster/"_s + file.path, file.bytes);
         }
-        m_stage.markOutdated(u"cluster/"_s, kCreationSqlFilePattern);
+        m_stagedOutput.markOutdated(u"cluster/"_s, kCreationSqlFilePattern);
     }
 
     Result<> stageNode(const NodePlan &node, const QString &host, const NodeChanges &changes)
@@ -191,8 +194,9 @@ private:
         QString diff;
         for (const FileChange &file : changes.files)
             diff += m_diffs.cachedUnifiedDiff(node.id, file).unified;
-        // The bundle is private, because a pack that was configured before may contain passwords.
-        m_stage.add(u"bundles/"_s + host + u".zip"_s, m_previousZip.bytes, kPrivateFileMode);
+        // Only the owner may read the bundle, because files from a previously configured product
+        // pack may contain passwords.
+        m_stagedOutput.add(u"bundles/"_s + host + u".zip"_s, m_previousZip.bytes, kPrivateFileMode);
         add(u"bundles/"_s + host + u".diff"_s, diff.toUtf8());
         add(u"host_vars/"_s + host + u"/plan.yml"_s, ansibleHostVars(m_profile, m_plan, node));
         return {};
@@ -201,7 +205,7 @@ private:
     const ProductProfile &m_profile;
     const ClusterPlan &m_plan;
     QStringList m_hosts = ansibleHosts(m_plan);
-    StagedFolder m_stage;
+    StagedFolder m_stagedOutput;
     NodeBundles m_bundles;
     NodeDiffs m_diffs;
     Zip m_previousZip;
@@ -230,7 +234,8 @@ Result<> writeAnsibleEngine(const QString &folder)
          {u"ansible.cfg"_s, kStepPlaybook, u"action_plugins/das_node.py"_s, kProgressPlugin}) {
         const QString path = folder + u'/' + name;
         QDir().mkpath(QFileInfo(path).path()); // If this fails, writeFile() reports the reason.
-        if (Result<> written = writeFile(path, resource(name), kPublicFileMode); !written)
+        if (Result<> written = writeFile(path, readAnsibleResource(name), kPublicFileMode);
+            !written)
             return written;
     }
     return {};
@@ -241,8 +246,10 @@ Result<ExportResult> writeAnsible(const DeploymentInput &work, const QString &fo
 {
     if (const Result<> supported = checkAnsibleSupport(work.plan); !supported)
         return tl::unexpected(supported.error());
-    AnsibleExport rollout(work, folder, otherPlan);
-    return rollout.stageBundles(work, progress).and_then([&] { return rollout.place(); });
+    AnsibleExport ansibleExport(work, folder, otherPlan);
+    return ansibleExport.stageBundles(work, progress).and_then([&] {
+        return ansibleExport.place();
+    });
 }
 
 } // namespace das

@@ -33,7 +33,7 @@ void addVariable(YAML::Emitter &yaml, const char *name, const QString &value)
     addText(yaml, value);
 }
 
-void addTexts(YAML::Emitter &yaml, const char *name, const QStringList &values)
+void addStringListVariable(YAML::Emitter &yaml, const char *name, const QStringList &values)
 {
     yaml << YAML::Key << name << YAML::Value << YAML::BeginSeq;
     for (const QString &value : values)
@@ -42,7 +42,7 @@ void addTexts(YAML::Emitter &yaml, const char *name, const QStringList &values)
 }
 
 /// Adds a variable whose value is a Jinja expression.
-void addTemplate(YAML::Emitter &yaml, const char *name, const QString &expression)
+void addJinjaVariable(YAML::Emitter &yaml, const char *name, const QString &expression)
 {
     yaml << YAML::Key << name << YAML::Value << YAML::DoubleQuoted
          << (u"{{ "_s + expression + u" }}"_s).toStdString();
@@ -59,9 +59,9 @@ const QByteArray kGeneratedFileComment =
 /// Returns a name that Ansible reads as one host, and not as a pattern, a group or localhost.
 QString hostNameFor(const QString &id)
 {
-    static const QStringList usedNames{u"all"_s,          u"ungrouped"_s,   u"localhost"_s,
-                                       u"das"_s,          u"das_first"_s,   u"das_receiver"_s,
-                                       u"das_analyzer"_s, u"das_indexer"_s, u"das_dashboard"_s};
+    static const QStringList reservedNames{u"all"_s,          u"ungrouped"_s,   u"localhost"_s,
+                                           u"das"_s,          u"das_first"_s,   u"das_receiver"_s,
+                                           u"das_analyzer"_s, u"das_indexer"_s, u"das_dashboard"_s};
     const auto isAsciiAlphanumeric = [](QChar c) {
         return (c >= u'a' && c <= u'z') || (c >= u'A' && c <= u'Z') || (c >= u'0' && c <= u'9');
     };
@@ -72,7 +72,7 @@ QString hostNameFor(const QString &id)
     }
     const bool isValidHostName = !name.isEmpty() && isAsciiAlphanumeric(name.front()) &&
                                  !name.endsWith(u'.') &&
-                                 !usedNames.contains(name, Qt::CaseInsensitive);
+                                 !reservedNames.contains(name, Qt::CaseInsensitive);
     return isValidHostName ? name : u"node_"_s + name;
 }
 
@@ -89,16 +89,16 @@ QList<InventoryHost> hostsInOrder(const ClusterPlan &plan)
     QHash<QString, QString> hostByNodeId;
     for (qsizetype i = 0; i < hosts.size(); ++i)
         hostByNodeId.insert(plan.nodes[i].id, hosts[i]);
-    QList<InventoryHost> ordered;
+    QList<InventoryHost> orderedHosts;
     for (const QList<NodePlan> &group : startOrder(plan)) {
         for (const NodePlan &node : group)
-            ordered.append({node, hostByNodeId.take(node.id)});
+            orderedHosts.append({node, hostByNodeId.take(node.id)});
     }
     for (const NodePlan &node : plan.nodes) {
         if (hostByNodeId.contains(node.id))
-            ordered.append({node, hostByNodeId.take(node.id)});
+            orderedHosts.append({node, hostByNodeId.take(node.id)});
     }
-    return ordered;
+    return orderedHosts;
 }
 
 void addGroup(YAML::Emitter &yaml, const QString &name, const QStringList &hosts)
@@ -120,14 +120,15 @@ QStringList portLines(const ProductProfile &profile, const ClusterPlan &plan, co
     return lines;
 }
 
-/// Returns the names of the passwords that have no variable of their own.
-QStringList furtherPasswordNames(const ClusterPlan &plan)
+/// Returns the names of the optional and the generated passwords. The Ansible vault stores them
+/// together in the dictionary vault_further_passwords.
+QStringList optionalAndGeneratedPasswordNames(const ClusterPlan &plan)
 {
     return optionalSecretNames(plan) + generatedPasswordNames(plan);
 }
 
 /// Returns the Jinja expression for an optional password, which an older vault may not contain.
-QString furtherPassword(const QString &name)
+QString optionalPasswordExpression(const QString &name)
 {
     return u"(vault_further_passwords | default({}))['%1']"_s.arg(name);
 }
@@ -137,15 +138,15 @@ QString passwordExpression(const ClusterPlan &plan, const DatabaseConnection &co
 {
     const QString name = passwordName(plan, connection);
     return databasePasswordNames(plan).sliced(1).contains(name)
-               ? furtherPassword(name) + u" | default('')"_s
+               ? optionalPasswordExpression(name) + u" | default('')"_s
                : u"vault_mysql_password"_s;
 }
 
-/// Adds the passwords of further connections and database users. A user whose password is empty
-/// gets the password of the connection.
+/// Adds the dictionary das_further_passwords, with the passwords of additional database connections
+/// and users. A user whose password is empty gets the password of the connection.
 void addFurtherPasswords(YAML::Emitter &yaml, const ClusterPlan &plan)
 {
-    const QStringList extraPasswordNames = furtherPasswordNames(plan);
+    const QStringList extraPasswordNames = optionalAndGeneratedPasswordNames(plan);
     if (extraPasswordNames.isEmpty())
         return;
     yaml << YAML::Newline
@@ -158,8 +159,9 @@ void addFurtherPasswords(YAML::Emitter &yaml, const ClusterPlan &plan)
                 fallbackExpression =
                     passwordExpression(plan, plan.connectionOf(plan.databases.*shared.member));
         }
-        addTemplate(yaml, name.toLatin1().constData(),
-                    furtherPassword(name) + u" | default(%1, true)"_s.arg(fallbackExpression));
+        addJinjaVariable(yaml, name.toLatin1().constData(),
+                         optionalPasswordExpression(name) +
+                             u" | default(%1, true)"_s.arg(fallbackExpression));
     }
     yaml << YAML::EndMap;
 }
@@ -169,7 +171,7 @@ void addFurtherPasswords(YAML::Emitter &yaml, const ClusterPlan &plan)
 void addConnectionVariables(YAML::Emitter &yaml, const SshPlan &ssh)
 {
     yaml << YAML::Key << "vars" << YAML::Value << YAML::BeginMap;
-    addTemplate(yaml, "ansible_become", u"das_user | length > 0"_s);
+    addJinjaVariable(yaml, "ansible_become", u"das_user | length > 0"_s);
     if (!ssh.user.isEmpty())
         addVariable(yaml, "ansible_user", ssh.user);
     if (ssh.port != 0)
@@ -186,13 +188,13 @@ void addConnectionVariables(YAML::Emitter &yaml, const SshPlan &ssh)
 QStringList ansibleHosts(const ClusterPlan &plan)
 {
     QStringList hosts;
-    QSet<QString> usedNames;
+    QSet<QString> reservedNames;
     for (const NodePlan &node : plan.nodes) {
         const QString preferredName = hostNameFor(node.id);
         QString host = preferredName;
-        for (int n = 2; usedNames.contains(host.toLower()); ++n)
+        for (int n = 2; reservedNames.contains(host.toLower()); ++n)
             host = preferredName + u'_' + QString::number(n);
-        usedNames.insert(host.toLower());
+        reservedNames.insert(host.toLower());
         hosts.append(host);
     }
     return hosts;
@@ -236,11 +238,11 @@ QByteArray ansibleGroupVars(const ProductProfile &profile, const ClusterPlan &pl
     addVariable(yaml, "das_product", profile.title);
     addVariable(yaml, "das_cluster", plan.cluster.domain);
     addVariable(yaml, "das_owner", plan.ssh.owner);
-    addTexts(yaml, "das_old_java",
-             profile.traits.needsJava8 ? QStringList{u"1.7"_s} : QStringList());
-    addTemplate(yaml, "das_mysql_password", u"vault_mysql_password"_s);
+    addStringListVariable(yaml, "das_old_java",
+                          profile.traits.needsJava8 ? QStringList{u"1.7"_s} : QStringList());
+    addJinjaVariable(yaml, "das_mysql_password", u"vault_mysql_password"_s);
     if (hasSvn)
-        addTemplate(yaml, "das_svn_password", u"vault_svn_password"_s);
+        addJinjaVariable(yaml, "das_svn_password", u"vault_svn_password"_s);
     addFurtherPasswords(yaml, plan);
     yaml << YAML::EndMap;
     return yamlDocument(yaml, kGeneratedFileComment);
@@ -253,7 +255,7 @@ QByteArray ansibleVault(const ClusterPlan &plan, const Secrets &secrets)
     addVariable(yaml, "vault_mysql_password", secrets.value(kDatabasePasswordName));
     if (plan.deploymentSync.kind == SyncKind::Svn)
         addVariable(yaml, "vault_svn_password", secrets.value(kSvnPasswordName));
-    if (const QStringList extraPasswordNames = furtherPasswordNames(plan);
+    if (const QStringList extraPasswordNames = optionalAndGeneratedPasswordNames(plan);
         !extraPasswordNames.isEmpty()) {
         yaml << YAML::Key << "vault_further_passwords" << YAML::Value << YAML::BeginMap;
         for (const QString &name : extraPasswordNames)
@@ -272,11 +274,11 @@ QByteArray ansibleHostVars(const ProductProfile &profile, const ClusterPlan &pla
     YAML::Emitter yaml;
     yaml << YAML::BeginMap;
     addVariable(yaml, "das_id", node.id);
-    addTexts(yaml, "das_roles", roleNames(node.roles));
+    addStringListVariable(yaml, "das_roles", roleNames(node.roles));
     addVariable(yaml, "das_home", node.home);
     addVariable(yaml, "das_address", node.ip + u':' + QString::number(node.port));
     addVariable(yaml, "das_unit", serviceName(node));
-    addTexts(yaml, "das_ports", portLines(profile, plan, node));
+    addStringListVariable(yaml, "das_ports", portLines(profile, plan, node));
     yaml << YAML::EndMap;
     return yamlDocument(yaml, kGeneratedFileComment);
 }

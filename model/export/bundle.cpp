@@ -41,13 +41,13 @@ Result<QStringList> stagedPaths(StagedFolder &stage, const ClusterPlan &plan)
     return paths;
 }
 
-/// Fails if the disk has too little space for a whole pack for each node. Writing them takes long,
-/// so this is checked first.
+/// Fails if the disk has no room for one copy of the product pack per node. Copying takes a long
+/// time, so the space is checked before it starts.
 Result<> checkSpace(const StagedFolder &stage, const WholePack &pack, qsizetype nodes)
 {
-    const qint64 needed = pack.size * nodes;
+    const qint64 requiredBytes = pack.size * nodes;
     const QStorageInfo storage(stage.target());
-    if (!storage.isValid() || storage.bytesAvailable() >= needed)
+    if (!storage.isValid() || storage.bytesAvailable() >= requiredBytes)
         return {};
     const QLocale locale = QLocale::c();
     return fail(
@@ -55,7 +55,7 @@ Result<> checkSpace(const StagedFolder &stage, const WholePack &pack, qsizetype 
                  "choose another folder")
             .arg(locale.formattedDataSize(storage.bytesAvailable(), 1, QLocale::DataSizeSIFormat),
                  QString::number(nodes),
-                 locale.formattedDataSize(needed, 1, QLocale::DataSizeSIFormat)),
+                 locale.formattedDataSize(requiredBytes, 1, QLocale::DataSizeSIFormat)),
         stage.target());
 }
 
@@ -103,7 +103,7 @@ struct RetainedChanges {
     }
 };
 
-QStringList notesOfMoves(const ClusterPlan &plan)
+QStringList folderMoveNotes(const ClusterPlan &plan)
 {
     QStringList notes;
     for (const NodePlan &node : plan.nodes) {
@@ -184,10 +184,10 @@ Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &fo
         return tl::unexpected(unchanged.error());
     for (const BundleFile &file : clusterFolderFiles(*work.profile, work.plan, retained.changes))
         stage.add(kClusterFolder + u'/' + file.path, file.bytes, kPublicFileMode);
-    stage.markOutdated({}, u"*.zip"_s); // These are the bundles of nodes that left the plan.
+    stage.markOutdated({}, u"*.zip"_s); // Any other zip belongs to a node that left the plan.
     stage.markOutdated(kClusterFolder + u'/', kCreationSqlFilePattern);
     return stage.place().map([&](const QStringList &placed) {
-        return ExportResult{placed, notesOfMoves(work.plan) + notesOfNodes(retained.changes)};
+        return ExportResult{placed, folderMoveNotes(work.plan) + notesOfNodes(retained.changes)};
     });
 }
 

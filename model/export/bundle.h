@@ -36,9 +36,9 @@ class NodeBundles {
 public:
     NodeBundles(const ProductProfile &profile, const ClusterPlan &plan);
 
-    /// Returns the files of the bundle for `node`. Set `topFolder` for a bundle with the whole
-    /// pack, whose node.sh has no files to install. An empty `topFolder` means that the pack's
-    /// files are at the top of the zip.
+    /// Returns the files of the bundle for `node`. Pass `topFolder` only if the bundle includes the
+    /// whole product pack. It names the top-level folder of the pack's zip, and is empty if the zip
+    /// has none.
     QList<BundleFile> filesFor(const NodePlan &node, const NodeChanges &changes,
                                const std::optional<QString> &topFolder = {});
 
@@ -78,7 +78,8 @@ enum class BundleKind : quint8 { ChangedFiles, WholePack };
 /// `folder` if necessary. The files are staged in a hidden folder first, so a failed or cancelled
 /// export leaves nothing behind.
 ///
-/// BundleKind::WholePack fails if the product pack is not a zip, or if a node has a snapshot.
+/// BundleKind::WholePack fails if the product pack is not a zip, or if a node's files come from a
+/// snapshot (an imported copy of its configuration).
 Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &folder,
                                   const Progress &progress = {},
                                   BundleKind kind = BundleKind::ChangedFiles,

@@ -65,20 +65,22 @@ QString dashboardLines(const ProductProfile &profile, const ClusterPlan &plan, c
     QString lines;
     int number = 0;
     for (const NodePlan &node : plan.nodesWith(Role::Dashboard)) {
-        QString filled = line;
-        filled.replace("NUMBER"_L1, QString::number(++number));
-        lines += filled.replace("ADDRESS"_L1, endpointOf(profile, plan, node, "https"_L1));
+        QString filledLine = line;
+        filledLine.replace("NUMBER"_L1, QString::number(++number));
+        lines += filledLine.replace("ADDRESS"_L1, endpointOf(profile, plan, node, "https"_L1));
     }
     return lines;
 }
 
 /// A regular expression for the paths that the dashboards need (facts: clients, load balancers).
 const QString kDashboardPaths = u"^/(portal|shindig|outputui)(/|$)"_s;
-/// A regular expression for the paths of the management console, which nobody may use by default.
+/// A regular expression for the URL paths of the management console, which the generated load
+/// balancer configuration blocks by default.
 const QString kConsolePaths = u"^/(carbon|fileupload|filedownload)(/|$)"_s;
 /// The service that the portal calls, through the load balancer, to sign a user in.
 const QString kSignInServicePath = u"/services/AuthenticationAdmin"_s;
-/// A regular expression for two dots. Tomcat would resolve them to a path that is not published.
+/// A regular expression for ".." in a URL, also if percent-encoded. The load balancer must reject
+/// such URLs, because Tomcat could resolve them to a blocked path.
 const QString kParentFolderPattern = u"([.]|%2e)([.]|%2e)"_s;
 
 /// Returns the addresses of the dashboard nodes, each only once.
@@ -93,12 +95,12 @@ QStringList dashboardAddresses(const ClusterPlan &plan)
 
 /// Returns the configuration of nginx. The nodes do not share sessions, so each browser must stay
 /// with its node.
-QString nginxLines(const ProductProfile &profile, const ClusterPlan &plan)
+QString nginxConfiguration(const ProductProfile &profile, const ClusterPlan &plan)
 {
     static const QRegularExpression ipv4Address(u"\\A[\\d.]+\\z"_s);
-    QString allowedNodes;
+    QString nodeAllowDirectives;
     for (const QString &address : dashboardAddresses(plan))
-        allowedNodes +=
+        nodeAllowDirectives +=
             address.contains(ipv4Address)
                 ? u"        allow %1;\n"_s.arg(address)
                 : u"        # Add \"allow\" with the IP address of %1.\n"_s.arg(address);
@@ -133,10 +135,10 @@ QString nginxLines(const ProductProfile &profile, const ClusterPlan &plan)
            "    location / { return 403; }\n"
            "}\n"_s.arg(dashboardLines(profile, plan, u"    server ADDRESS;\n"_s),
                        plan.cluster.publicName, kParentFolderPattern, kDashboardPaths,
-                       kSignInServicePath, allowedNodes, kConsolePaths);
+                       kSignInServicePath, nodeAllowDirectives, kConsolePaths);
 }
 
-QString haproxyLines(const ProductProfile &profile, const ClusterPlan &plan)
+QString haproxyConfiguration(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QString nodeConditions;
     for (const QString &address : dashboardAddresses(plan))
@@ -254,7 +256,8 @@ constexpr const char *kSendEventsNote =
     QT_TRANSLATE_NOOP("das", "Enter one of these URLs as the receiver URL in your event "
                              "publisher. Also enter the name and password of a user who exists on "
                              "the nodes.");
-// Enterprise Integrator calls its integrator the ESB profile.
+// The title says "ESB" for Enterprise Integrator too, which calls its integration server the "ESB
+// profile".
 constexpr const char *kEsbEventsTitle = QT_TRANSLATE_NOOP("das", "Send events from the ESB");
 constexpr const char *kEsbEventsNote = QT_TRANSLATE_NOOP(
     "das", "On every ESB node, replace this property in MessageFlowConfigurationPublisher.xml and "
@@ -383,12 +386,12 @@ QList<RunbookStep> balancerSteps(const ProductProfile &profile, const ClusterPla
                   "configuration shows it.")
              .arg(plan.cluster.publicName),
          {},
-         nginxLines(profile, plan)},
+         nginxConfiguration(profile, plan)},
         {RunbookTopic::Clients,
          Text::tr("Alternative: load balance the dashboards with HAProxy"),
          Text::tr("The certificate file must also contain the private key."),
          {},
-         haproxyLines(profile, plan)}};
+         haproxyConfiguration(profile, plan)}};
 }
 
 } // namespace das

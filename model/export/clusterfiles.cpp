@@ -26,14 +26,15 @@ QByteArray csvLine(const QStringList &cells)
     return quoted.join(u',').toUtf8() + '\n';
 }
 
-/// One side of a firewall rule.
-struct FirewallSide {
+/// The source or the destination of a firewall rule.
+struct FirewallEndpoint {
     QString name;
     QStringList addresses;
 };
 
-/// Names `nodes` by the role that exactly they have, or else by their IDs.
-FirewallSide firewallSideForNodes(const ClusterPlan &plan, const QList<NodePlan> &nodes)
+/// Describes `nodes` as the source or destination of a firewall rule. The label is the name of a
+/// role if these are all the nodes with that role, and otherwise lists the node IDs.
+FirewallEndpoint firewallEndpointForNodes(const ClusterPlan &plan, const QList<NodePlan> &nodes)
 {
     QStringList ids;
     QStringList addresses;
@@ -51,20 +52,22 @@ FirewallSide firewallSideForNodes(const ClusterPlan &plan, const QList<NodePlan>
     return {ids.join(u' '), addresses};
 }
 
-QByteArray firewallLine(const FirewallSide &from, const FirewallSide &to, const QString &port,
-                        const QString &purpose)
+QByteArray firewallLine(const FirewallEndpoint &from, const FirewallEndpoint &to,
+                        const QString &port, const QString &purpose)
 {
     return csvLine(
         {from.name, to.name, port, purpose, from.addresses.join(u' '), to.addresses.join(u' ')});
 }
 
-/// Returns a line for each port that nodes open. Nodes connect to the cluster ports that they open
-/// themselves, such as Spark's between the analyzers (facts: ports, port list).
+/// Returns the ports.csv lines for the ports on which the nodes listen. A cluster-internal port
+/// must be reachable from the nodes that also open it, as with Spark's ports on the analyzers
+/// (facts: ports, port list).
 QByteArray nodePortLines(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QList<EffectivePort> ports;
     QList<QList<NodePlan>> nodesByPort;
-    QHash<QString, QList<NodePlan>> nodesByPortId; // The number can differ with the port offset.
+    // Keyed by port ID, because the port number varies with each node's port offset.
+    QHash<QString, QList<NodePlan>> nodesByPortId;
     for (const NodePlan &node : plan.nodes) {
         for (const EffectivePort &port : portsToOpen(profile, plan, node)) {
             if (!ports.contains(port)) {
@@ -79,11 +82,11 @@ QByteArray nodePortLines(const ProductProfile &profile, const ClusterPlan &plan)
     QByteArray lines;
     for (qsizetype i = 0; i < ports.size(); ++i) {
         const EffectivePort &port = ports[i];
-        FirewallSide from{port.peerKind == "people"_L1 ? u"users"_s : port.peerKind, {}};
+        FirewallEndpoint from{port.peerKind == "people"_L1 ? u"users"_s : port.peerKind, {}};
         if (port.peerKind == "cluster"_L1)
-            from = firewallSideForNodes(plan, nodesByPortId[port.id]);
+            from = firewallEndpointForNodes(plan, nodesByPortId[port.id]);
         if (from.addresses.size() != 1) // Traffic within one host passes no firewall.
-            lines += firewallLine(from, firewallSideForNodes(plan, nodesByPort[i]),
+            lines += firewallLine(from, firewallEndpointForNodes(plan, nodesByPort[i]),
                                   QString::number(port.number), port.description);
     }
     return lines;
@@ -95,7 +98,7 @@ QByteArray portsCsv(const ProductProfile &profile, const ClusterPlan &plan)
     QByteArray csv =
         csvLine({u"from"_s, u"to"_s, u"port"_s, u"why"_s, u"from addresses"_s, u"to addresses"_s}) +
         nodePortLines(profile, plan);
-    const FirewallSide allNodes = firewallSideForNodes(plan, plan.nodes);
+    const FirewallEndpoint allNodes = firewallEndpointForNodes(plan, plan.nodes);
     for (const NetworkEndpoint &service : serviceEndpoints(profile, plan)) {
         if (!service.host.isEmpty() && allNodes.addresses != QStringList(service.host))
             csv += firewallLine(allNodes, {service.host, {service.host}}, service.port,
@@ -129,10 +132,10 @@ QList<BundleFile> clusterFolderFiles(const ProductProfile &profile, const Cluste
     files.append({kDatabasesScript, databasesScript(profile, plan).toUtf8()});
     if (const QString clients = clientsDocument(profile, plan); !clients.isEmpty())
         files.append({u"clients.md"_s, clients.toUtf8()});
-    const auto withCertificate = std::ranges::find_if(
+    const auto changesWithCertificate = std::ranges::find_if(
         changes, [](const NodeChanges &node) { return !node.certificatePem.isEmpty(); });
-    if (withCertificate != changes.end())
-        files.append({kCertificateFileName, withCertificate->certificatePem});
+    if (changesWithCertificate != changes.end())
+        files.append({kCertificateFileName, changesWithCertificate->certificatePem});
     files.append({{u"ports.csv"_s, portsCsv(profile, plan)},
                   {u"topology.svg"_s, topologyDrawingSvg(profile, plan, state)},
                   {u"report.html"_s, clusterReport(&profile, plan, {{}, {}, {}, state})}});

@@ -12,7 +12,7 @@ namespace {
 
 constexpr qsizetype kMaxPeers = 20;
 
-NetworkEndpoint serviceAt(const QString &hostAndPort, const QString &purpose)
+NetworkEndpoint endpointFromHostAndPort(const QString &hostAndPort, const QString &purpose)
 {
     const qsizetype colon = hostAndPort.lastIndexOf(u':');
     return colon < 0
@@ -20,7 +20,7 @@ NetworkEndpoint serviceAt(const QString &hostAndPort, const QString &purpose)
                : NetworkEndpoint{hostAndPort.left(colon), hostAndPort.mid(colon + 1), purpose};
 }
 
-NetworkEndpoint serviceOfUrl(const QString &text, const QString &purpose)
+NetworkEndpoint endpointFromUrl(const QString &text, const QString &purpose)
 {
     const QUrl url(text);
     const int schemePort = url.scheme() == u"https"_s  ? 443
@@ -66,13 +66,13 @@ QList<NetworkEndpoint> serviceEndpoints(const ProductProfile &profile, const Clu
         const QString zookeeperPort = QString::number(plan.eventStore.zookeeperPort);
         for (const QString &host : plan.eventStore.zookeeperQuorum)
             connections.append({host, zookeeperPort, Text::tr("ZooKeeper of HBase")});
-        connections.append(serviceAt(plan.eventStore.hbaseMaster, u"HBase master"_s));
+        connections.append(endpointFromHostAndPort(plan.eventStore.hbaseMaster, u"HBase master"_s));
         if (profile.traits.hasAnalyticsFileSystem)
-            connections.append(serviceOfUrl(plan.eventStore.hdfs, u"HDFS NameNode"_s));
+            connections.append(endpointFromUrl(plan.eventStore.hdfs, u"HDFS NameNode"_s));
         connections += hadoopDataServers(profile, plan);
     }
     if (plan.deploymentSync.kind == SyncKind::Svn)
-        connections.append(serviceOfUrl(plan.deploymentSync.url, u"Subversion"_s));
+        connections.append(endpointFromUrl(plan.deploymentSync.url, u"Subversion"_s));
     return connections;
 }
 

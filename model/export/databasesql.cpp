@@ -33,15 +33,15 @@ QString tablesComment(const DatabaseType &type, const ProductProfile &profile,
 {
     if (const QString creationNote = tableCreationNote(tables); !creationNote.isEmpty())
         return creationNote;
-    const QString lenientVariant = tableScript(type, profile, tables, false);
-    const QString strictVariant = tableScript(type, profile, tables, true);
+    const QString defaultScriptPath = tableScript(type, profile, tables, false);
+    const QString strictModeScriptPath = tableScript(type, profile, tables, true);
     if (tables == TableCreationMethod::MetricsScript || type.strictModeWorkaround == nullptr)
-        return u"tables: "_s + lenientVariant;
-    return QString(lenientVariant == strictVariant
+        return u"tables: "_s + defaultScriptPath;
+    return QString(defaultScriptPath == strictModeScriptPath
                        ? type.strictModeWorkaround->strictModeOffComment
                        : type.strictModeWorkaround->scriptPerVersionComment)
-        .replace(u"{older}"_s, lenientVariant)
-        .replace(u"{newer}"_s, strictVariant);
+        .replace(u"{older}"_s, defaultScriptPath)
+        .replace(u"{newer}"_s, strictModeScriptPath);
 }
 
 /// Returns whether the user name columns of `script` must be widened. Up to kernel 4.4.16, the
@@ -188,11 +188,12 @@ int databaseCountPerNode(const ClusterPlan &plan)
 
 int connectionPoolCount(const ProductProfile *profile, const ClusterPlan &plan)
 {
-    // The index data has a datasource of its own (facts: event store, hdfs).
-    const bool hasIndex = profile != nullptr && profile->traits.hasAnalyticsFileSystem &&
-                          plan.eventStore.kind == EventStoreKind::Database &&
-                          !plan.databases.eventStore.isEmbedded;
-    return databaseCountPerNode(plan) + (hasIndex ? 1 : 0);
+    // Products that store the search index in the database open one more connection pool for it
+    // (facts: event store, hdfs).
+    const bool hasIndexDatasource = profile != nullptr && profile->traits.hasAnalyticsFileSystem &&
+                                    plan.eventStore.kind == EventStoreKind::Database &&
+                                    !plan.databases.eventStore.isEmbedded;
+    return databaseCountPerNode(plan) + (hasIndexDatasource ? 1 : 0);
 }
 
 QString createDatabasesSql(const ProductProfile &profile, const ClusterPlan &plan)
@@ -250,13 +251,14 @@ QString tableCommands(const ProductProfile &profile, const ClusterPlan &plan, bo
 
 QString tableCommands(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    const QString strictVariant = tableCommands(profile, plan, true);
-    const QString lenientVariant = tableCommands(profile, plan, false);
-    if (strictVariant == lenientVariant)
-        return strictVariant;
+    const QString commandsForStrictMode = tableCommands(profile, plan, true);
+    const QString defaultCommands = tableCommands(profile, plan, false);
+    if (commandsForStrictMode == defaultCommands)
+        return commandsForStrictMode;
     const StrictModeWorkaround &strict = *defaultDatabaseType().strictModeWorkaround;
-    return u"# %1\n%2\n# %3\n%4"_s.arg(Text::tr(strict.versionsRejectingZeroDates), strictVariant,
-                                       Text::tr(strict.versionsAcceptingZeroDates), lenientVariant);
+    return u"# %1\n%2\n# %3\n%4"_s.arg(
+        Text::tr(strict.versionsRejectingZeroDates), commandsForStrictMode,
+        Text::tr(strict.versionsAcceptingZeroDates), defaultCommands);
 }
 
 } // namespace das

@@ -11,8 +11,11 @@ namespace das {
 /// the last hash for each path, because consecutive nodes often have identical files.
 class FileHashCache {
 public:
-    QString before(const FileChange &file) { return m_before[file.path].hashFor(file.before); }
-    QString after(const FileChange &file) { return m_after[file.path].hashFor(file.after); }
+    QString before(const FileChange &file)
+    {
+        return m_oldHashByPath[file.path].hashFor(file.before);
+    }
+    QString after(const FileChange &file) { return m_newHashByPath[file.path].hashFor(file.after); }
 
 private:
     /// The most recently hashed contents of one path, and their hash.
@@ -23,8 +26,8 @@ private:
         QString hashFor(const QByteArray &contents);
     };
 
-    QHash<QString, CachedHash> m_before;
-    QHash<QString, CachedHash> m_after;
+    QHash<QString, CachedHash> m_oldHashByPath;
+    QHash<QString, CachedHash> m_newHashByPath;
 };
 
 } // namespace das

@@ -48,7 +48,8 @@ QByteArray manifestJson(const ProductProfile &profile, const NodePlan &node,
     return QJsonDocument(root).toJson(QJsonDocument::Indented);
 }
 
-/// A whole pack contains its files already, so its script has none to install.
+/// Returns `changes` without its files. A bundle with the whole product pack already has the
+/// changed files in place, so its node.sh must not install them.
 NodeChanges withoutFiles(NodeChanges changes)
 {
     changes.files.clear();
@@ -133,7 +134,8 @@ QString logFile(const ProductProfile &profile)
 
 QList<BundleFile> installedFilesOf(const NodeChanges &changes)
 {
-    // Files with placeholders would ruin an installation folder if they were unzipped into it.
+    // Files that still contain placeholders go into a subfolder of the bundle. Otherwise, unzipping
+    // the bundle into an installation folder would overwrite working files with them.
     const QString folder = changes.unchangedFiles ? u"das-setup/files/"_s : QString();
     QList<BundleFile> files;
     for (const FileChange &file : changes.files)

@@ -53,7 +53,7 @@ QString wrapMarkdown(const QString &text)
     return wrapped + u'\n';
 }
 
-QString codeList(QStringList names)
+QString markdownCodeList(QStringList names)
 {
     for (QString &name : names)
         name = markdownCode(name);
@@ -62,7 +62,7 @@ QString codeList(QStringList names)
 
 QString nodeList(const QStringList &ids)
 {
-    return codeList(ids.mid(0, kMaxListedNodes)) +
+    return markdownCodeList(ids.mid(0, kMaxListedNodes)) +
            (ids.size() > kMaxListedNodes ? u" and %1 more"_s.arg(ids.size() - kMaxListedNodes)
                                          : QString());
 }
@@ -88,14 +88,15 @@ QString requiredDatabases(const ClusterPlan &plan, const NodePlan &node)
     names.removeDuplicates();
     QString text;
     if (!names.isEmpty())
-        text += u" These databases must exist, with their tables: %1."_s.arg(codeList(names));
+        text +=
+            u" These databases must exist, with their tables: %1."_s.arg(markdownCodeList(names));
     if (plan.eventStore.kind == EventStoreKind::HBase)
         text += u" HBase must be running."_s;
     return text.isEmpty() ? text : wrapMarkdown(u'-' + text);
 }
 
 /// Names the nodes that start before `node` and together with it, as the runbook orders them.
-QString startOrderItem(const ClusterPlan &plan, const NodePlan &node)
+QString startOrderListItem(const ClusterPlan &plan, const NodePlan &node)
 {
     QStringList earlierNodeIds;
     QStringList group;
@@ -127,8 +128,9 @@ QString startOrderItem(const ClusterPlan &plan, const NodePlan &node)
     return wrapMarkdown(text);
 }
 
-/// Lists the jars that the bundle lacks because the plan does not name them.
-QString missingJars(const ProductProfile &profile, const ClusterPlan &plan)
+/// Returns the README text about jars that the administrator must add by hand, because the plan has
+/// no file for them.
+QString missingJarsInstructions(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QStringList hints;
     for (const DatabaseConnection &connection : plan.connections) {
@@ -148,8 +150,8 @@ QString missingJars(const ProductProfile &profile, const ClusterPlan &plan)
     return hints.join(QString());
 }
 
-QString networkItem(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node,
-                    bool hasHostNames)
+QString networkRequirementsText(const ProductProfile &profile, const ClusterPlan &plan,
+                                const NodePlan &node, bool hasHostNames)
 {
     QStringList ports;
     for (const EffectivePort &port : portsToOpen(profile, plan, node))
@@ -176,9 +178,10 @@ QString startRequirements(const ProductProfile &profile, const ClusterPlan &plan
                           const NodePlan &node, const NodeChanges &changes, bool hasHostNames)
 {
     QString text = u"\n## Before the first start\n\n"_s + requiredDatabases(plan, node) +
-                   startOrderItem(plan, node) + networkItem(profile, plan, node, hasHostNames);
+                   startOrderListItem(plan, node) +
+                   networkRequirementsText(profile, plan, node, hasHostNames);
     if (!changes.unchangedFiles && node.templateNodeId.isEmpty())
-        text += missingJars(profile, plan);
+        text += missingJarsInstructions(profile, plan);
     if (!linkCommands(profile, plan, node).isEmpty())
         text += u"- Spark needs symbolic links. `node.sh check` shows how to create the missing "
                 "ones.\n"_s;
@@ -188,8 +191,9 @@ QString startRequirements(const ProductProfile &profile, const ClusterPlan &plan
     return text;
 }
 
-/// Returns the shell lines that unpack a whole pack as the installation folder of `node`.
-QString unpackLines(const NodePlan &node, const QString &topFolder)
+/// Returns the shell commands that unzip a bundle with the whole product pack, so that it becomes
+/// the installation folder of `node`.
+QString unzipCommands(const NodePlan &node, const QString &topFolder)
 {
     const QString zip = shellQuoted(node.id + u".zip"_s);
     if (topFolder.isEmpty())
@@ -209,7 +213,8 @@ QString unpackLines(const NodePlan &node, const QString &topFolder)
 QString commentedCommand(const NodePlan &node, const QString &command, const QString &comment)
 {
     return u"sh das-setup/node.sh %1  # %2\n"_s.arg(
-        (command + homeArgument(node)).leftJustified(7 + homeArgument(node).size()), comment);
+        (command + homeFolderArgument(node)).leftJustified(7 + homeFolderArgument(node).size()),
+        comment);
 }
 
 QString updateSteps(const NodePlan &node, const FolderMove &move)
@@ -234,16 +239,18 @@ QString installSteps(const NodePlan &node, const NodeChanges &changes,
     if (const std::optional<FolderMove> move = moveSinceSnapshot(node))
         return updateSteps(node, *move);
     const QString folder = node.home.isEmpty() ? u"`$DAS_HOME`"_s : markdownCode(node.home);
-    QString preparation = u"Unpack the product pack as %1, but do not start it."_s.arg(folder);
+    QString preparationStepText =
+        u"Unpack the product pack as %1, but do not start it."_s.arg(folder);
     if (topFolder)
-        preparation =
+        preparationStepText =
             u"The bundle contains the whole product. %1 must not exist yet."_s.arg(folder);
     else if (changes.unchangedFiles)
-        preparation =
+        preparationStepText =
             u"The bundle changes the files in %1, and keeps their other passwords."_s.arg(folder);
     QString text = u"\n## Install and start\n\n"_s +
-                   wrapMarkdown(preparation + u" Run as the server's user:"_s) + u"\n```sh\n"_s;
-    text += topFolder ? unpackLines(node, *topFolder) + u"cd %1\n"_s.arg(shellQuotedHome(node))
+                   wrapMarkdown(preparationStepText + u" Run as the server's user:"_s) +
+                   u"\n```sh\n"_s;
+    text += topFolder ? unzipCommands(node, *topFolder) + u"cd %1\n"_s.arg(shellQuotedHome(node))
                       : u"umask 077; unzip -q %1 -d %2 && cd %2\n"_s.arg(
                             shellQuoted(node.id + u".zip"_s), shellQuoted(node.id));
     text += commentedCommand(node, u"check"_s, u"checks whether this host is ready"_s);

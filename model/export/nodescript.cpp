@@ -18,7 +18,7 @@
 
 #include <algorithm>
 
-// Q_INIT_RESOURCE declares a function of the global namespace.
+// This function is outside the namespace, because Q_INIT_RESOURCE works only in the global one.
 static void initNodeResources()
 {
     Q_INIT_RESOURCE(node);
@@ -28,21 +28,21 @@ namespace das {
 
 namespace {
 
-// ShellCheck would report the dollar signs in quoted values, and the variables that a subshell
-// changes on purpose.
-const QString kScriptStart =
+// The first lines of every generated script. They turn off ShellCheck's warnings about dollar signs
+// in single quotes and about variables that a subshell changes, which are both intended.
+const QString kScriptHeader =
     u"#!/bin/sh\n# shellcheck disable=SC2016,SC2030,SC2031\nset -u\nLC_ALL=C\nexport LC_ALL\n"_s;
 
-/// The files of resources/node/ that both the full script and the short script contain.
-const QString kCommonParts =
+/// The names of the shell files in resources/node/ that every variant of node.sh includes.
+const QString kCommonScriptPartNames =
     u"output owner common server links hosts backups history pack move check undo service job "
     "events keystore observe status stream"_s;
 
 /// A node that starts for the first time waits until one of this many earlier nodes responds.
-constexpr qsizetype kEarlierMemberCount = 3;
+constexpr qsizetype kMaxEarlierNodesToWaitFor = 3;
 
 /// Joins the files of resources/node/ that `names` lists, separated by spaces and without suffix.
-QString scriptParts(const QString &names)
+QString joinScriptParts(const QString &names)
 {
     initNodeResources();
     QString text;
@@ -52,19 +52,20 @@ QString scriptParts(const QString &names)
     return text;
 }
 
-QString assignment(QLatin1StringView variable, const QString &value)
+QString shellAssignment(QLatin1StringView variable, const QString &value)
 {
     return variable + u'=' + shellQuoted(value) + u'\n';
 }
 
-QString flagAssignment(QLatin1StringView variable, bool isSet)
+QString shellFlagAssignment(QLatin1StringView variable, bool isSet)
 {
-    return assignment(variable, isSet ? u"1"_s : u"0"_s);
+    return shellAssignment(variable, isSet ? u"1"_s : u"0"_s);
 }
 
-/// Returns a shell function that calls a command once for each of `lines`, its arguments.
-QString shellTableFunction(QLatin1StringView name, QLatin1StringView arguments,
-                           const QStringList &lines)
+/// Generates the shell function `name`, which takes a command and runs it once for each of `lines`,
+/// with that line as the arguments.
+QString shellForEachFunction(QLatin1StringView name, QLatin1StringView arguments,
+                             const QStringList &lines)
 {
     QString table = u"\n"
                     "# Calls COMMAND once for each line below, with the arguments %2.\n"
@@ -77,7 +78,7 @@ QString shellTableFunction(QLatin1StringView name, QLatin1StringView arguments,
 
 /// Returns the shell function that lists the symbolic links of the node, as links.sh describes
 /// them.
-QString linkTableFunction(const ClusterPlan &plan, const NodePlan &node)
+QString symlinkListShellFunction(const ClusterPlan &plan, const NodePlan &node)
 {
     QStringList lines;
     // Only analyzers use the link (facts: spark, settings).
@@ -85,7 +86,7 @@ QString linkTableFunction(const ClusterPlan &plan, const NodePlan &node)
         lines.append(shellQuoted(plan.spark.symbolicLink) + u" server || return 1"_s);
     for (const QString &home : requiredSparkLinkPaths(plan, node))
         lines.append(shellQuoted(home) + u" home || return 1"_s);
-    return shellTableFunction("each_link"_L1, "LINK KIND"_L1, lines);
+    return shellForEachFunction("each_link"_L1, "LINK KIND"_L1, lines);
 }
 
 QStringList connectionRows(const QList<NetworkEndpoint> &connections, bool mustBeOpen)
@@ -100,8 +101,9 @@ QStringList connectionRows(const QList<NetworkEndpoint> &connections, bool mustB
     return lines;
 }
 
-/// Returns a line "MODE BEFORE AFTER PATH" for each file, with SHA-256 hashes.
-QString fileRows(const QList<FileChange> &files, FileHashCache &sums)
+/// Returns one line for each file, with its permissions, its SHA-256 hashes before and after the
+/// change, and its path.
+QString fileHashTableText(const QList<FileChange> &files, FileHashCache &sums)
 {
     QStringList rows;
     for (const FileChange &file : files)
@@ -111,9 +113,10 @@ QString fileRows(const QList<FileChange> &files, FileHashCache &sums)
     return rows.join(u'\n');
 }
 
-/// Returns "PATH LINES SHA256" for each file whose passwords change. The hash leaves out the
-/// passwords in those lines, as install.sh does.
-QStringList sumsWithoutPasswords(const QList<FileChange> &files)
+/// Returns one row for each file in which a password changes: the path, the numbers of the password
+/// lines, and the SHA-256 hash of the file without those passwords. install.sh computes the same
+/// hash.
+QStringList passwordFreeHashRows(const QList<FileChange> &files)
 {
     static const QRegularExpression password(u"\\A([ \\t]*<[A-Za-z]*assword>)[^<]*<"_s);
     QStringList rows;
@@ -121,14 +124,14 @@ QStringList sumsWithoutPasswords(const QList<FileChange> &files)
         if (std::ranges::none_of(file.changes, &Change::secret))
             continue;
         QStringList lines = QString::fromLatin1(file.after).split(u'\n');
-        QStringList numbers;
+        QStringList passwordLineNumbers;
         for (const Change &change : file.changes) {
             if (!change.secret || change.line < 1 || change.line > lines.size())
                 continue;
             lines[change.line - 1].replace(password, u"\\1<"_s);
-            numbers.append(QString::number(change.line));
+            passwordLineNumbers.append(QString::number(change.line));
         }
-        rows.append(u"%1 '%2' %3"_s.arg(shellQuoted(file.path), numbers.join(u' '),
+        rows.append(u"%1 '%2' %3"_s.arg(shellQuoted(file.path), passwordLineNumbers.join(u' '),
                                         sha256Of(lines.join(u'\n').toLatin1())));
     }
     return rows;
@@ -154,35 +157,38 @@ QStringList statusPaths(const ProductProfile &profile, const ClusterPlan &plan)
 
 QString productVariables(const ProductProfile &profile)
 {
-    return assignment("product"_L1, profile.title) +
-           assignment("version_line"_L1, profile.versionLine) +
-           assignment("analytics_folder"_L1, profile.analyticsFolder()) +
-           assignment("configuration"_L1, profile.configuration) +
-           assignment("launcher"_L1, profile.launcher) + assignment("log"_L1, logFile(profile)) +
-           assignment("java_versions"_L1, profile.traits.needsJava8 ? u"1.8"_s : u"1.7 1.8"_s) +
-           assignment("index_id_files"_L1, profile.traits.indexNodeIdPaths.join(u'\n')) +
-           assignment("jar_folders"_L1, profile.driverFolder + u'\n' + profile.osgiBundleFolder);
+    return shellAssignment("product"_L1, profile.title) +
+           shellAssignment("version_line"_L1, profile.versionLine) +
+           shellAssignment("analytics_folder"_L1, profile.analyticsFolder()) +
+           shellAssignment("configuration"_L1, profile.configuration) +
+           shellAssignment("launcher"_L1, profile.launcher) +
+           shellAssignment("log"_L1, logFile(profile)) +
+           shellAssignment("java_versions"_L1,
+                           profile.traits.needsJava8 ? u"1.8"_s : u"1.7 1.8"_s) +
+           shellAssignment("index_id_files"_L1, profile.traits.indexNodeIdPaths.join(u'\n')) +
+           shellAssignment("jar_folders"_L1,
+                           profile.driverFolder + u'\n' + profile.osgiBundleFolder);
 }
 
-/// Returns the paths that a node takes along to another installation folder, as move.sh needs them
-/// (facts: files, updated pack).
-QString moveVariables(const ProductProfile &profile, const ClusterPlan &plan)
+/// Returns the shell variables for move.sh. They list the paths that are carried over when a node
+/// moves to another installation folder (facts: files, updated pack).
+QString folderMoveShellVariables(const ProductProfile &profile, const ClusterPlan &plan)
 {
     const QString server = applicationFolder(profile) + u"/../../../"_s;
     const QString patches = QDir::cleanPath(profile.osgiBundleFolder + u"/../patches"_s);
-    const QStringList additions{profile.driverFolder, profile.osgiBundleFolder,
-                                applicationFolder(profile),
-                                QDir::cleanPath(server + u"repository/tenants"_s)};
+    const QStringList userAddedPaths{profile.driverFolder, profile.osgiBundleFolder,
+                                     applicationFolder(profile),
+                                     QDir::cleanPath(server + u"repository/tenants"_s)};
     QStringList settings = pathsCopiedFromTemplateNode(profile) + statusPaths(profile, plan);
     settings.append(QDir::cleanPath(server + u"password-persist"_s));
     settings.removeIf([&](const QString &path) {
-        return path == patches || additions.contains(path) ||
+        return path == patches || userAddedPaths.contains(path) ||
                path.startsWith(profile.configuration + u'/');
     });
     settings.removeDuplicates();
-    return assignment("setting_paths"_L1, settings.join(u'\n')) +
-           assignment("addition_paths"_L1, additions.join(u'\n')) +
-           assignment("patch_folder"_L1, patches);
+    return shellAssignment("setting_paths"_L1, settings.join(u'\n')) +
+           shellAssignment("addition_paths"_L1, userAddedPaths.join(u'\n')) +
+           shellAssignment("patch_folder"_L1, patches);
 }
 
 QString clusterVariables(const ProductProfile &profile, const ClusterPlan &plan)
@@ -190,11 +196,11 @@ QString clusterVariables(const ProductProfile &profile, const ClusterPlan &plan)
     QStringList nodes;
     for (const NodePlan &node : plan.nodes)
         nodes.append(u"node=%1\t%2\t%3"_s.arg(node.id, node.ip, node.home));
-    return assignment("domain"_L1, plan.cluster.domain) +
-           assignment("cluster_nodes"_L1, nodes.join(u'\n')) +
-           assignment("hosts_lines"_L1, QString::fromUtf8(hostsLines(plan)).trimmed()) +
-           flagAssignment("synchronizes"_L1, plan.deploymentSync.kind == SyncKind::Svn) +
-           assignment("status_files"_L1, statusPaths(profile, plan).join(u'\n'));
+    return shellAssignment("domain"_L1, plan.cluster.domain) +
+           shellAssignment("cluster_nodes"_L1, nodes.join(u'\n')) +
+           shellAssignment("hosts_lines"_L1, QString::fromUtf8(hostsLines(plan)).trimmed()) +
+           shellFlagAssignment("synchronizes"_L1, plan.deploymentSync.kind == SyncKind::Svn) +
+           shellAssignment("status_files"_L1, statusPaths(profile, plan).join(u'\n'));
 }
 
 } // namespace
@@ -203,47 +209,48 @@ NodeScripts::NodeScripts(const ProductProfile &profile, const ClusterPlan &plan)
     : m_profile(profile),
       m_plan(plan),
       m_ports(plan, &profile),
-      m_services(serviceEndpoints(profile, plan)),
-      m_clusterVariables(productVariables(profile) + moveVariables(profile, plan) +
-                         clusterVariables(profile, plan))
+      m_serviceEndpoints(serviceEndpoints(profile, plan)),
+      m_clusterShellVariables(productVariables(profile) + folderMoveShellVariables(profile, plan) +
+                              clusterVariables(profile, plan))
 {
     for (const QList<NodePlan> &group : startOrder(plan))
         m_firstNodes += group;
-    m_firstNodes = m_firstNodes.mid(0, kEarlierMemberCount + 1);
+    m_firstNodes = m_firstNodes.mid(0, kMaxEarlierNodesToWaitFor + 1);
 }
 
 QByteArray NodeScripts::scriptFor(const NodePlan &node, const NodeChanges &changes,
                                   FileHashCache &sums) const
 {
     static const QString code =
-        scriptParts(kCommonParts + u" secrets fill install snapshot main"_s);
+        joinScriptParts(kCommonScriptPartNames + u" secrets fill install snapshot main"_s);
     if (m_snapshotVariables.isEmpty())
         m_snapshotVariables = snapshotVariables({m_profile}, {}) + maskingVariables({m_profile});
     const QString text =
-        commonText(node, changes) + m_snapshotVariables +
-        flagAssignment("from_snapshot"_L1, changes.unchangedFiles.has_value()) +
-        assignment(
+        commonScriptHeader(node, changes) + m_snapshotVariables +
+        shellFlagAssignment("from_snapshot"_L1, changes.unchangedFiles.has_value()) +
+        shellAssignment(
             "bundle_files"_L1,
-            fileRows(changes.files + changes.unchangedFiles.value_or(QList<FileChange>()), sums)) +
-        shellTableFunction("each_with_passwords"_L1, "PATH LINES SHA256"_L1,
-                           sumsWithoutPasswords(changes.files)) +
+            fileHashTableText(changes.files + changes.unchangedFiles.value_or(QList<FileChange>()),
+                              sums)) +
+        shellForEachFunction("each_with_passwords"_L1, "PATH LINES SHA256"_L1,
+                             passwordFreeHashRows(changes.files)) +
         code;
     return text.toUtf8();
 }
 
 QByteArray NodeScripts::shortScriptFor(const NodePlan &node, const NodeChanges &changes) const
 {
-    static const QString code = scriptParts(kCommonParts + u" main"_s);
-    return QString(commonText(node, changes) + code).toUtf8();
+    static const QString code = joinScriptParts(kCommonScriptPartNames + u" main"_s);
+    return QString(commonScriptHeader(node, changes) + code).toUtf8();
 }
 
-/// Returns the start of a script, with the variables and tables that kCommonParts need.
-QString NodeScripts::commonText(const NodePlan &node, const NodeChanges &changes) const
+/// Returns the start of a script, with the variables and tables that kCommonScriptPartNames need.
+QString NodeScripts::commonScriptHeader(const NodePlan &node, const NodeChanges &changes) const
 {
-    return kScriptStart +
+    return kScriptHeader +
            u"# Created by DAS Setup. To see the commands, run: sh node.sh --help\n"_s +
-           nodeVariables(node, changes) + m_clusterVariables + linkTableFunction(m_plan, node) +
-           checkTables(node);
+           nodeVariables(node, changes) + m_clusterShellVariables +
+           symlinkListShellFunction(m_plan, node) + portListShellFunctions(node);
 }
 
 QString NodeScripts::nodeVariables(const NodePlan &node, const NodeChanges &changes) const
@@ -259,46 +266,48 @@ QString NodeScripts::nodeVariables(const NodePlan &node, const NodeChanges &chan
             eventPorts.append(QString::number(port.number));
     }
     const QString &heapSize = node.heapSize.isEmpty() ? m_profile.traits.heapSize : node.heapSize;
-    // Without a port, node.sh does not look for a previous folder. A former node never moves.
+    // Only a node that is still in the plan can move to another installation folder. Any other node
+    // gets an empty cluster port, which stops node.sh from searching for a previous folder.
     const NodePlan *planned = m_plan.node(node.id);
     const bool isCurrentPlanNode =
         planned != nullptr && planned->ip == node.ip && planned->home == node.home;
-    return assignment("node"_L1, node.id) + assignment("address"_L1, node.ip) +
-           assignment("plan_home"_L1, node.home) +
-           assignment("cluster_port"_L1,
-                      isCurrentPlanNode ? QString::number(node.port) : QString()) +
-           assignment("snapshot_home"_L1, snapshotOriginOf(node.snapshot).home) +
-           assignment("identity"_L1,
-                      u"%1\t%2\t%3"_s.arg(m_plan.cluster.domain, node.ip, node.home)) +
-           assignment("service"_L1, serviceName(node)) +
-           assignment("start_command"_L1,
-                      startCommandLine(m_profile, node, changes.launcherHasRoleFlags)) +
-           assignment("roleless_command"_L1, startCommandLine(m_profile, NodePlan(), false)) +
-           assignment("event_ports"_L1, eventPorts.join(u',')) +
-           assignment("earlier_members"_L1,
-                      earlierMembers.mid(0, kEarlierMemberCount).join(u'\n')) +
-           flagAssignment("runs_spark"_L1, runsSparkWorker(m_plan, node)) +
-           assignment("heap"_L1, QString::number(heapSizeInMegabytes(heapSize)));
+    return shellAssignment("node"_L1, node.id) + shellAssignment("address"_L1, node.ip) +
+           shellAssignment("plan_home"_L1, node.home) +
+           shellAssignment("cluster_port"_L1,
+                           isCurrentPlanNode ? QString::number(node.port) : QString()) +
+           shellAssignment("snapshot_home"_L1, snapshotOriginOf(node.snapshot).home) +
+           shellAssignment("identity"_L1,
+                           u"%1\t%2\t%3"_s.arg(m_plan.cluster.domain, node.ip, node.home)) +
+           shellAssignment("service"_L1, serviceName(node)) +
+           shellAssignment("start_command"_L1,
+                           startCommandLine(m_profile, node, changes.launcherHasRoleFlags)) +
+           shellAssignment("roleless_command"_L1, startCommandLine(m_profile, NodePlan(), false)) +
+           shellAssignment("event_ports"_L1, eventPorts.join(u',')) +
+           shellAssignment("earlier_members"_L1,
+                           earlierMembers.mid(0, kMaxEarlierNodesToWaitFor).join(u'\n')) +
+           shellFlagAssignment("runs_spark"_L1, runsSparkWorker(m_plan, node)) +
+           shellAssignment("heap"_L1, QString::number(heapSizeInMegabytes(heapSize)));
 }
 
-QString NodeScripts::checkTables(const NodePlan &node) const
+QString NodeScripts::portListShellFunctions(const NodePlan &node) const
 {
     QStringList ownPorts;
     for (const EffectivePort &port : m_ports.portsOf(node))
         ownPorts.append(QString::number(port.number) + u' ' + shellQuoted(port.description));
-    const QList<NetworkEndpoint> connections = m_services + peerEndpoints(m_plan, m_ports, node);
-    return shellTableFunction("each_port"_L1, "PORT PURPOSE"_L1, ownPorts) +
-           shellTableFunction("each_service"_L1, "HOST PORT PURPOSE"_L1,
-                              connectionRows(connections, true)) +
-           shellTableFunction("each_peer"_L1, "HOST PORT PURPOSE"_L1,
-                              connectionRows(connections, false));
+    const QList<NetworkEndpoint> connections =
+        m_serviceEndpoints + peerEndpoints(m_plan, m_ports, node);
+    return shellForEachFunction("each_port"_L1, "PORT PURPOSE"_L1, ownPorts) +
+           shellForEachFunction("each_service"_L1, "HOST PORT PURPOSE"_L1,
+                                connectionRows(connections, true)) +
+           shellForEachFunction("each_peer"_L1, "HOST PORT PURPOSE"_L1,
+                                connectionRows(connections, false));
 }
 
 QByteArray snapshotScript(const QList<ProductProfile> &profiles, const QString &usualHome)
 {
     const QString text =
-        kScriptStart + snapshotVariables(profiles, usualHome) + maskingVariables(profiles) +
-        scriptParts(u"output owner secrets keystore snapshot"_s) + u"\nrun_snapshot \"$@\"\n"_s;
+        kScriptHeader + snapshotVariables(profiles, usualHome) + maskingVariables(profiles) +
+        joinScriptParts(u"output owner secrets keystore snapshot"_s) + u"\nrun_snapshot \"$@\"\n"_s;
     return text.toUtf8();
 }
 

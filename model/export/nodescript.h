@@ -33,21 +33,22 @@ public:
     QByteArray shortScriptFor(const NodePlan &node, const NodeChanges &changes) const;
 
 private:
-    QString commonText(const NodePlan &node, const NodeChanges &changes) const;
+    QString commonScriptHeader(const NodePlan &node, const NodeChanges &changes) const;
     QString nodeVariables(const NodePlan &node, const NodeChanges &changes) const;
-    QString checkTables(const NodePlan &node) const;
+    QString portListShellFunctions(const NodePlan &node) const;
 
     const ProductProfile &m_profile;
     const ClusterPlan &m_plan;
     FreePorts m_ports;
-    QList<NetworkEndpoint> m_services;
+    QList<NetworkEndpoint> m_serviceEndpoints;
     QList<NodePlan> m_firstNodes; ///< The first few nodes in the start order.
-    QString m_clusterVariables;
+    QString m_clusterShellVariables;
     mutable QString m_snapshotVariables; ///< Computed when the first script needs them.
 };
 
-/// Returns a script that prints snapshots of servers of these products, as `node.sh snapshot` does.
-/// `usualHome` is the installation folder to try if no server runs, and may be empty.
+/// Returns a script that finds servers of the given products and prints a copy of their
+/// configuration, as `node.sh snapshot` does. `usualHome` is the installation folder to try if no
+/// server runs, and may be empty.
 QByteArray snapshotScript(const QList<ProductProfile> &profiles, const QString &usualHome = {});
 
 } // namespace das

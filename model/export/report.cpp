@@ -178,7 +178,7 @@ QByteArray clusterReport(const ProductProfile *profile, const ClusterPlan &plan,
     const QString drawing =
         QString::fromUtf8(topologyFigure(layoutTopology(plan, profile, notes.state)));
     const QString name = notes.name.isEmpty() ? plan.cluster.domain : notes.name;
-    // The parts are converted to UTF-8 separately, because the report of a large cluster is long.
+    // Convert the head and the body to UTF-8 separately, to avoid another copy of the long body.
     return (u"<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\"/>\n"
             "<meta name=\"viewport\" content=\"width=device-width\"/>\n<title>"_s +
             escapedHtmlLine(name) + "</title>\n<style>\n"_L1 + kReportStyleSheet +

@@ -71,9 +71,10 @@ QString databaseRequirements(const ProductProfile &profile, const ClusterPlan &p
         const int poolCount = connectionPoolCount(&profile, server);
         if (databases == 0)
             continue;
-        const QString limit = unsupportedJdbcScheme(plan, connection).isEmpty()
-                                  ? markdownCode(connection.type->connectionLimitSettingName)
-                                  : u"the connection limit"_s;
+        const QString connectionLimitText =
+            unsupportedJdbcScheme(plan, connection).isEmpty()
+                ? markdownCode(connection.type->connectionLimitSettingName)
+                : u"the connection limit"_s;
         lines += u"- %1 on %2, reachable from every node, for the user %3. Each node uses %4"
                  ", with about %5 connections per database%6. For %7 nodes, set %8 above "_s.arg(
                      serverTitle(plan, connection), markdownText(serverAddressText(connection)),
@@ -81,7 +82,7 @@ QString databaseRequirements(const ProductProfile &profile, const ClusterPlan &p
                      databases == 1 ? u"1 database"_s : u"%1 databases"_s.arg(databases),
                      QString::number(kConnectionsPerPool),
                      poolCount > databases ? u", plus as many for the index data"_s : QString(),
-                     QString::number(plan.nodes.size()), limit) +
+                     QString::number(plan.nodes.size()), connectionLimitText) +
                  QString::number(poolCount * kConnectionsPerPool * plan.nodes.size()) +
                  u". Spark on the analyzers needs some more connections.\n"_s;
     }
@@ -371,7 +372,7 @@ QString startSection(const ProductProfile &profile, const ClusterPlan &plan,
 }
 
 /// Returns the options of `das-setup status` for logs that were copied as NODE.log.
-QString logOptions(const ClusterPlan &plan)
+QString statusLogOptions(const ClusterPlan &plan)
 {
     QString options;
     for (const NodePlan &node : plan.nodes)
@@ -404,7 +405,7 @@ QString logCheckSection(const ProductProfile &profile, const ClusterPlan &plan)
         "joined |\n"
         "| `WSO2 Carbon started in N sec` | every node | the server has started |\n"
         "| `Started Spark CLIENT in the cluster` | analyzers | Spark can run scripts |\n"_s.arg(
-            logOptions(plan), logFile(profile), markdownText(plan.cluster.domain),
+            statusLogOptions(plan), logFile(profile), markdownText(plan.cluster.domain),
             plan.cluster.membership == Membership::WellKnownAddresses ? u"wka"_s : u"SCHEME"_s);
     if (plan.nodesWith(Role::Receiver).size() > 1)
         text +=

@@ -19,7 +19,8 @@ namespace {
 /// Returns the shell command that runs `command` of node.sh in the unzipped bundle of `node`.
 QString bundleScriptCommand(const NodePlan &node, const QString &command)
 {
-    return u"sh %1/das-setup/node.sh %2%3"_s.arg(shellQuoted(node.id), command, homeArgument(node));
+    return u"sh %1/das-setup/node.sh %2%3"_s.arg(shellQuoted(node.id), command,
+                                                 homeFolderArgument(node));
 }
 
 /// Returns a NodeCommand for each of `nodes`, with the text that `commandOf` returns for the node.
@@ -199,7 +200,7 @@ QList<NodeCommand> restoreCommands(const ClusterPlan &plan)
     });
 }
 
-QString homeArgument(const NodePlan &node)
+QString homeFolderArgument(const NodePlan &node)
 {
     return node.home.isEmpty() ? u' ' + shellQuotedHome(node) : QString();
 }
@@ -208,7 +209,7 @@ QString serviceCommands(const NodePlan &node)
 {
     return u"sudo unzip -qoj %1 '*das-setup/node.sh' -d %2\nsudo sh %2/node.sh service%3"_s.arg(
         shellQuoted(node.id + u".zip"_s), shellQuoted(u"/root/"_s + serviceName(node)),
-        homeArgument(node));
+        homeFolderArgument(node));
 }
 
 QStringList linkCommands(const ProductProfile &profile, const ClusterPlan &plan,

@@ -54,7 +54,7 @@ QList<NodeCommand> restoreCommands(const ClusterPlan &plan);
 
 /// Returns the last argument of node.sh with a leading space. It is empty if the plan contains the
 /// installation folder, which is then the script's default.
-QString homeArgument(const NodePlan &node);
+QString homeFolderArgument(const NodePlan &node);
 
 /// Returns the shell lines that make the server a systemd service. Root unzips its own copy of
 /// node.sh, because the server's user could have changed any other copy.

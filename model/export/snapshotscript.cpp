@@ -11,8 +11,9 @@ namespace das {
 
 namespace {
 
-/// The XML values that model/home, model/pack and model/change read without a rule in a profile.
-constexpr const char *kPlacesReadWithoutRule[]{
+/// The paths of XML values that DAS Setup reads although no edit rule of a product profile mentions
+/// them. They must stay unmasked when a node's configuration is copied.
+constexpr const char *kXmlPathsReadWithoutEditRule[]{
     "/Server/Name",
     "/UserManager/Realm/UserStoreManager/Property[@name='dataSource']",
     "/UserManager/Realm/UserStoreManager/Property[@name='url']",
@@ -43,7 +44,8 @@ constexpr QLatin1StringView kHarmlessUrlParameters{
     "trustcertificatekeystoretype trustcertificatekeystoreurl truststore truststoretype type user "
     "username zerodatetimebehavior"};
 
-/// Returns the rules that keep the values by which `path` selects its elements.
+/// Returns masking rules that leave the values in the predicates of `path` readable, such as the
+/// name in [@name='url']. If these were masked, `path` would no longer match.
 QStringList rulesForPredicates(const XmlPath &path)
 {
     QStringList rules;
@@ -64,7 +66,7 @@ QStringList rulesForPredicates(const XmlPath &path)
 
 /// Returns `path` in the notation of secrets.sh: "/a/b", "/a/b/@attribute", or "/a/b[key]" for one
 /// entry in a list of named values.
-QString maskingPlace(const XmlPath &path)
+QString maskingRuleLocation(const XmlPath &path)
 {
     QString place;
     for (const XmlStep &step : path.steps)
@@ -89,9 +91,9 @@ QStringList rulesForXmlSetting(const EditOp &op)
     if (op.verb == EditVerb::Ensure || op.verb == EditVerb::SetChildren)
         return rules;
     if (!op.secret)
-        rules.append(u"xml "_s + maskingPlace(*path));
+        rules.append(u"xml "_s + maskingRuleLocation(*path));
     else if (!op.value.isEmpty())
-        rules.append(u"password "_s + maskingPlace(*path));
+        rules.append(u"password "_s + maskingRuleLocation(*path));
     return rules;
 }
 
@@ -107,7 +109,8 @@ QStringList rulesForSetting(DocumentKind kind, const EditOp &op)
             op.location.section(u' ', -1)};
 }
 
-/// Returns the rules of secrets.sh, one per line. Each consists of a kind and a place.
+/// Returns the rules that tell secrets.sh which configuration values may stay unmasked, one per
+/// line. Each rule consists of a kind, such as "xml", and the location of the value.
 QString maskingRules()
 {
     QStringList rules;
@@ -117,7 +120,7 @@ QString maskingRules()
         for (const QString &path : profile.traits.indexNodeIdPaths)
             rules.append(u"id "_s + path);
     }
-    for (const char *place : kPlacesReadWithoutRule) {
+    for (const char *place : kXmlPathsReadWithoutEditRule) {
         EditOp op;
         op.location = QString::fromLatin1(place);
         rules += rulesForXmlSetting(op);
@@ -147,8 +150,9 @@ QStringList keystorePaths(const ProductProfile &profile)
     return {pathsCopiedFromTemplateNode(profile).filter(u"/security"_s).first() + u"/*.jks"_s};
 }
 
-/// Returns shell patterns for the files of which a snapshot records only the name.
-QStringList listedPaths(const ProductProfile &profile)
+/// Returns shell patterns for the files, such as jars, that a snapshot (a copy of a node's
+/// configuration) lists by name without their content.
+QStringList nameOnlyFilePatterns(const ProductProfile &profile)
 {
     return {profile.driverFolder + u"/*.jar"_s, profile.osgiBundleFolder + u"/*.jar"_s,
             profile.configuration + u"/etc/hazelcast.xml"_s,
@@ -193,7 +197,7 @@ QString snapshotVariables(const QList<ProductProfile> &profiles, const QString &
     return u"snapshot_usual_home="_s + shellQuoted(usualHome) + u'\n' +
            pathListAssignment("snapshot_configurations"_L1, &ProductProfile::configuration) +
            pathListAssignment("snapshot_files"_L1, snapshotPaths) +
-           pathListAssignment("snapshot_listed"_L1, listedPaths) +
+           pathListAssignment("snapshot_listed"_L1, nameOnlyFilePatterns) +
            pathListAssignment("snapshot_compared"_L1, comparedFilePatterns) +
            pathListAssignment("snapshot_folders"_L1, pathsCopiedFromTemplateNode) +
            pathListAssignment("snapshot_keystores"_L1, keystorePaths);

@@ -4,8 +4,8 @@
 
 namespace das {
 
-/// Returns the shell assignments that resources/node/secrets.sh needs. They list the places
-/// whose values may leave a node.
+/// Returns the shell variables for resources/node/secrets.sh, which masks secrets before files
+/// leave a node. They list the configuration values that may stay readable.
 ///
 /// The result covers all built-in profiles, whichever `profiles` are passed. A node masks its files
 /// again when it applies a bundle, and must then get the same text as in the snapshot.

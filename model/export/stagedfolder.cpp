@@ -27,14 +27,14 @@ const QString kExportRecordFile = u".das-setup-files"_s;
 const QByteArray kPlanLinePrefix = "#plan ";
 
 /// Returns the part of a record line that follows the hash: two spaces, `name` and a line break.
-QByteArray recordedName(const QString &name)
+QByteArray recordLineSuffix(const QString &name)
 {
     return "  " + name.toUtf8() + '\n';
 }
 
 QByteArray recordLine(const QString &name, const QByteArray &bytes)
 {
-    return sha256Of(bytes).toLatin1() + recordedName(name);
+    return sha256Of(bytes).toLatin1() + recordLineSuffix(name);
 }
 
 QJsonObject planIdentity(const DeploymentInput &work)
@@ -65,10 +65,12 @@ QJsonObject recordedPlanIdentity(const QByteArray &record)
                      .object();
 }
 
-/// Returns whether the plan `current` is the plan `recorded`, which wrote a folder earlier.
+/// Returns whether `current` identifies the same plan as `recorded`, the identity that an earlier
+/// export stored in the folder.
 ///
-/// A saved plan may have been moved, or saved only after the export, so its domain and addresses
-/// also identify it. That does not work for an unsaved plan: all of those start with one domain.
+/// A saved plan may have been moved, or saved only after the export, so it is also recognized by
+/// its cluster domain and addresses. An unsaved plan is not, because all new plans have the same
+/// default domain.
 bool isSamePlan(const QJsonObject &current, const QJsonObject &recorded)
 {
     if (current.contains(u"draft"_s))
@@ -82,26 +84,26 @@ bool isSamePlan(const QJsonObject &current, const QJsonObject &recorded)
 }
 
 /// Moves staged files into a folder: all of them or, when destroyed before keep(), none.
-class Placement {
+class FileMoveTransaction {
 public:
-    Placement(QString staged, QString replaced, QString folder)
+    FileMoveTransaction(QString staged, QString replaced, QString folder)
         : m_stagedFolder(std::move(staged)),
           m_replacedFolder(std::move(replaced)),
           m_folder(std::move(folder))
     {
     }
-    ~Placement()
+    ~FileMoveTransaction()
     {
         if (m_isKept)
             return;
-        for (const QString &name : m_placed)
+        for (const QString &name : m_placedFilePaths)
             QFile::remove(m_folder + u'/' + name);
         while (!m_movedFiles.isEmpty()) {
             const MovedFile moved = m_movedFiles.takeLast();
             QFile::rename(moved.currentPath, moved.originalPath);
         }
     }
-    Q_DISABLE_COPY_MOVE(Placement)
+    Q_DISABLE_COPY_MOVE(FileMoveTransaction)
 
     /// Moves the staged file `name` into the folder. If `keepsExisting` is true, an existing file
     /// of that name is kept with kBackupCopySuffix.
@@ -117,7 +119,7 @@ public:
         }
         if (Result<> placed = renameFile(m_stagedFolder + u'/' + name, target); !placed)
             return placed;
-        m_placed.append(name);
+        m_placedFilePaths.append(name);
         return {};
     }
     /// Renames the file `target` to `destination`, replacing a copy that an earlier export left
@@ -146,14 +148,14 @@ private:
     QString m_stagedFolder;
     QString m_replacedFolder;
     QString m_folder;
-    QStringList m_placed;
+    QStringList m_placedFilePaths;
     QList<MovedFile> m_movedFiles;
     bool m_isKept = false;
 };
 
 /// Removes the staging folders of killed exports, because they may contain passwords. A staging
 /// folder without the subfolder "new" is skipped, because it is empty or still being created.
-void removeAbandoned(const QString &target)
+void removeAbandonedStagingFolders(const QString &target)
 {
     for (const QString &name :
          QDir(target).entryList({u".das-setup-??????"_s}, QDir::Dirs | QDir::Hidden)) {
@@ -197,38 +199,39 @@ StagedFolder::StagedFolder(const QString &target, const DeploymentInput &work,
       m_stagingFolder(m_target + u"/.das-setup-XXXXXX"_s),
       m_stagingLock(m_stagingFolder.path())
 {
-    removeAbandoned(m_target);
-    if (!m_createdTarget.exists() || !m_stagingFolder.isValid() || !QDir().mkpath(newFolder()) ||
-        !QDir().mkpath(oldFolder()))
+    removeAbandonedStagingFolders(m_target);
+    if (!m_createdTarget.exists() || !m_stagingFolder.isValid() ||
+        !QDir().mkpath(stagedFilesFolder()) || !QDir().mkpath(replacedFilesFolder()))
         m_state = fail(Text::tr("cannot be written to: %1; choose another folder")
                            .arg(m_createdTarget.exists() ? m_stagingFolder.errorString()
                                                          : Text::tr("it cannot be created")),
                        m_target);
     const QJsonObject owner = planIdentity(work);
-    m_unhashedRecord = kPlanLinePrefix + QJsonDocument(owner).toJson(QJsonDocument::Compact) + '\n';
-    const QJsonObject recordedOwner = recordedPlanIdentity(readExportRecord(m_target));
-    if (!m_state || recordedOwner.isEmpty() || isSamePlan(owner, recordedOwner))
+    m_recordLinesWithoutHash =
+        kPlanLinePrefix + QJsonDocument(owner).toJson(QJsonDocument::Compact) + '\n';
+    const QJsonObject recordedPlan = recordedPlanIdentity(readExportRecord(m_target));
+    if (!m_state || recordedPlan.isEmpty() || isSamePlan(owner, recordedPlan))
         return;
     m_replacesOtherPlan = otherPlan == OtherPlanFiles::Replace;
     if (m_replacesOtherPlan)
         return;
-    const QString file = recordedOwner[u"file"_s].toString();
+    const QString file = recordedPlan[u"file"_s].toString();
     m_state = fail(Text::tr("contains the files of another plan, %1; choose another folder")
-                       .arg(file.isEmpty() ? recordedOwner[u"domain"_s].toString() : file),
+                       .arg(file.isEmpty() ? recordedPlan[u"domain"_s].toString() : file),
                    m_target);
 }
 
 QString StagedFolder::stage(const QString &name)
 {
-    m_unhashedRecord += "#" + recordedName(name);
+    m_recordLinesWithoutHash += "#" + recordLineSuffix(name);
     return addStagingPath(name);
 }
 
 QString StagedFolder::addStagingPath(const QString &name)
 {
-    m_names.append(name);
-    m_nameSet.insert(name);
-    const QString path = newFolder() + u'/' + name;
+    m_stagedFileNames.append(name);
+    m_stagedFileNameSet.insert(name);
+    const QString path = stagedFilesFolder() + u'/' + name;
     QDir().mkpath(QFileInfo(path).path()); // If this fails, writing the file reports the reason.
     return path;
 }
@@ -238,7 +241,7 @@ void StagedFolder::add(const QString &name, const QByteArray &bytes,
 {
     if (!m_state)
         return;
-    m_hashedRecord += recordLine(name, bytes);
+    m_recordLinesWithHash += recordLine(name, bytes);
     m_state = writeFile(addStagingPath(name), bytes, permissions);
 }
 
@@ -246,7 +249,7 @@ void StagedFolder::markOutdated(const QString &folder, const QString &pattern)
 {
     for (const QString &name : QDir(m_target + u'/' + folder).entryList({pattern}, QDir::Files)) {
         if (!isStaged(folder + name))
-            m_outdated.append(folder + name);
+            m_outdatedFileNames.append(folder + name);
     }
 }
 
@@ -259,7 +262,7 @@ Result<> StagedFolder::checkTargetPaths() const
             return fail(Text::tr("is not a folder; remove it, or choose another folder"),
                         info.filePath());
     }
-    for (const QString &name : m_names) {
+    for (const QString &name : m_stagedFileNames) {
         const QFileInfo info(m_target + u'/' + name);
         if (info.isSymLink() || (info.exists() && !info.isFile()))
             return fail(Text::tr("is not a file; remove it, or choose another folder"),
@@ -269,24 +272,27 @@ Result<> StagedFolder::checkTargetPaths() const
 }
 
 /// Returns whether the existing file `name` was edited, or was not created by this plan.
-bool StagedFolder::mustKeep(const QString &name, const QByteArray &olderRecord) const
+bool StagedFolder::mustPreserveExistingFile(const QString &name,
+                                            const QByteArray &previousExportRecord) const
 {
     if (name == kExportRecordFile)
         return false;
-    // Bundles have no hash, because they can be very large.
-    if (!m_hashedRecord.contains(recordedName(name)))
+    // The export record has no hash for bundles, which can be very large. Keep such a file only if
+    // no earlier export created it.
+    if (!m_recordLinesWithHash.contains(recordLineSuffix(name)))
         return QFileInfo::exists(m_target + u'/' + name) &&
-               !olderRecord.contains(recordedName(name));
+               !previousExportRecord.contains(recordLineSuffix(name));
     const Result<QByteArray> existingBytes = readFile(m_target + u'/' + name);
     const QByteArray line = recordLine(name, existingBytes.value_or(QByteArray()));
-    return existingBytes && !m_hashedRecord.contains(line) && !olderRecord.contains(line);
+    return existingBytes && !m_recordLinesWithHash.contains(line) &&
+           !previousExportRecord.contains(line);
 }
 
 /// Returns the folders of the staged files, with each parent before its children.
 QStringList StagedFolder::subfolders() const
 {
     QSet<QString> folders;
-    for (const QString &name : m_names) {
+    for (const QString &name : m_stagedFileNames) {
         for (qsizetype end = name.lastIndexOf(u'/'); end > 0; end = name.lastIndexOf(u'/', end - 1))
             folders.insert(name.first(end));
     }
@@ -298,38 +304,39 @@ QStringList StagedFolder::subfolders() const
 Result<QStringList> StagedFolder::place()
 {
     if (m_state)
-        m_state = writeFile(addStagingPath(kExportRecordFile), m_hashedRecord + m_unhashedRecord,
-                            kPublicFileMode);
+        m_state = writeFile(addStagingPath(kExportRecordFile),
+                            m_recordLinesWithHash + m_recordLinesWithoutHash, kPublicFileMode);
     if (!m_state)
         return tl::unexpected(m_state.error());
     if (const Result<> pathCheck = checkTargetPaths(); !pathCheck)
         return tl::unexpected(pathCheck.error());
-    const QByteArray olderRecord = readExportRecord(m_target);
+    const QByteArray previousExportRecord = readExportRecord(m_target);
     std::list<CreatedFolder> createdFolders; // Inner folders come first, so they are removed first.
     for (const QString &folder : subfolders()) {
         createdFolders.emplace_front(m_target + u'/' + folder);
-        QDir().mkpath(oldFolder() + u'/' + folder);
+        QDir().mkpath(replacedFilesFolder() + u'/' + folder);
     }
-    Placement placement(newFolder(), oldFolder(), m_target);
+    FileMoveTransaction fileMoves(stagedFilesFolder(), replacedFilesFolder(), m_target);
     QStringList paths;
-    for (const QString &name : std::as_const(m_names)) {
-        const bool keepsExisting = mustKeep(name, m_replacesOtherPlan ? QByteArray() : olderRecord);
-        if (const Result<> placed = placement.place(name, keepsExisting); !placed)
+    for (const QString &name : std::as_const(m_stagedFileNames)) {
+        const bool keepsExisting = mustPreserveExistingFile(
+            name, m_replacesOtherPlan ? QByteArray() : previousExportRecord);
+        if (const Result<> placed = fileMoves.place(name, keepsExisting); !placed)
             return tl::unexpected(placed.error());
         paths.append(m_target + u'/' + name);
         if (keepsExisting)
             paths.append(paths.last() + kBackupCopySuffix);
     }
     paths.removeLast(); // The last path is the record file, which only the next export reads.
-    for (const QString &name : std::as_const(m_outdated)) {
+    for (const QString &name : std::as_const(m_outdatedFileNames)) {
         const QString path = m_target + u'/' + name;
-        if (!olderRecord.contains(recordedName(name)))
+        if (!previousExportRecord.contains(recordLineSuffix(name)))
             continue; // No earlier export created this file.
         paths.append(path + kBackupCopySuffix);
-        if (const Result<> movedAside = placement.moveAside(path, paths.last()); !movedAside)
+        if (const Result<> movedAside = fileMoves.moveAside(path, paths.last()); !movedAside)
             return tl::unexpected(movedAside.error());
     }
-    placement.keep();
+    fileMoves.keep();
     for (CreatedFolder &folder : createdFolders)
         folder.keep();
     m_createdTarget.keep();

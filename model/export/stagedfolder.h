@@ -20,7 +20,7 @@ namespace das {
 /// Selects how an export treats a folder that already contains the export of another plan.
 enum class OtherPlanFiles : quint8 {
     Refuse,
-    Replace, ///< Replaced files are kept, with kBackupCopySuffix at the end of their names.
+    Replace, ///< Export anyway, and keep each replaced file as a renamed copy.
 };
 
 /// Returns whether an export of `work` to `folder` would replace files that this plan did not
@@ -60,7 +60,7 @@ public:
     const Result<> &check() const { return m_state; }
     QString target() const { return m_target; }
     bool replacesOtherPlan() const { return m_replacesOtherPlan; }
-    bool isStaged(const QString &name) const { return m_nameSet.contains(name); }
+    bool isStaged(const QString &name) const { return m_stagedFileNameSet.contains(name); }
     /// Registers the file `name`, a path relative to the target, and returns the temporary path to
     /// which the caller must write it.
     QString stage(const QString &name);
@@ -80,10 +80,11 @@ public:
 private:
     QString addStagingPath(const QString &name);
     Result<> checkTargetPaths() const;
-    bool mustKeep(const QString &name, const QByteArray &olderRecord) const;
+    bool mustPreserveExistingFile(const QString &name,
+                                  const QByteArray &previousExportRecord) const;
     QStringList subfolders() const;
-    QString newFolder() const { return m_stagingFolder.filePath(u"new"_s); }
-    QString oldFolder() const { return m_stagingFolder.filePath(u"old"_s); }
+    QString stagedFilesFolder() const { return m_stagingFolder.filePath(u"new"_s); }
+    QString replacedFilesFolder() const { return m_stagingFolder.filePath(u"old"_s); }
 
     QString m_target;
     CreatedFolder m_createdTarget;
@@ -91,11 +92,14 @@ private:
     FolderLock m_stagingLock;      ///< Shows other processes that the staging folder is in use.
     Result<> m_state;
     bool m_replacesOtherPlan = false;
-    QStringList m_names;
-    QSet<QString> m_nameSet; ///< The names of the staged files, for fast lookup.
-    QStringList m_outdated;
-    QByteArray m_hashedRecord;   ///< A record line with a hash for each file from add().
-    QByteArray m_unhashedRecord; ///< The record lines for the plan and for files from stage().
+    QStringList m_stagedFileNames;
+    QSet<QString> m_stagedFileNameSet; ///< The names of the staged files, for fast lookup.
+    QStringList m_outdatedFileNames;
+    /// The lines of the export's file list for the files from add(), with their hashes.
+    QByteArray m_recordLinesWithHash;
+    /// The lines of the export's file list that have no hash: the plan's identity and the files
+    /// registered with stage().
+    QByteArray m_recordLinesWithoutHash;
 };
 
 } // namespace das

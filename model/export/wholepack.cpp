@@ -72,11 +72,11 @@ Result<> checkPackIntegrity(const WholePack &pack, const CancelCheck &isCancelle
     const QByteArray stamp = modificationStamp(pack.zip);
     if (!stamp.isEmpty() && readRegularFile(stampFile) == stamp)
         return {};
-    Result<> checked = checkZip(pack.zip, isCancelled);
+    Result<> checkResult = checkZip(pack.zip, isCancelled);
     // If the cache cannot be written, the pack is merely checked again the next time.
-    if (checked && !isCancelled() && cache.mkpath(u"."_s))
+    if (checkResult && !isCancelled() && cache.mkpath(u"."_s))
         static_cast<void>(writeFile(stampFile, stamp, kPublicFileMode));
-    return checked;
+    return checkResult;
 }
 
 } // namespace das

@@ -27,14 +27,14 @@ int zipCancelCallback(zip_t * /*archive*/, void *isCancelled)
 /// When an archive is closed, libzip writes all of it anew to the source that it was read from.
 /// This source redirects that output, so the original stays untouched and is copied only once.
 /// The copy must be unbuffered, so that each write reports its own failure.
-class CopyingSource {
+class CopyingZipSource {
 public:
-    CopyingSource(QFile &original, QFile &copy) : m_original(original), m_copy(copy)
+    CopyingZipSource(QFile &original, QFile &copy) : m_original(original), m_copy(copy)
     {
         zip_error_init(&m_error);
     }
-    ~CopyingSource() { zip_error_fini(&m_error); }
-    Q_DISABLE_COPY_MOVE(CopyingSource)
+    ~CopyingZipSource() { zip_error_fini(&m_error); }
+    Q_DISABLE_COPY_MOVE(CopyingZipSource)
 
     /// Opens the original as an archive, which must not outlive this object.
     Result<ZipArchive> open();
@@ -51,11 +51,11 @@ private:
     zip_error_t m_error{};
 };
 
-Result<ZipArchive> CopyingSource::open()
+Result<ZipArchive> CopyingZipSource::open()
 {
     const auto callback = [](void *self, void *data, zip_uint64_t length,
                              zip_source_cmd_t command) {
-        return static_cast<CopyingSource *>(self)->execute(command, data, length);
+        return static_cast<CopyingZipSource *>(self)->execute(command, data, length);
     };
     ZipSource source(zip_source_function_create(callback, this, &m_error));
     ZipArchive archive(source ? zip_open_from_source(source.get(), 0, &m_error) : nullptr);
@@ -66,7 +66,7 @@ Result<ZipArchive> CopyingSource::open()
     return archive;
 }
 
-zip_int64_t CopyingSource::execute(zip_source_cmd_t command, void *data, zip_uint64_t length)
+zip_int64_t CopyingZipSource::execute(zip_source_cmd_t command, void *data, zip_uint64_t length)
 {
     switch (command) {
     case ZIP_SOURCE_SUPPORTS:
@@ -99,14 +99,14 @@ zip_int64_t CopyingSource::execute(zip_source_cmd_t command, void *data, zip_uin
     }
 }
 
-zip_int64_t CopyingSource::seek(QFile &file, void *arguments, zip_uint64_t length)
+zip_int64_t CopyingZipSource::seek(QFile &file, void *arguments, zip_uint64_t length)
 {
     const zip_int64_t offset = zip_source_seek_compute_offset(
         zip_uint64_t(file.pos()), zip_uint64_t(file.size()), arguments, length, &m_error);
     return offset < 0 ? offset : recordErrorIfNegative(file.seek(offset) ? 0 : -1, ZIP_ER_SEEK);
 }
 
-zip_int64_t CopyingSource::recordErrorIfNegative(qint64 result, int code)
+zip_int64_t CopyingZipSource::recordErrorIfNegative(qint64 result, int code)
 {
     if (result < 0)
         zip_error_set(&m_error, code, errno);
@@ -117,7 +117,7 @@ zip_int64_t CopyingSource::recordErrorIfNegative(qint64 result, int code)
 Result<> writeChangedCopy(QFile &original, QFile &copy, const QList<BundleFile> &files,
                           CancelCheck isCancelled)
 {
-    CopyingSource source(original, copy);
+    CopyingZipSource source(original, copy);
     Result<ZipArchive> opened = source.open();
     if (!opened)
         return tl::unexpected(opened.error());

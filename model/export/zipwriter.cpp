@@ -8,7 +8,8 @@ namespace das {
 
 namespace {
 
-/// The highest level would take up to four times as long, and save only 10 % of the size.
+/// The deflate level for bundles. Level 9 would take up to four times as long, and save only 10 %
+/// of the size.
 constexpr zip_uint32_t kFastCompressionLevel = 3;
 
 Result<QByteArray> readZipSource(zip_source_t *target)
