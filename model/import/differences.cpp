@@ -27,7 +27,8 @@ bool wouldEditChangeValue(const ConfigValue &value, const EditOp &op, const QStr
 {
     if (op.verb == EditVerb::Ensure)
         return !value.exists;
-    // A missing value only counts for EditVerb::Uncomment, because EditVerb::Set never adds one.
+    // If the file lacks the value, only an Uncomment edit changes it. A Set edit never adds a
+    // value.
     return value.text.trimmed() != plannedValue.trimmed() &&
            (op.verb == EditVerb::Uncomment || (op.verb == EditVerb::Set && value.exists));
 }

@@ -22,8 +22,8 @@ QString displayableName(const QString &name)
 }
 
 /// Returns the value that distinguishes an XML element from its siblings, such as the name of a
-/// datasource. Returns an empty string if there is none, or if a snapshot has masked it without a
-/// checksum.
+/// datasource. Returns an empty string if there is none, or if the value is masked in a way that
+/// cannot be compared between nodes.
 QString distinguishingValue(const XmlIndex &index, const XmlElement &element)
 {
     static const QRegularExpression numberedPlaceholder(u"__kept_[1-9]"_s);

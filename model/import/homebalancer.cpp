@@ -47,8 +47,8 @@ void checkProxyPort(ImportState &state, const HomeReading &home)
          Severity::Hint});
 }
 
-/// Reports a dashboard portal that is configured with its own host but the load balancer's port, on
-/// which nothing listens there (facts: clients, public name).
+/// Reports a dashboard portal whose address combines the node's own host with the load balancer's
+/// port. Nothing listens at that address (facts: clients, public name).
 void checkPortalAddress(ImportState &state, const HomeReading &home)
 {
     const ConfigValue host = home.settingValue(u"portal.hostName"_s);

@@ -73,12 +73,12 @@ void omitTieBreakerServer(ImportState &state)
 /// Adds a node to the plan for each installation folder. Unconfigured folders are reported and
 /// removed from `state.homes`.
 ///
-/// Returns the surveys of the folders, which validate() needs.
+/// Returns what an inspection found in each folder, which validate() needs.
 PackSurveys addNodes(ImportState &state)
 {
     assignNodeIds(state.homes);
     state.plan.pattern = assignRoles(state.homes, state.profile);
-    PackSurveys folderSurveys;
+    PackSurveys folderInspections;
     for (HomeReading &home : state.homes) {
         home.nodeIndex = state.plan.nodes.size();
         NodePlan &node = state.plan.nodes.emplaceBack();
@@ -88,7 +88,7 @@ PackSurveys addNodes(ImportState &state)
         node.home = home.path;
         node.snapshot = home.snapshot == nullptr ? QString() : home.survey.path;
         home.survey.path = home.path;
-        folderSurveys.homes.insert(node.snapshotOrHomePath(), home.survey);
+        folderInspections.homes.insert(node.snapshotOrHomePath(), home.survey);
         state.sourcePlacesByPlanKey.insert(home.nodePlanKey() + u"/home"_s, {home.path});
         if (home.survey.editedFiles.isEmpty())
             state.addIssue(home, {home.path},
@@ -98,15 +98,15 @@ PackSurveys addNodes(ImportState &state)
                             Text::tr("Configure it, or do not import it")});
     }
     state.homes.removeIf([](const HomeReading &home) { return home.survey.editedFiles.isEmpty(); });
-    return folderSurveys;
+    return folderInspections;
 }
 
 /// Adds the issues that validate() finds, each with the file and line that its value came from.
 /// Issues that the import has already reported in more detail are skipped.
-void addValidationIssues(ImportState &state, const PackSurveys &folderSurveys)
+void addValidationIssues(ImportState &state, const PackSurveys &folderInspections)
 {
     const QList<Issue> alreadyReportedIssues = state.issues;
-    for (Issue &issue : validate(state.plan, &state.profile, folderSurveys)) {
+    for (Issue &issue : validate(state.plan, &state.profile, folderInspections)) {
         const QString node = issue.where.section(u'/', 0, 1);
         const auto isSameIssue = [&](const Issue &reportedIssue) {
             return (reportedIssue.id == "import.home.stock"_L1 && reportedIssue.where == node) ||
@@ -226,7 +226,7 @@ Result<ImportedCluster> importHomes(const OpenedHomes &opened)
     }
     state.plan.security.hasCustomAdminPassword = planCache.plan.security.hasCustomAdminPassword;
     omitTieBreakerServer(state);
-    const PackSurveys folderSurveys = addNodes(state);
+    const PackSurveys folderInspections = addNodes(state);
     if (!state.homes.isEmpty()) {
         importSettings(state);
         importPublicName(state);
@@ -235,7 +235,7 @@ Result<ImportedCluster> importHomes(const OpenedHomes &opened)
         importMembers(state);
         checkHomes(state);
         compareApplications(state);
-        addValidationIssues(state, folderSurveys);
+        addValidationIssues(state, folderInspections);
         reportPlannedChanges(state);
         reportDifferingSettings(state);
         dropClusterIssuesIfStandalone(state);

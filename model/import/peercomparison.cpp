@@ -25,7 +25,7 @@ const QString kNodeSpecificValuePlaceholder = u"__kept_0_0__"_s;
 /// Describes how the secrets in a node's files are masked. Only files that are masked in the same
 /// way can be compared.
 enum class SecretMasking : quint8 {
-    Unmasked, ///< Nothing is masked: an installation folder, or a snapshot with secrets.
+    Unmasked,             ///< The files contain their real passwords.
     ChecksumPlaceholders, ///< Secrets are masked, and equal secrets have equal placeholders.
     NumberedPlaceholders, ///< Secrets have numbered placeholders, which cannot be compared.
 };

@@ -17,7 +17,8 @@ namespace das {
 
 namespace {
 
-/// Limits the hosts to which a damaged or hostile configuration can make the import sign in.
+/// The maximum number of cluster members' hosts that the import signs in to. The member lists come
+/// from the nodes, and may be damaged or malicious.
 constexpr int kMaxMemberHosts = 100;
 
 /// A host name from a node's configuration is passed to ssh only if it has this form.
@@ -56,8 +57,8 @@ ClusterMembership membershipOf(const Snapshot &snapshot)
             members};
 }
 
-/// Removes the snapshots of servers that do not use one of the cluster `ports`. Also removes those
-/// with another address than `host`, unless none has it: a member's address may be misconfigured.
+/// Keeps only those of a host's `servers` that belong to the cluster, that is, whose cluster port
+/// is in `ports`. If some of them announce the address `host`, only these are kept.
 void keepClusterMembers(QList<Snapshot> &servers, const QString &host, const QStringList &ports)
 {
     const auto hasOtherAddress = [&host](const Snapshot &server) {
@@ -79,8 +80,9 @@ Issue unreachableMemberIssue(const QString &host, const QString &reason)
             .fix = {Text::tr("Import again, and enter its address too")}};
 }
 
-/// Returns whether the user's answer to a question can overcome the refusal in `result`.
-bool awaitsAnswer(const RemoteResult &result)
+/// Returns whether the command failed only because the user must first accept a host key or enter a
+/// password.
+bool needsUserAnswer(const RemoteResult &result)
 {
     using enum SshRefusal::Kind;
     return !result &&
@@ -108,7 +110,7 @@ RemoteImport::RemoteImport(const QStringList &addresses, SshAccess access)
 Result<> RemoteImport::run(const CancelCheck &isCancelled)
 {
     if (m_question == Question::HostKeys)
-        m_trustedKeys += m_subjects;
+        m_trustedKeys += m_hostsInQuestion;
     ask(Question::None, {});
     const QList<RemoteResult> results = takeSnapshots(isCancelled);
     if (isCancelled())
@@ -116,7 +118,7 @@ Result<> RemoteImport::run(const CancelCheck &isCancelled)
     const QList<Host> hosts = std::exchange(m_pendingHosts, {});
     for (qsizetype i = 0; i < hosts.size(); ++i) {
         const Host &host = hosts[i];
-        if (m_question != Question::None && awaitsAnswer(results[i])) {
+        if (m_question != Question::None && needsUserAnswer(results[i])) {
             m_pendingHosts.append(host);
             continue;
         }
@@ -144,7 +146,7 @@ void RemoteImport::setPassword(const QString &password)
 void RemoteImport::decline()
 {
     m_pendingHosts.removeIf([this](const Host &host) {
-        return std::ranges::any_of(m_subjects, [&host](const QString &subject) {
+        return std::ranges::any_of(m_hostsInQuestion, [&host](const QString &subject) {
             return subject.section(u' ', 0, 0) == host.name;
         });
     });
@@ -166,7 +168,8 @@ Result<ImportedCluster> RemoteImport::import(const QString &folder, const QStrin
             return tl::unexpected(written.error());
     }
     auto opened = openHomes(files + paths, product);
-    // The saved snapshots lack the files for comparing the nodes.
+    // Import from the snapshots in memory. Unlike the saved ones, they include the additional
+    // configuration files that are compared between the nodes.
     for (qsizetype i = 0; opened && i < m_snapshots.size(); ++i)
         opened->homes[std::size_t(i)].pack = std::make_unique<Snapshot>(m_snapshots[i]);
     Result<ImportedCluster> cluster =
@@ -192,18 +195,20 @@ QList<RemoteResult> RemoteImport::takeSnapshots(const CancelCheck &isCancelled)
                          .privilege = RemoteCommand::Privilege::RootIfDenied,
                          .user = host.user});
     }
-    // The session's questions are recorded and declined. The next run() has the answers.
+    // This thread cannot ask the user, so it records the SSH session's password prompt and declines
+    // it. The caller asks the user and then calls run() again.
     const auto recordPasswordQuestion = [this](PasswordKind kind, const QString &host) {
         if (m_question == Question::None)
             ask(kind == PasswordKind::Ssh ? Question::SshPassword : Question::SudoPassword, {host});
         return QString();
     };
-    SshSession session(m_access, {[this](const QList<HostKey> &keys) { return trustOrAsk(keys); },
-                                  recordPasswordQuestion});
+    SshSession session(m_access,
+                       {[this](const QList<HostKey> &keys) { return trustKeysOrAskUser(keys); },
+                        recordPasswordQuestion});
     return session.run(commands, isCancelled);
 }
 
-bool RemoteImport::trustOrAsk(const QList<HostKey> &keys)
+bool RemoteImport::trustKeysOrAskUser(const QList<HostKey> &keys)
 {
     QStringList subjects;
     for (const HostKey &key : keys) {
@@ -284,7 +289,7 @@ void RemoteImport::findMembers()
 void RemoteImport::ask(Question question, const QStringList &subjects)
 {
     m_question = question;
-    m_subjects = subjects;
+    m_hostsInQuestion = subjects;
 }
 
 } // namespace das

@@ -22,14 +22,15 @@ public:
     /// The user in each of the `addresses` overrides the user of `access`.
     explicit RemoteImport(const QStringList &addresses = {}, SshAccess access = {});
 
-    /// Continues up to the next question. Calling it again answers that question with yes. Fails if
-    /// one of the addresses yields no snapshot. A member that yields none becomes an issue.
+    /// Runs the import until it is finished or needs an answer from the user. Calling run() again
+    /// answers the pending question with yes. Fails if no configuration can be read from one of the
+    /// entered addresses. An unreadable cluster member only causes an issue.
     Result<> run(const CancelCheck &isCancelled);
 
     Question question() const { return m_question; }
     bool asksForPassword() const;
     /// Returns the hosts that the question is about. A host key's fingerprint follows its host.
-    const QStringList &subjects() const { return m_subjects; }
+    const QStringList &subjects() const { return m_hostsInQuestion; }
     /// Answers the question with no, so that its hosts are skipped.
     void decline();
     /// Answers the question for the SSH password or the sudo password.
@@ -50,13 +51,14 @@ private:
     };
 
     QList<RemoteResult> takeSnapshots(const CancelCheck &isCancelled);
-    bool trustOrAsk(const QList<HostKey> &keys);
+    bool trustKeysOrAskUser(const QList<HostKey> &keys);
     Result<> addSnapshots(const Host &host, const RemoteResult &result);
     void findMembers();
     void ask(Question question, const QStringList &subjects);
 
     SshAccess m_access;
-    QStringList m_trustedKeys; ///< The subjects of the host key questions that were accepted.
+    /// The host keys that the user has accepted, each as host and fingerprint.
+    QStringList m_trustedKeys;
     QList<Host> m_pendingHosts;
     QSet<QString> m_knownMembers; ///< The members that were already found, as "HOST:PORT".
     int m_memberHostCount = 0;
@@ -64,7 +66,7 @@ private:
     QList<Snapshot> m_snapshots;
     QList<Issue> m_issues;
     Question m_question = Question::None;
-    QStringList m_subjects;
+    QStringList m_hostsInQuestion;
 };
 
 } // namespace das

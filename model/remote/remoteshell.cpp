@@ -130,7 +130,9 @@ SshCall makeRemoteShellCall(const RemoteCommand &command, const SshConnection &c
     // The login shell may be tcsh or fish, so the command uses only syntax that all shells share.
     QString remoteCommand = u"sh"_s;
     if (options.usesTerminal) {
-        // A terminal echoes and edits its input until it is in raw mode, and has no end of file.
+        // A terminal would echo and alter the script, so switch it to raw mode and wait for the
+        // marker before sending. A terminal also cannot signal the end of input, so `head` reads a
+        // fixed size.
         call.readyMarker = options.marker + "-ready";
         remoteCommand = uR"(sh -c "stty raw -echo && echo %1 && head -c %2 | sh")"_s.arg(
             QString::fromLatin1(call.readyMarker), QString::number(call.input.size()));

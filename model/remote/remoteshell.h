@@ -15,7 +15,8 @@ struct RemoteShellOptions {
     bool usesTerminal = false; ///< True to request a terminal, which sudo may require.
 };
 
-/// Returns the call that runs `command` through `connection`, without an environment.
+/// Returns the ssh invocation that runs `command` through `connection`. The caller must still set
+/// its environment variables.
 SshCall makeRemoteShellCall(const RemoteCommand &command, const SshConnection &connection,
                             const RemoteShellOptions &options);
 

@@ -51,7 +51,7 @@ RunFolder::RunFolder() : m_folder(QDir::temp().filePath(kRunFolderTemplate))
 {
     removeAbandonedRunFolders();
     startWatchdog();
-    m_state = lockAndMark();
+    m_state = lockAndCreateMarkerFile();
 }
 
 /// Starts the process that removes the folder if this program is killed. A failure is ignored,
@@ -67,14 +67,14 @@ void RunFolder::startWatchdog()
     m_watchdogPipe = pipeEnds[1];
 }
 
-Result<> RunFolder::lockAndMark()
+Result<> RunFolder::lockAndCreateMarkerFile()
 {
     if (!m_folder.isValid())
         return fail(m_folder.errorString(), QDir::tempPath());
     // Child processes such as Ansible inherit this descriptor, so the folder stays locked for as
     // long as they run, even if this process is killed.
-    m_lock = ::open(QFile::encodeName(path()).constData(), O_RDONLY);
-    if (m_lock < 0 || ::flock(m_lock, LOCK_EX | LOCK_NB) != 0)
+    m_lockDescriptor = ::open(QFile::encodeName(path()).constData(), O_RDONLY);
+    if (m_lockDescriptor < 0 || ::flock(m_lockDescriptor, LOCK_EX | LOCK_NB) != 0)
         return fail(qt_error_string(), path());
     return writeFile(filePath(kLockedMarkerFile), {}, kPrivateFileMode);
 }
@@ -88,8 +88,8 @@ RunFolder::~RunFolder()
     }
     if (m_watchdogPipe >= 0)
         ::close(m_watchdogPipe);
-    if (m_lock >= 0)
-        ::close(m_lock);
+    if (m_lockDescriptor >= 0)
+        ::close(m_lockDescriptor);
 }
 
 } // namespace das

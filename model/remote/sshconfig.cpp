@@ -17,7 +17,7 @@ namespace das {
 namespace {
 
 constexpr int kMaxIncludeDepth = 4;
-constexpr size_t kUserEntryBytes = 16384;
+constexpr size_t kPasswdBufferBytes = 16384;
 
 struct HostEntries {
     QSet<QString> names;                 ///< The lowercase names on all Host lines.
@@ -82,7 +82,7 @@ QString userSshFolder()
 {
     passwd entry{};
     passwd *found = nullptr;
-    std::array<char, kUserEntryBytes> buffer{};
+    std::array<char, kPasswdBufferBytes> buffer{};
     ::getpwuid_r(::getuid(), &entry, buffer.data(), buffer.size(), &found);
     return (found != nullptr ? QFile::decodeName(entry.pw_dir) : QDir::homePath()) + u"/.ssh"_s;
 }

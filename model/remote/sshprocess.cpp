@@ -32,13 +32,13 @@ public:
     explicit ExecStrings(const QStringList &strings)
     {
         for (const QString &string : strings)
-            m_pointers.push_back(m_bytes.emplace_back(string.toLocal8Bit()).data());
+            m_pointers.push_back(m_encodedStrings.emplace_back(string.toLocal8Bit()).data());
         m_pointers.push_back(nullptr);
     }
     char *const *data() const { return m_pointers.data(); }
 
 private:
-    std::list<QByteArray> m_bytes;
+    std::list<QByteArray> m_encodedStrings;
     std::vector<char *> m_pointers;
 };
 
@@ -74,14 +74,15 @@ bool readChunk(int &descriptor, QByteArray &bytes)
     return count > 0;
 }
 
-/// A running ssh process that reports to an SshExit. The destructor kills it if it still runs.
+/// A running ssh process, whose output and exit code are stored in an SshExit. The destructor kills
+/// the process if it still runs.
 class SshProcess {
 public:
     SshProcess(const SshCall &call, SshExit &exit)
         : m_call(call),
           m_exit(exit),
           m_deadline(call.timeout),
-          m_isReady(call.readyMarker.isEmpty())
+          m_isReadyForInput(call.readyMarker.isEmpty())
     {
         ChildStreams child;
         if (openStream(m_streams.input, child.input) &&
@@ -108,7 +109,7 @@ public:
 
     void addPollRequests(std::vector<pollfd> &requests) const
     {
-        requests.push_back({m_isReady ? m_streams.input : -1, POLLOUT, 0});
+        requests.push_back({m_isReadyForInput ? m_streams.input : -1, POLLOUT, 0});
         requests.push_back({m_streams.output, POLLIN, 0});
         requests.push_back({m_streams.errors, POLLIN, 0});
     }
@@ -139,9 +140,9 @@ private:
         const bool hasErrors = readChunk(m_streams.errors, m_exit.errors);
         if (m_exit.errors.size() > kMaxSshErrorBytes)
             m_exit.errors = m_exit.errors.last(kMaxSshErrorBytes);
-        if (hasOutput && !m_isReady) {
+        if (hasOutput && !m_isReadyForInput) {
             const qsizetype from = m_exit.output.size() - 2 * qsizetype(kReadChunkBytes);
-            m_isReady =
+            m_isReadyForInput =
                 m_exit.output.indexOf(m_call.readyMarker, std::max<qsizetype>(from, 0)) >= 0;
         }
         return hasOutput || hasErrors;
@@ -149,7 +150,7 @@ private:
 
     void writeInput()
     {
-        if (!m_isReady || m_streams.input < 0)
+        if (!m_isReadyForInput || m_streams.input < 0)
             return;
         const QByteArrayView unwrittenInput = QByteArrayView(m_call.input).sliced(m_writtenBytes);
         const ssize_t count = ::send(m_streams.input, unwrittenInput.data(),
@@ -160,8 +161,9 @@ private:
             m_writtenBytes += count;
     }
 
-    /// ssh closes its error stream only by exiting, so waiting is brief once `isAtEnd` is true. The
-    /// streams can also outlive ssh, because a proxy command inherits them.
+    /// Stores the exit code and returns true if ssh has exited. If `isAtEnd` is true, ssh has
+    /// closed its error stream and is about to exit, so the function waits for it. Otherwise it
+    /// only polls, because a proxy command can keep the streams open after ssh has exited.
     bool collectExitCode(bool isAtEnd)
     {
         int status = -1;
@@ -180,7 +182,7 @@ private:
     const SshCall &m_call;
     SshExit &m_exit;
     QDeadlineTimer m_deadline;
-    bool m_isReady;
+    bool m_isReadyForInput;
     pid_t m_pid = -1;
     ChildStreams m_streams; ///< This process's ends of the streams.
     qsizetype m_writtenBytes = 0;
@@ -266,13 +268,14 @@ void closeSharedConnection(const QString &controlPath)
     address.sun_family = AF_UNIX;
     qstrncpy(std::data(address.sun_path), QFile::encodeName(controlPath).constData(),
              sizeof address.sun_path);
-    int control = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    ::setsockopt(control, SOL_SOCKET, SO_RCVTIMEO, &replyTimeout, sizeof replyTimeout);
+    int controlSocket = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    ::setsockopt(controlSocket, SOL_SOCKET, SO_RCVTIMEO, &replyTimeout, sizeof replyTimeout);
     // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast)
-    if (::connect(control, reinterpret_cast<const sockaddr *>(&address), sizeof address) == 0 &&
-        ::send(control, messages.constData(), size_t(messages.size()), MSG_NOSIGNAL) > 0)
-        ::recv(control, messages.data(), size_t(messages.size()), MSG_WAITALL);
-    closeStream(control);
+    if (::connect(controlSocket, reinterpret_cast<const sockaddr *>(&address), sizeof address) ==
+            0 &&
+        ::send(controlSocket, messages.constData(), size_t(messages.size()), MSG_NOSIGNAL) > 0)
+        ::recv(controlSocket, messages.data(), size_t(messages.size()), MSG_WAITALL);
+    closeStream(controlSocket);
     // ssh removes the socket too, but that would race with the removal of its folder.
     QFile::remove(controlPath);
 }

@@ -48,7 +48,7 @@ QList<KnownSshError> knownSudoErrors(const QString &user)
 QList<KnownSshError> knownSignInErrors(const QString &user)
 {
     using enum SshRefusal::Kind;
-    const QString denied = Text::tr("Access denied for %1").arg(user);
+    const QString accessDeniedMessage = Text::tr("Access denied for %1").arg(user);
     return {
         {u"host identification has changed|keys of different type are already known"_s,
          {Other, Text::tr("The host key has changed"),
@@ -66,11 +66,11 @@ QList<KnownSshError> knownSignInErrors(const QString &user)
                    "example with \"HostKeyAlgorithms +ssh-rsa\" and \"PubkeyAcceptedAlgorithms "
                    "+ssh-rsa\"")}},
         {uR"(Permission denied \([^)]*(password|keyboard-interactive))"_s,
-         {NeedsSshPassword, denied,
+         {NeedsSshPassword, accessDeniedMessage,
           Text::tr("Enter the correct SSH password, choose a key file, load a key with ssh-add, or "
                    "copy your key to the host with ssh-copy-id")}},
         {uR"(Permission denied \(|Too many authentication failures)"_s,
-         {AccessDenied, denied,
+         {AccessDenied, accessDeniedMessage,
           Text::tr("Choose a key file, load a key with ssh-add, or copy your key to the host with "
                    "ssh-copy-id")}},
     };
@@ -79,8 +79,9 @@ QList<KnownSshError> knownSignInErrors(const QString &user)
 QList<KnownSshError> knownNetworkErrors()
 {
     using enum SshRefusal::Kind;
-    const QString checkHost = Text::tr("Check the address, and make sure that the host is running "
-                                       "and that no firewall blocks SSH");
+    const QString checkHostAdvice =
+        Text::tr("Check the address, and make sure that the host is running "
+                 "and that no firewall blocks SSH");
     return {
         {u"Could not resolve hostname"_s,
          {Unreachable, Text::tr("The host name is unknown"),
@@ -90,15 +91,16 @@ QList<KnownSshError> knownNetworkErrors()
           Text::tr("Start its SSH server, or set the port as ssh.port in the plan or in your SSH "
                    "configuration")}},
         {u"(Connection|Operation) timed out"_s,
-         {Unreachable, Text::tr("The connection to the host timed out"), checkHost}},
+         {Unreachable, Text::tr("The connection to the host timed out"), checkHostAdvice}},
         {u"No route to host|Network is unreachable"_s,
-         {Unreachable, Text::tr("The network has no route to the host"), checkHost}},
+         {Unreachable, Text::tr("The network has no route to the host"), checkHostAdvice}},
         {u"(kex|ssh)_exchange_identification"_s,
-         {Unreachable, Text::tr("The host closed the connection before the sign-in"), checkHost}},
+         {Unreachable, Text::tr("The host closed the connection before the sign-in"),
+          checkHostAdvice}},
         {u"Timeout, server .*not responding|closed by remote host|Connection reset|"
          "(client_loop|packet_write_wait|mux_client\\w*): .*Broken pipe|"
          "Shared connection to .* closed|Data could not be sent to remote host"_s,
-         {ConnectionLost, Text::tr("The connection to the host was lost"), checkHost}},
+         {ConnectionLost, Text::tr("The connection to the host was lost"), checkHostAdvice}},
     };
 }
 
@@ -117,9 +119,11 @@ QString lastErrorLine(const QString &errorOutput)
 
 SshRefusal explainSshError(const QString &errorOutput, const QString &user)
 {
-    // The user that ssh names is the more exact one, because a jump host may have denied access.
-    static const QRegularExpression deniedUser(uR"(([\w.@\\-]{1,64})@\S+: Permission denied \()"_s);
-    QString name = deniedUser.match(errorOutput).captured(1);
+    // Prefer the user name in ssh's error message, because access may have been denied by a jump
+    // host with another user.
+    static const QRegularExpression deniedUserPattern(
+        uR"(([\w.@\\-]{1,64})@\S+: Permission denied \()"_s);
+    QString name = deniedUserPattern.match(errorOutput).captured(1);
     if (name.isEmpty())
         name = user.isEmpty() ? Text::tr("the SSH user") : user;
     const QList<KnownSshError> knownErrors =

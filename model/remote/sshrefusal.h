@@ -20,7 +20,7 @@ struct SshRefusal {
 
     Kind kind = Kind::Other;
     QString cause;       ///< One translated sentence without a final period.
-    QString remedy = {}; ///< What the user can do, in the same form. It may be empty.
+    QString remedy = {}; ///< Advice on how to solve the problem. It may be empty.
 
     /// Returns the cause and the remedy as one line.
     QString text() const;

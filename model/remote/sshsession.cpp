@@ -141,7 +141,7 @@ struct SshSession::Job {
     bool hadSshPassword = false;
     bool wasSignInDenied = false;
     RemoteShellOptions options = {};
-    QString unknownKey = {};
+    QString unknownKeyFingerprint = {};
 
     bool wasRefused(SshRefusal::Kind kind) const { return !result && result.error().kind == kind; }
 };
@@ -149,7 +149,7 @@ struct SshSession::Job {
 SshSession::SshSession(SshAccess access, SignInQuestions questions)
     : m_access(std::move(access)),
       m_questions(std::move(questions)),
-      m_aliases(readHostAliases(userSshFolder())),
+      m_sshAliasByHost(readHostAliases(userSshFolder())),
       m_marker("das-" + QUuid::createUuid().toByteArray(QUuid::Id128)),
       m_state(m_folder.check())
 {
@@ -190,7 +190,8 @@ QList<RemoteResult> SshSession::run(const QList<RemoteCommand> &commands,
             results.append(tl::unexpected(SshRefusal{.cause = m_state.error().text()}));
         else
             results.append(job.result);
-        // Denials by sudo do not count, because commands without sudo can still succeed.
+        // Remember a denied SSH sign-in, so that it is not tried again. A denial by sudo is not
+        // stored here, because commands without sudo can still succeed.
         if (job.wasSignInDenied)
             loginFor(job.command).denial = job.result.error();
     }
@@ -199,7 +200,7 @@ QList<RemoteResult> SshSession::run(const QList<RemoteCommand> &commands,
 
 SshConnection SshSession::connectionTo(const QString &host) const
 {
-    const QString user = m_lastUsers.value(host, m_access.user);
+    const QString user = m_lastUserByHost.value(host, m_access.user);
     return connectionFor(host, user, true);
 }
 
@@ -237,7 +238,7 @@ SshConnection SshSession::connectionFor(const QString &host, const QString &user
     arguments += {u"-oConnectTimeout=15"_s, u"-oServerAliveInterval=10"_s,
                   u"-oServerAliveCountMax=3"_s, u"-oBatchMode=no"_s, u"-oFingerprintHash=sha256"_s};
     arguments += passwordOptions(!m_access.password.isEmpty());
-    return {m_aliases.value(host.toLower(), host), arguments, login.usesSudo,
+    return {m_sshAliasByHost.value(host.toLower(), host), arguments, login.usesSudo,
             login.sudoNeedsTerminal};
 }
 
@@ -266,7 +267,7 @@ void SshSession::runPendingJobs(QList<Job> &jobs, const CancelCheck &isCancelled
     const QStringList variables = environment().toStringList();
     QList<Job *> started;
     QList<SshCall> calls;
-    QSet<QString> hostsTestingPassword;
+    QSet<QString> hostsVerifyingSudoPassword;
     for (Job &job : jobs) {
         if (!job.isPending)
             continue;
@@ -276,15 +277,15 @@ void SshSession::runPendingJobs(QList<Job> &jobs, const CancelCheck &isCancelled
         // because several failed attempts can lock the user out.
         const bool sendsPassword = needsSudo && login.sudoNeedsPassword && !login.sudoRefusal;
         if (sendsPassword && !login.isSudoPasswordAccepted) {
-            if (hostsTestingPassword.contains(job.command.host))
+            if (hostsVerifyingSudoPassword.contains(job.command.host))
                 continue;
-            hostsTestingPassword.insert(job.command.host);
+            hostsVerifyingSudoPassword.insert(job.command.host);
         }
         job.options = {m_marker, sendsPassword ? sudoPassword() : QString(),
                        needsSudo && login.sudoNeedsTerminal};
         job.hadSshPassword = !m_access.password.isEmpty();
         const QString user = userFor(job.command);
-        m_lastUsers.insert(job.command.host, user);
+        m_lastUserByHost.insert(job.command.host, user);
         calls.append(makeRemoteShellCall(
             job.command, connectionFor(job.command.host, user, job.isShared), job.options));
         calls.last().environment =
@@ -301,7 +302,7 @@ void SshSession::finishAttempt(Job &job, SshExit exit)
     using enum RemoteShellReply::State;
     job.isPending = false;
     job.wasSignInDenied = false;
-    job.unknownKey.clear();
+    job.unknownKeyFingerprint.clear();
     if (exit.reason != SshExit::Reason::Exited) {
         job.result = tl::unexpected(explainAbortedCall(exit, job.command.timeout));
         return;
@@ -325,7 +326,7 @@ void SshSession::finishAttempt(Job &job, SshExit exit)
         job.result = tl::unexpected(*login.sudoRefusal);
     } else if (const Result<QByteArray> key = readRegularFile(job.unknownKeyFile)) {
         QFile::remove(job.unknownKeyFile);
-        job.unknownKey = QString::fromLatin1(key->trimmed());
+        job.unknownKeyFingerprint = QString::fromLatin1(key->trimmed());
         job.result = tl::unexpected(explainSshError(u"Host key verification failed"_s, {}));
     } else if (reply.state == NotStarted && job.isShared &&
                mayHideJumpHostError(reply.result.errors)) {
@@ -336,7 +337,8 @@ void SshSession::finishAttempt(Job &job, SshExit exit)
 
 bool SshSession::prepareRetries(QList<Job> &jobs)
 {
-    // The questions wait until every host has given its answer, so that each is asked only once.
+    // Finish all pending jobs before asking the user for host keys or passwords, so that each
+    // question is asked only once.
     if (std::ranges::any_of(jobs, &Job::isPending))
         return true;
     if (askToTrustHostKeys(jobs))
@@ -358,7 +360,7 @@ bool SshSession::askToTrustHostKeys(QList<Job> &jobs)
 {
     QList<HostKey> keys;
     for (const Job &job : std::as_const(jobs)) {
-        const HostKey key{job.command.host, job.unknownKey};
+        const HostKey key{job.command.host, job.unknownKeyFingerprint};
         if (!key.fingerprint.isEmpty() && !keys.contains(key) && !m_declinedKeys.contains(key))
             keys.append(key);
     }
@@ -372,7 +374,7 @@ bool SshSession::askToTrustHostKeys(QList<Job> &jobs)
         m_trustedKeys += key.fingerprint.toLatin1() + '\n';
     writePrivateFile(kTrustedKeysFile, m_trustedKeys);
     for (Job &job : jobs) {
-        job.isPending = keys.contains(HostKey{job.command.host, job.unknownKey});
+        job.isPending = keys.contains(HostKey{job.command.host, job.unknownKeyFingerprint});
         job.isShared = true;
     }
     return true;
@@ -383,9 +385,9 @@ bool SshSession::obtainPassword(PasswordKind kind, const QString &host)
     const bool isForSsh = kind == PasswordKind::Ssh;
     if (!(isForSsh ? m_access.password : sudoPassword()).isEmpty())
         return true;
-    if (!m_questions.askForPassword || m_askedPasswords.contains(kind))
+    if (!m_questions.askForPassword || m_askedPasswordKinds.contains(kind))
         return false;
-    m_askedPasswords.append(kind);
+    m_askedPasswordKinds.append(kind);
     const QString password = m_questions.askForPassword(kind, host);
     (isForSsh ? m_access.password : m_access.sudoPassword) = password;
     if (isForSsh && !password.isEmpty())

@@ -129,14 +129,14 @@ private:
     SshAccess m_access;
     SignInQuestions m_questions;
     RunFolder m_folder;
-    QHash<QString, QString> m_aliases;
+    QHash<QString, QString> m_sshAliasByHost;
     QByteArray m_marker;
-    Result<> m_state;                    ///< Holds an error if the folder cannot be written.
-    QHash<QString, Login> m_logins;      ///< The logins by "USER@HOST".
-    QHash<QString, QString> m_lastUsers; ///< The user of the last command, by host.
-    QByteArray m_trustedKeys;            ///< The accepted fingerprints, one on each line.
+    Result<> m_state;                         ///< Holds an error if the folder cannot be written.
+    QHash<QString, Login> m_logins;           ///< The logins by "USER@HOST".
+    QHash<QString, QString> m_lastUserByHost; ///< The user of the last command, by host.
+    QByteArray m_trustedKeys;                 ///< The accepted fingerprints, one on each line.
     QList<HostKey> m_declinedKeys;
-    QList<PasswordKind> m_askedPasswords;
+    QList<PasswordKind> m_askedPasswordKinds;
 };
 
 } // namespace das

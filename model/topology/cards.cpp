@@ -64,7 +64,7 @@ DiagramBox cardBox(const Card &card, const QRectF &rect)
     }
     if (card.state.mark >= Mark::Warning) {
         box.fill = card.state.mark == Mark::Error ? ColourRole::ErrorTint : ColourRole::WarningTint;
-        box.edge = markColour(card.state.mark);
+        box.edge = statusMarkColour(card.state.mark);
         box.edgeWidth = 1.5;
     }
     return box;
@@ -73,25 +73,25 @@ DiagramBox cardBox(const Card &card, const QRectF &rect)
 /// Adds the badges from right to left on the top edge of the card, as far as they fit.
 void addBadges(TopologyDiagram &diagram, const Card &card, const QRectF &cardRect)
 {
-    constexpr qreal kHeight = 16;
-    constexpr qreal kPadding = 5;
-    constexpr qreal kFontSize = 11;
+    constexpr qreal kBadgeHeight = 16;
+    constexpr qreal kBadgePadding = 5;
+    constexpr qreal kBadgeFontSize = 11;
     qreal right = cardRect.right() - kCardRightMargin;
     for (const Badge &badge : card.state.badges) {
-        const qreal availableWidth = right - cardRect.left() - 3 * kPadding;
+        const qreal availableWidth = right - cardRect.left() - 3 * kBadgePadding;
         const qreal width =
-            std::min(textWidth(toDrawableText(badge.text), kFontSize), availableWidth);
-        if (availableWidth < 3 * kFontSize)
+            std::min(textWidth(toDrawableText(badge.text), kBadgeFontSize), availableWidth);
+        if (availableWidth < 3 * kBadgeFontSize)
             return;
-        const QRectF rect(right - width - 2 * kPadding, cardRect.top() - kHeight / 2 - 3,
-                          width + 2 * kPadding, kHeight);
+        const QRectF rect(right - width - 2 * kBadgePadding, cardRect.top() - kBadgeHeight / 2 - 3,
+                          width + 2 * kBadgePadding, kBadgeHeight);
         const QString id = u"badge:%1"_s.arg(diagram.boxes.size());
-        diagram.boxes.append({id, BoxKind::Badge, rect, kHeight / 2,
+        diagram.boxes.append({id, BoxKind::Badge, rect, kBadgeHeight / 2,
                               badge.isEmphasised ? ColourRole::Secondary : ColourRole::Canvas,
                               badge.isEmphasised ? ColourRole::Secondary : ColourRole::Edge});
-        addText(
-            diagram, id, badge.text, {rect.center(), width, TextAnchor::Middle},
-            {kFontSize, false, badge.isEmphasised ? ColourRole::Canvas : ColourRole::Secondary});
+        addText(diagram, id, badge.text, {rect.center(), width, TextAnchor::Middle},
+                {kBadgeFontSize, false,
+                 badge.isEmphasised ? ColourRole::Canvas : ColourRole::Secondary});
         right = rect.left() - 4;
     }
 }
@@ -110,7 +110,8 @@ QList<CardLine> cardLines(const Card &card, CardStyle style)
     if (card.showsRoles)
         lines.append({card.roles, kCardDetailStyle});
     if (const QString status = cardStatus(card.state); !status.isEmpty())
-        lines.append({status, {kCardDetailStyle.pixelSize, false, markColour(card.state.mark)}});
+        lines.append(
+            {status, {kCardDetailStyle.pixelSize, false, statusMarkColour(card.state.mark)}});
     return lines;
 }
 
@@ -140,7 +141,7 @@ void addCard(TopologyDiagram &diagram, const Card &card, CardStyle style, const 
     const Mark mark = card.state.mark;
     addIcon(diagram, card.boxId, mark == Mark::None ? card.icon : markIcon(mark),
             {rect.left() + metrics.textIndent / 2 + 1, rect.center().y()}, metrics.iconSize,
-            markColour(mark));
+            statusMarkColour(mark));
 
     const QList<CardLine> lines = cardLines(card, style);
     TextPlace place{{rect.left() + metrics.textIndent,

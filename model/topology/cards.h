@@ -8,7 +8,7 @@ namespace das {
 /// The content of the card of a node or a service.
 struct Card {
     QString boxId;
-    QString where; ///< The plan key of the node or service.
+    QString where; ///< The path of the node or service in the plan, such as "nodes/0".
     QString icon;  ///< The icon that is shown while the state has no mark.
     QString name;
     QString address;

@@ -17,7 +17,8 @@ struct SvgTitle {
     QString origin = {};
 };
 
-/// Returns the title of a plan, without an origin.
+/// Returns the heading for an exported drawing of `plan`. The program name and date
+/// (SvgTitle::origin) are left empty.
 SvgTitle svgTitle(const QString &planName, const ClusterPlan &plan, const ProductProfile *profile,
                   const TopologyState &state);
 

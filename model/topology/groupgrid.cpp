@@ -12,24 +12,25 @@ namespace {
 
 constexpr qreal kGroupPadding = 10;
 constexpr qreal kGroupTitleHeight = 32;
-constexpr qreal kPairNoteHeight = 22;
+constexpr qreal kFailoverNoteHeight = 22;
 constexpr qreal kGroupTitleSize = 13;
 constexpr TextStyle kGroupCaptionStyle{11, false, ColourRole::Secondary};
 
-/// Joins the two cards of a pair, of which `first` is the left one, and explains the pair.
-void addFailover(TopologyDiagram &diagram, const QString &groupId, const QRectF &firstCard,
-                 qreal gap)
+/// Draws arrows in both directions between the two node cards of a high-availability pair, and a
+/// note that explains the failover. `firstCard` is the left card.
+void addFailoverArrows(TopologyDiagram &diagram, const QString &groupId, const QRectF &firstCard,
+                       qreal gap)
 {
     const qreal y = firstCard.center().y();
     const qreal right = firstCard.right() + gap;
     addArrow(diagram, u"pair:forth"_s, {firstCard.right(), y - 7, right, y - 7});
     addArrow(diagram, u"pair:back"_s, {right, y + 7, firstCard.right(), y + 7});
-    addText(
-        diagram, groupId, Text::tr("If the active node fails, the standby node takes over."),
-        {{firstCard.right() + gap / 2, firstCard.bottom() + (kPairNoteHeight + kGroupPadding) / 2},
-         2 * firstCard.width() + gap,
-         TextAnchor::Middle},
-        kGroupCaptionStyle);
+    addText(diagram, groupId, Text::tr("If the active node fails, the standby node takes over."),
+            {{firstCard.right() + gap / 2,
+              firstCard.bottom() + (kFailoverNoteHeight + kGroupPadding) / 2},
+             2 * firstCard.width() + gap,
+             TextAnchor::Middle},
+            kGroupCaptionStyle);
 }
 
 } // namespace
@@ -37,14 +38,16 @@ void addFailover(TopologyDiagram &diagram, const QString &groupId, const QRectF 
 GroupGrid::GroupGrid(const CardGroup &group, qsizetype maxColumns)
     : m_group(&group),
       m_cardSize(cardSize(group.cards, group.style)),
-      m_columns(group.isPair ? 2 : std::max<qsizetype>(1, std::min(maxColumns, group.cards.size())))
+      m_columns(group.isHighAvailabilityPair
+                    ? 2
+                    : std::max<qsizetype>(1, std::min(maxColumns, group.cards.size())))
 {
-    // The cards of a pair have room for two badges.
-    if (group.isPair)
+    // Make the node cards of a high-availability pair wide enough for two badges.
+    if (group.isHighAvailabilityPair)
         m_cardSize.setWidth(std::max<qreal>(m_cardSize.width(), 208));
 }
 
-GroupGrid GroupGrid::band(const CardGroup &group, qreal titleWidth, qreal width)
+GroupGrid GroupGrid::withSideTitle(const CardGroup &group, qreal titleWidth, qreal width)
 {
     const GroupGrid singleColumnGrid(group, 1);
     const qreal gap = singleColumnGrid.gap().width();
@@ -86,31 +89,33 @@ void GroupGrid::draw(TopologyDiagram &diagram, const QRectF &rect) const
             diagram, m_group->cards[i], m_group->style,
             firstCard.translated(step.width() * qreal(i % m_columns), step.height() * qreal(row)));
     }
-    if (m_group->isPair)
-        addFailover(diagram, m_group->boxId, firstCard, gap().width());
+    if (m_group->isHighAvailabilityPair)
+        addFailoverArrows(diagram, m_group->boxId, firstCard, gap().width());
 }
 
 QSizeF GroupGrid::gap() const
 {
     if (m_group->style == CardStyle::Compact)
         return {5, 5};
-    return {m_group->isPair ? 44.0 : 8.0, 14};
+    return {m_group->isHighAvailabilityPair ? 44.0 : 8.0, 14};
 }
 
 QMarginsF GroupGrid::margins() const
 {
     if (m_sideTitleWidth > 0)
         return {m_sideTitleWidth + kGroupPadding, kGroupPadding + 5, kGroupPadding, kGroupPadding};
-    // A caption must stay clear of the badges on the first row of cards.
-    return {kGroupPadding, kGroupTitleHeight + (m_group->isPair ? 6 : 0), kGroupPadding,
-            kGroupPadding + (m_group->isPair ? kPairNoteHeight : 0)};
+    // A high-availability pair needs more room: above, so that its caption does not touch the
+    // cards' badges, and below, for the failover note.
+    return {kGroupPadding, kGroupTitleHeight + (m_group->isHighAvailabilityPair ? 6 : 0),
+            kGroupPadding,
+            kGroupPadding + (m_group->isHighAvailabilityPair ? kFailoverNoteHeight : 0)};
 }
 
 void GroupGrid::drawTitle(TopologyDiagram &diagram, const QRectF &rect) const
 {
-    const bool isBand = m_sideTitleWidth > 0;
-    const qreal y = isBand ? rect.center().y() : rect.top() + kGroupTitleHeight / 2;
-    const qreal width = (isBand ? m_sideTitleWidth : rect.width()) - 2 * kGroupPadding;
+    const bool hasSideTitle = m_sideTitleWidth > 0;
+    const qreal y = hasSideTitle ? rect.center().y() : rect.top() + kGroupTitleHeight / 2;
+    const qreal width = (hasSideTitle ? m_sideTitleWidth : rect.width()) - 2 * kGroupPadding;
     addText(diagram, m_group->boxId, m_group->title, {{rect.left() + kGroupPadding + 2, y}, width},
             {kGroupTitleSize, true, m_group->titleColour});
     addText(diagram, m_group->boxId, m_group->caption,

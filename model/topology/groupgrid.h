@@ -11,12 +11,12 @@ public:
     GroupGrid(const CardGroup &group, qsizetype maxColumns);
     /// Returns a grid with the title to the left of the cards, which begin at `titleWidth`. It has
     /// as many columns as fit in `width`.
-    static GroupGrid band(const CardGroup &group, qreal titleWidth, qreal width);
+    static GroupGrid withSideTitle(const CardGroup &group, qreal titleWidth, qreal width);
 
     bool isEmpty() const { return m_group->cards.isEmpty(); }
     /// Returns the smallest size of the group, which is 0 by 0 if it has no cards.
     QSizeF size() const;
-    /// Draws the group in `rect`. Unless the grid is a band, its cards grow to fill the width.
+    /// Draws the group in `rect`. If the title is above the cards, they grow to fill the width.
     void draw(TopologyDiagram &diagram, const QRectF &rect) const;
 
 private:

@@ -68,10 +68,12 @@ void addNodeCards(ClusterGroups &groups, const ClusterPlan &plan, const ProductP
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
         const NodePlan &node = plan.nodes[i];
         CardGroup &group = groupForRoles(groups, node.roles);
-        const int thrift = portNumberById(ports[i], "thrift"_L1);
-        const int https = portNumberById(ports[i], "https"_L1);
-        group.thriftPort = group.cards.isEmpty() || group.thriftPort == thrift ? thrift : 0;
-        group.httpsPort = group.cards.isEmpty() || group.httpsPort == https ? https : 0;
+        const int thriftPortNumber = portNumberById(ports[i], "thrift"_L1);
+        const int httpsPortNumber = portNumberById(ports[i], "https"_L1);
+        group.thriftPort =
+            group.cards.isEmpty() || group.thriftPort == thriftPortNumber ? thriftPortNumber : 0;
+        group.httpsPort =
+            group.cards.isEmpty() || group.httpsPort == httpsPortNumber ? httpsPortNumber : 0;
         group.roles |= node.roles;
         if (plan.nodes.size() > kMaxNodesWithFullCards)
             group.style = CardStyle::Compact;
@@ -79,7 +81,7 @@ void addNodeCards(ClusterGroups &groups, const ClusterPlan &plan, const ProductP
                             .where = u"nodes/%1"_s.arg(i),
                             .icon = u"server"_s,
                             .name = node.id.isEmpty() ? Text::tr("(no name)") : node.id,
-                            .address = cardAddress(node, doOffsetsDiffer ? https : 0),
+                            .address = cardAddress(node, doOffsetsDiffer ? httpsPortNumber : 0),
                             .roles = rolesText(node.roles),
                             .showsRoles = rolesAsList(node.roles).size() > 1,
                             .state = state.element(boxIds[i])});
@@ -92,9 +94,10 @@ void retitleGroupWithAllRoles(CardGroup &group, const ClusterPlan &plan)
     const auto hasAllRoles = [](const NodePlan &node) { return node.roles == kAllRoles; };
     if (!std::ranges::all_of(plan.nodesWith(Role::Receiver), hasAllRoles))
         return;
-    group.isPair = group.cards.size() == 2 && group.style == CardStyle::Full;
-    group.title = group.isPair ? Text::tr("High-availability pair") : Text::tr("All roles");
-    if (group.isPair)
+    group.isHighAvailabilityPair = group.cards.size() == 2 && group.style == CardStyle::Full;
+    group.title =
+        group.isHighAvailabilityPair ? Text::tr("High-availability pair") : Text::tr("All roles");
+    if (group.isHighAvailabilityPair)
         group.caption = Text::tr("Both nodes have all roles");
     for (Card &card : group.cards)
         card.showsRoles = false;
@@ -103,23 +106,24 @@ void retitleGroupWithAllRoles(CardGroup &group, const ClusterPlan &plan)
 /// Returns the result of the ZooKeeper tests, or an empty string if no server was tested.
 QString quorumCaption(const ClusterPlan &plan, const TopologyState &state)
 {
-    int tested = 0;
-    int responding = 0;
+    int testedServerCount = 0;
+    int respondingServerCount = 0;
     for (const QString &host : plan.eventStore.zookeeperQuorum) {
         const ElementState server = state.element(quorumKey(host));
-        tested += server.mark >= Mark::Passed ? 1 : 0;
-        responding += server.mark >= Mark::Passed && server.reachable ? 1 : 0;
+        testedServerCount += server.mark >= Mark::Passed ? 1 : 0;
+        respondingServerCount += server.mark >= Mark::Passed && server.reachable ? 1 : 0;
     }
-    if (tested == 0)
+    if (testedServerCount == 0)
         return {};
     return Text::tr("ZooKeeper: %1 of %2 responded")
-        .arg(QString::number(responding), QString::number(plan.eventStore.zookeeperQuorum.size()));
+        .arg(QString::number(respondingServerCount),
+             QString::number(plan.eventStore.zookeeperQuorum.size()));
 }
 
 void addServiceCards(ClusterGroups &groups, const ClusterPlan &plan, const ProductProfile *profile,
                      const TopologyState &state)
 {
-    const QString storeBox = eventStoreBox(plan);
+    const QString eventStoreCardId = eventStoreBox(plan);
     for (const TopologyService &service : topologyServices(plan, profile, state)) {
         Card card{.boxId = service.boxId,
                   .where = service.where,
@@ -129,7 +133,7 @@ void addServiceCards(ClusterGroups &groups, const ClusterPlan &plan, const Produ
                   .state = state.element(service.boxId)};
         if (!service.detail.isEmpty())
             card.state.badges.append({service.detail});
-        const bool storesEvents = service.boxId == storeBox || service.boxId == kHdfsBox;
+        const bool storesEvents = service.boxId == eventStoreCardId || service.boxId == kHdfsBox;
         (storesEvents ? groups.eventStore : groups.sharedServices).cards.append(card);
     }
     if (plan.eventStore.kind == EventStoreKind::HBase)

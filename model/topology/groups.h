@@ -20,7 +20,7 @@ struct CardGroup {
     CardStyle style = CardStyle::Full;
     Roles roles = {}; ///< The roles that at least one node of the group has.
     /// True for the two nodes of a high-availability pair that have all roles.
-    bool isPair = false;
+    bool isHighAvailabilityPair = false;
     /// The ports on which the nodes receive events and serve the dashboard, or 0 if they differ.
     int thriftPort = 0;
     int httpsPort = 0;

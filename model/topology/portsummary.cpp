@@ -9,11 +9,12 @@ namespace das {
 
 namespace {
 
-/// The label of a port in the summary, and the number of the sentence in which it appears.
+/// The label of a port in the text that summarizes a node's ports. Ports with the same
+/// `sentenceIndex` number are listed together, as in "HTTPS 9443, HTTP 9763."
 struct PortLabel {
     /// The port's ID in the profile. It also matches IDs of the form "ID.suffix".
     QLatin1StringView id;
-    int sentence;
+    int sentenceIndex;
     const char *word;
 };
 constexpr std::array kPortLabels{
@@ -30,10 +31,10 @@ constexpr std::array kPortLabels{
     PortLabel{"spark"_L1, 5, "Spark"},
     PortLabel{"jmx"_L1, 7, "JMX"},
 };
-constexpr int kOtherPortsSentence = 8;
+constexpr int kSentenceIndexOfOtherPorts = 8;
 
 struct NamedPort {
-    int sentence;
+    int sentenceIndex;
     QString word;
     int number;
 };
@@ -44,8 +45,8 @@ NamedPort toNamedPort(const EffectivePort &port)
         return port.id == word.id || port.id.startsWith(word.id + '.'_L1);
     });
     if (matchingLabel == kPortLabels.end())
-        return {kOtherPortsSentence, port.description, port.number};
-    return {matchingLabel->sentence, Text::tr(matchingLabel->word), port.number};
+        return {kSentenceIndexOfOtherPorts, port.description, port.number};
+    return {matchingLabel->sentenceIndex, Text::tr(matchingLabel->word), port.number};
 }
 
 } // namespace
@@ -58,11 +59,12 @@ QString portSummary(const QList<EffectivePort> &ports, const NodePlan &node)
             listedPorts.append(toNamedPort(port));
     if (listedPorts.isEmpty())
         listedPorts.append({0, Text::tr("Cluster"), node.port});
-    std::ranges::stable_sort(listedPorts, {}, &NamedPort::sentence);
+    std::ranges::stable_sort(listedPorts, {}, &NamedPort::sentenceIndex);
     QString text;
     for (qsizetype i = 0; i < listedPorts.size(); ++i) {
         const NamedPort &port = listedPorts[i];
-        const bool startsSentence = i == 0 || listedPorts[i - 1].sentence != port.sentence;
+        const bool startsSentence =
+            i == 0 || listedPorts[i - 1].sentenceIndex != port.sentenceIndex;
         const bool repeatsLabel = i > 0 && listedPorts[i - 1].word == port.word;
         text += i == 0 ? QString() : startsSentence ? u". "_s : u", "_s;
         text += (repeatsLabel ? QString() : port.word + u' ') + QString::number(port.number);

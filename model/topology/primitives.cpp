@@ -25,21 +25,22 @@ void addIcon(TopologyDiagram &diagram, const QString &boxId, const QString &name
 
 void addArrow(TopologyDiagram &diagram, const QString &id, const QLineF &line, Mark mark)
 {
-    constexpr qreal kClearance = 2;
-    const bool isMarked = mark != Mark::None;
-    const qreal headLength = isMarked ? 10 : 8;
+    constexpr qreal kArrowTipGap = 2;
+    const bool hasStatus = mark != Mark::None;
+    const qreal headLength = hasStatus ? 10 : 8;
     const QPointF direction = (line.p2() - line.p1()) / line.length();
     const QPointF normal(-direction.y(), direction.x());
-    const QPointF tip = line.p2() - direction * kClearance;
+    const QPointF tip = line.p2() - direction * kArrowTipGap;
     const QPointF base = tip - direction * headLength;
     const QPointF halfBase = normal * headLength * 0.55;
     diagram.arrows.append({.id = id,
-                           .start = line.p1() + direction * kClearance,
+                           .start = line.p1() + direction * kArrowTipGap,
                            .head = {tip, base + halfBase, base - halfBase},
-                           .colour = isMarked ? markColour(mark) : ColourRole::Link,
-                           .width = isMarked ? 2.6 : 1.6});
-    if (isMarked)
-        addIcon(diagram, {}, markIcon(mark), line.center() + normal * 15, 14, markColour(mark));
+                           .colour = hasStatus ? statusMarkColour(mark) : ColourRole::Link,
+                           .width = hasStatus ? 2.6 : 1.6});
+    if (hasStatus)
+        addIcon(diagram, {}, markIcon(mark), line.center() + normal * 15, 14,
+                statusMarkColour(mark));
 }
 
 QString markIcon(Mark mark)
@@ -61,7 +62,7 @@ QString markIcon(Mark mark)
     return {};
 }
 
-ColourRole markColour(Mark mark)
+ColourRole statusMarkColour(Mark mark)
 {
     switch (mark) {
     case Mark::None:

@@ -9,7 +9,7 @@ namespace das {
 
 /// The position of a line of text, and the width that it may take.
 struct TextPlace {
-    QPointF middle; ///< The anchor, at half the height of a capital letter.
+    QPointF middle; ///< The text's anchor point, vertically centred on its capital letters.
     qreal width = 0;
     TextAnchor anchor = TextAnchor::Left;
 };
@@ -22,13 +22,15 @@ void addText(TopologyDiagram &diagram, const QString &boxId, const QString &text
 void addIcon(TopologyDiagram &diagram, const QString &boxId, const QString &name, QPointF centre,
              qreal size, ColourRole colour);
 
-/// Adds an arrow along `line`. With a `mark`, the arrow gets the colour and the icon of that mark.
+/// Adds an arrow along `line`. A status `mark`, such as Mark::Error, gives the arrow its colour and
+/// an icon.
 void addArrow(TopologyDiagram &diagram, const QString &id, const QLineF &line,
               Mark mark = Mark::None);
 
-/// Returns the name of the icon of `mark`, or an empty string for Mark::None.
+/// Returns the name of the icon for a status such as Mark::Error, or an empty string for
+/// Mark::None.
 QString markIcon(Mark mark);
-/// Returns the colour of `mark`. Mark::None and Mark::Unknown are grey.
-ColourRole markColour(Mark mark);
+/// Returns the colour for a status such as Mark::Error. Mark::None and Mark::Unknown are grey.
+ColourRole statusMarkColour(Mark mark);
 
 } // namespace das

@@ -24,7 +24,7 @@ TopologyService newService(const QString &boxId, const QString &where, const QSt
 }
 
 /// Returns a text such as "JDBC 3306", or only the protocol if the port is not known.
-QString linkLabel(const QString &protocol, int port)
+QString protocolAndPortLabel(const QString &protocol, int port)
 {
     return port > 0 ? protocol + u' ' + QString::number(port) : protocol;
 }
@@ -51,7 +51,7 @@ TopologyService databaseService(const ClusterPlan &plan, const QString &boxId,
     TopologyService service = newService(boxId, u"connections"_s, u"database"_s, name, state);
     service.host = plan.connection().host;
     service.detail = Text::tr("%n databases", nullptr, databaseCount(plan));
-    service.link = linkLabel(u"JDBC"_s, plan.connection().port);
+    service.link = protocolAndPortLabel(u"JDBC"_s, plan.connection().port);
     return service;
 }
 
@@ -60,7 +60,7 @@ TopologyService hBaseService(const ClusterPlan &plan, const TopologyState &state
     TopologyService service =
         newService(kHBaseBox, u"eventStore"_s, u"quorum"_s, u"HBase"_s, state);
     service.host = plan.eventStore.hbaseMaster.section(u':', 0, 0);
-    service.link = linkLabel(u"ZooKeeper"_s, plan.eventStore.zookeeperPort);
+    service.link = protocolAndPortLabel(u"ZooKeeper"_s, plan.eventStore.zookeeperPort);
     return service;
 }
 
@@ -70,19 +70,19 @@ TopologyService hdfsService(const ClusterPlan &plan, const TopologyState &state)
     TopologyService service =
         newService(kHdfsBox, u"eventStore/hdfs"_s, u"disks"_s, u"HDFS"_s, state);
     service.host = url.host();
-    service.link = linkLabel(u"RPC"_s, url.port());
+    service.link = protocolAndPortLabel(u"RPC"_s, url.port());
     return service;
 }
 
 /// Returns the protocol and port of `url`. The port defaults to that of the protocol.
-QString subversionLink(const QUrl &url)
+QString subversionProtocolLabel(const QUrl &url)
 {
     static const QMap<QString, int> ports{{u"http"_s, 80}, {u"https"_s, 443}, {u"svn"_s, 3690}};
     const QString scheme = url.scheme();
     if (scheme == "svn+ssh"_L1)
-        return linkLabel(u"SSH"_s, url.port(22));
-    return linkLabel(ports.contains(scheme) ? scheme.toUpper() : scheme,
-                     url.port(ports.value(scheme)));
+        return protocolAndPortLabel(u"SSH"_s, url.port(22));
+    return protocolAndPortLabel(ports.contains(scheme) ? scheme.toUpper() : scheme,
+                                url.port(ports.value(scheme)));
 }
 
 TopologyService subversionService(const ClusterPlan &plan, const TopologyState &state)
@@ -93,7 +93,7 @@ TopologyService subversionService(const ClusterPlan &plan, const TopologyState &
     service.host = url.host();
     if (!plan.deploymentSync.autoCommitNode.isEmpty())
         service.detail = Text::tr("%1 commits").arg(plan.deploymentSync.autoCommitNode);
-    service.link = subversionLink(url);
+    service.link = subversionProtocolLabel(url);
     return service;
 }
 
@@ -106,7 +106,7 @@ QList<TopologyService> topologyServices(const ClusterPlan &plan, const ProductPr
     const ClusterPlan expandedPlan = withConnectionsForUrls(plan);
     for (const DatabaseConnection &connection : expandedPlan.connections)
         services.append(databaseService(planReducedToConnection(expandedPlan, connection),
-                                        databaseBox(expandedPlan, connection.name), state));
+                                        databaseCardId(expandedPlan, connection.name), state));
     if (plan.eventStore.kind == EventStoreKind::HBase) {
         services.append(hBaseService(plan, state));
         if (profile != nullptr && profile->traits.hasAnalyticsFileSystem)

@@ -8,7 +8,7 @@ namespace das {
 /// A server outside the cluster that the nodes use, as the drawing and the report show it.
 struct TopologyService {
     QString boxId;
-    QString where; ///< The plan key of the service.
+    QString where; ///< The path of the service in the plan, such as "eventStore".
     QString icon;
     QString title; ///< The name, and the version if a connection test has reported it.
     QString host;

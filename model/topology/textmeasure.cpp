@@ -18,14 +18,14 @@ constexpr char16_t kFirstWideCharacter = 0x1100; // Full-width scripts begin her
 /// Splits `text` into grapheme clusters, so that a letter and its accents stay together.
 QList<QStringView> graphemes(const QString &text)
 {
-    QList<QStringView> clusters;
+    QList<QStringView> graphemeClusters;
     QTextBoundaryFinder finder(QTextBoundaryFinder::Grapheme, text);
     qsizetype start = 0;
     for (qsizetype end = finder.toNextBoundary(); end > 0; end = finder.toNextBoundary()) {
-        clusters.append(QStringView(text).sliced(start, end - start));
+        graphemeClusters.append(QStringView(text).sliced(start, end - start));
         start = end;
     }
-    return clusters;
+    return graphemeClusters;
 }
 
 /// Returns true for the invisible Unicode marks that isolate the writing direction of a value from

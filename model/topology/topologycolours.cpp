@@ -7,7 +7,7 @@ namespace das {
 
 namespace {
 
-struct Shade {
+struct ThemedColour {
     Rgb light;
     Rgb dark;
 
@@ -15,14 +15,14 @@ struct Shade {
 };
 
 // Severity and role colours, each for light and dark desktops.
-constexpr Shade kBusy{0x1f5fa8, 0x7fb5f5};
-constexpr Shade kPassed{0x1a6b3c, 0x6fcf97};
-constexpr Shade kWarning{0x8a5300, 0xf2b84b};
-constexpr Shade kError{0xb3261e, 0xff9a91};
-constexpr Shade kReceiver{0x2f6fb3, 0x6ca8e8};
-constexpr Shade kAnalyzer{0x7a4fb0, 0xb594e6};
-constexpr Shade kIndexer{0x0f7b83, 0x4fc1c9};
-constexpr Shade kDashboard{0xa8487e, 0xe38bbb};
+constexpr ThemedColour kBusyColour{0x1f5fa8, 0x7fb5f5};
+constexpr ThemedColour kPassedColour{0x1a6b3c, 0x6fcf97};
+constexpr ThemedColour kWarningColour{0x8a5300, 0xf2b84b};
+constexpr ThemedColour kErrorColour{0xb3261e, 0xff9a91};
+constexpr ThemedColour kReceiverColour{0x2f6fb3, 0x6ca8e8};
+constexpr ThemedColour kAnalyzerColour{0x7a4fb0, 0xb594e6};
+constexpr ThemedColour kIndexerColour{0x0f7b83, 0x4fc1c9};
+constexpr ThemedColour kDashboardColour{0xa8487e, 0xe38bbb};
 
 /// Interpolates from `a` at `t` = 0 to `b` at `t` = 1.
 Rgb mixColours(Rgb a, Rgb b, qreal t)
@@ -48,7 +48,7 @@ bool isDark(const DiagramPalette &palette)
 Rgb diagramColour(ColourRole role, const DiagramPalette &palette)
 {
     const bool dark = isDark(palette);
-    const auto tint = [&](Shade shade) {
+    const auto tint = [&](ThemedColour shade) {
         return mixColours(palette.base, shade.forPalette(dark), dark ? 0.15 : 0.10);
     };
     switch (role) {
@@ -64,34 +64,35 @@ Rgb diagramColour(ColourRole role, const DiagramPalette &palette)
     case ColourRole::Link:
         return mixColours(palette.window, palette.text, dark ? 0.45 : 0.50);
     case ColourRole::Busy:
-        return kBusy.forPalette(dark);
+        return kBusyColour.forPalette(dark);
     case ColourRole::Passed:
-        return kPassed.forPalette(dark);
+        return kPassedColour.forPalette(dark);
     case ColourRole::Warning:
-        return kWarning.forPalette(dark);
+        return kWarningColour.forPalette(dark);
     case ColourRole::Error:
-        return kError.forPalette(dark);
+        return kErrorColour.forPalette(dark);
     case ColourRole::WarningTint:
-        // The tint is always mixed from the amber shade, because the other shade would look brown.
-        return mixColours(palette.base, kWarning.dark, dark ? 0.15 : 0.18);
+        // Use the amber of the dark theme in both themes, because the warning colour of the light
+        // theme would give a brown background.
+        return mixColours(palette.base, kWarningColour.dark, dark ? 0.15 : 0.18);
     case ColourRole::ErrorTint:
-        return tint(kError);
+        return tint(kErrorColour);
     case ColourRole::Receiver:
-        return kReceiver.forPalette(dark);
+        return kReceiverColour.forPalette(dark);
     case ColourRole::Analyzer:
-        return kAnalyzer.forPalette(dark);
+        return kAnalyzerColour.forPalette(dark);
     case ColourRole::Indexer:
-        return kIndexer.forPalette(dark);
+        return kIndexerColour.forPalette(dark);
     case ColourRole::Dashboard:
-        return kDashboard.forPalette(dark);
+        return kDashboardColour.forPalette(dark);
     case ColourRole::ReceiverGroup:
-        return tint(kReceiver);
+        return tint(kReceiverColour);
     case ColourRole::AnalyzerGroup:
-        return tint(kAnalyzer);
+        return tint(kAnalyzerColour);
     case ColourRole::IndexerGroup:
-        return tint(kIndexer);
+        return tint(kIndexerColour);
     case ColourRole::DashboardGroup:
-        return tint(kDashboard);
+        return tint(kDashboardColour);
     case ColourRole::NeutralGroup:
         return mixColours(palette.base, palette.text, dark ? 0.07 : 0.05);
     }

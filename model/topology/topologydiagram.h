@@ -18,7 +18,7 @@ namespace das {
 
 enum class BoxKind : quint8 {
     Group,  ///< The background of cards that belong together.
-    Client, ///< The publishers or the dashboard users.
+    Client, ///< A box for the event publishers or the dashboard users.
     Card,   ///< A node or a service. Only cards can be selected.
     Badge,  ///< A label on the edge of a card, such as "Active".
 };
@@ -78,7 +78,7 @@ struct DiagramArrow {
     QPointF shaftEnd() const { return (head[1] + head[2]) / 2; }
 };
 
-/// The shapes are painted in the order boxes, arrows, texts, icons.
+/// The complete drawing of a cluster. Paint its boxes first, then the arrows, texts and icons.
 struct TopologyDiagram {
     QList<DiagramBox> boxes;
     QList<DiagramArrow> arrows;

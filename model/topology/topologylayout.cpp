@@ -15,14 +15,14 @@ namespace {
 
 constexpr qreal kColumnGap = 42;
 constexpr qreal kRowGap = 30;
-constexpr qreal kBandGap = 14;
-constexpr qreal kBandTitleWidth = 176;
+constexpr qreal kFullWidthGroupGap = 14;
+constexpr qreal kSideTitleWidth = 176;
 constexpr qreal kClientHeight = 32;
 constexpr qreal kClientArrowLength = 38;
-/// The distance of two opposite arrows from the line between them.
+/// Half the distance between two parallel arrows that point in opposite directions.
 constexpr qreal kArrowOffset = 9;
 /// The aspect ratio (width to height) of the window's area for the drawing.
-constexpr qreal kPreferredRatio = 1.75;
+constexpr qreal kPreferredAspectRatio = 1.75;
 
 /// The positions of the five groups that events pass through. The event store is centred on y = 0.
 struct Arrangement {
@@ -50,15 +50,16 @@ struct Arrangement {
         indexersRect.moveTop(storeRect.bottom() + kRowGap);
     }
 
-    /// Returns the width of the smallest area with kPreferredRatio that contains the drawing.
+    /// Returns the width of the smallest area with kPreferredAspectRatio that contains the drawing.
     qreal requiredWidth() const
     {
         constexpr qreal kClientAreaHeight = kClientHeight + kClientArrowLength;
-        constexpr qreal kBandAreaHeight = 100;
+        constexpr qreal kFullWidthGroupsHeight = 100;
         const QRectF bounds = receiversRect.adjusted(0, -kClientAreaHeight, 0, 0) | analyzersRect |
                               storeRect | indexersRect |
                               dashboardsRect.adjusted(0, 0, 0, kClientAreaHeight);
-        return std::max(bounds.width(), (bounds.height() + kBandAreaHeight) * kPreferredRatio);
+        return std::max(bounds.width(),
+                        (bounds.height() + kFullWidthGroupsHeight) * kPreferredAspectRatio);
     }
 
     GroupGrid receivers;
@@ -73,7 +74,7 @@ struct Arrangement {
     QRectF dashboardsRect;
 };
 
-/// Chooses the numbers of columns with which the drawing appears largest.
+/// Returns the arrangement of cards in columns that lets the drawing be shown at the largest scale.
 Arrangement bestArrangement(const ClusterGroups &groups, qsizetype nodeCount)
 {
     const auto maxColumns = static_cast<qsizetype>(std::sqrt(nodeCount)) + 2;
@@ -163,8 +164,8 @@ void addReceiverArrows(TopologyDiagram &diagram, const ClusterGroups &groups,
                  arrangement.indexers.isEmpty() ? state.element(kIndexFlow).mark : Mark::None);
 }
 
-void addFlows(TopologyDiagram &diagram, const ClusterGroups &groups, const Arrangement &arrangement,
-              const TopologyState &state)
+void addEventFlowArrows(TopologyDiagram &diagram, const ClusterGroups &groups,
+                        const Arrangement &arrangement, const TopologyState &state)
 {
     const QRectF &store = arrangement.storeRect;
     const qreal x = store.center().x();
@@ -205,12 +206,12 @@ QRectF boundsOfShapes(const TopologyDiagram &diagram)
 }
 
 /// Adds `group` below everything else, as wide as the drawing.
-void addBand(TopologyDiagram &diagram, const CardGroup &group, qreal cardsLeft)
+void addFullWidthGroup(TopologyDiagram &diagram, const CardGroup &group, qreal cardsLeft)
 {
     const QRectF existingBounds = boundsOfShapes(diagram);
     const GroupGrid grid =
-        GroupGrid::band(group, cardsLeft - existingBounds.left(), existingBounds.width());
-    grid.draw(diagram, {existingBounds.bottomLeft() + QPointF(0, kBandGap),
+        GroupGrid::withSideTitle(group, cardsLeft - existingBounds.left(), existingBounds.width());
+    grid.draw(diagram, {existingBounds.bottomLeft() + QPointF(0, kFullWidthGroupGap),
                         grid.size().expandedTo({existingBounds.width(), 0})});
 }
 
@@ -245,15 +246,16 @@ TopologyDiagram layoutTopology(const ClusterPlan &plan, const ProductProfile *pr
     arrangement.analyzers.draw(diagram, arrangement.analyzersRect);
     arrangement.indexers.draw(diagram, arrangement.indexersRect);
     arrangement.dashboards.draw(diagram, arrangement.dashboardsRect);
-    addFlows(diagram, groups, arrangement, state);
+    addEventFlowArrows(diagram, groups, arrangement, state);
 
-    // The cards of a band line up with those of the event store if that is the middle column.
+    // In the full-width rows at the bottom, align the cards with the event store if a dashboard
+    // column is drawn to its right.
     const QRectF bounds = boundsOfShapes(diagram);
     const qreal cardsLeft =
-        std::max(bounds.left() + kBandTitleWidth,
+        std::max(bounds.left() + kSideTitleWidth,
                  arrangement.dashboards.isEmpty() ? 0 : arrangement.storeRect.left());
-    addBand(diagram, groups.nodesWithoutRole, cardsLeft);
-    addBand(diagram, groups.sharedServices, cardsLeft);
+    addFullWidthGroup(diagram, groups.nodesWithoutRole, cardsLeft);
+    addFullWidthGroup(diagram, groups.sharedServices, cardsLeft);
     diagram.bounds = boundsOfShapes(diagram);
     diagram.description = describeGroups(groups);
     return diagram;

@@ -19,7 +19,7 @@ QString findBoxForKey(const QString &where, const ClusterPlan &plan, const QStri
         return isNumber ? nodeIds.value(index) : QString();
     }
     if (keys.first() == "connections"_L1)
-        return databaseBox(plan, key);
+        return databaseCardId(plan, key);
     if (keys.first() == "databases"_L1)
         return kDatabaseBox;
     if (keys.first() == "deploymentSync"_L1)
@@ -42,11 +42,12 @@ Mark markForSeverity(Severity severity)
 
 } // namespace
 
-QString databaseBox(const ClusterPlan &plan, const QString &connection)
+QString databaseCardId(const ClusterPlan &plan, const QString &connection)
 {
-    const QList<DatabaseConnection> expanded = withConnectionsForUrls(plan).connections;
-    const auto found = std::ranges::find(expanded, connection, &DatabaseConnection::name);
-    const bool isAdditionalConnection = found != expanded.begin() && found != expanded.end();
+    const QList<DatabaseConnection> allConnections = withConnectionsForUrls(plan).connections;
+    const auto found = std::ranges::find(allConnections, connection, &DatabaseConnection::name);
+    const bool isAdditionalConnection =
+        found != allConnections.begin() && found != allConnections.end();
     return isAdditionalConnection ? u"service:database-"_s + connection : QString(kDatabaseBox);
 }
 
@@ -54,7 +55,7 @@ QString eventStoreBox(const ClusterPlan &plan)
 {
     if (plan.eventStore.kind == EventStoreKind::HBase)
         return kHBaseBox;
-    return databaseBox(plan, withConnectionsForUrls(plan).databases.eventStore.connection);
+    return databaseCardId(plan, withConnectionsForUrls(plan).databases.eventStore.connection);
 }
 
 QString boxIdForPlanKey(const QString &where, const ClusterPlan &plan)
@@ -87,9 +88,9 @@ QStringList nodeBoxIds(const ClusterPlan &plan)
 TopologyState topologyState(const ClusterPlan &plan, const QList<Issue> &issues)
 {
     TopologyState state;
-    const ClusterPlan expanded = withConnectionsForUrls(plan);
-    for (const DatabaseConnection &connection : expanded.connections)
-        state.elements[databaseBox(plan, connection.name)].mark = Mark::Unknown;
+    const ClusterPlan allConnections = withConnectionsForUrls(plan);
+    for (const DatabaseConnection &connection : allConnections.connections)
+        state.elements[databaseCardId(plan, connection.name)].mark = Mark::Unknown;
     for (const QLatin1StringView service : {kHBaseBox, kHdfsBox, kSubversionBox})
         state.elements[service].mark = Mark::Unknown;
     for (const QString &host : plan.eventStore.zookeeperQuorum)

@@ -11,7 +11,8 @@
 
 namespace das {
 
-/// The icon and colour of a card or an arrow. If several marks apply, the greatest is shown.
+/// The status of a card or an arrow in the drawing, shown as an icon and a colour. If several
+/// apply, the one that is listed last here is shown.
 enum class Mark : quint8 { None, Unknown, Busy, Passed, Warning, Error };
 
 /// A short label on the edge of a card, such as "Active".
@@ -23,8 +24,8 @@ struct Badge {
 /// The state of a node, a service, a ZooKeeper server or an arrow.
 struct ElementState {
     Mark mark = Mark::None;
-    /// The state in a few words, such as "Running". If it is empty, the card describes the mark as
-    /// the result of a test.
+    /// The state in a few words, such as "Running". If it is empty, the card derives a test result
+    /// from `mark` instead.
     QString status = {};
     QString issue = {}; ///< The message of the worst issue.
     QList<Badge> badges = {};
@@ -34,7 +35,8 @@ struct ElementState {
 };
 
 struct TopologyState {
-    /// The states by the ID of a card, by the ID of an arrow, or by quorumKey().
+    /// The state of each element of the drawing. The key is the ID of a card or an arrow, or the
+    /// quorumKey() of a ZooKeeper server.
     QMap<QString, ElementState> elements;
     // The numbers of issues in the whole plan.
     int errors = 0;
@@ -50,13 +52,14 @@ inline constexpr QLatin1StringView kHdfsBox{"service:hdfs"};
 inline constexpr QLatin1StringView kBalancerBox{"service:load-balancer"};
 inline constexpr QLatin1StringView kSubversionBox{"service:svn"};
 
-// The arrows that an event follows: to a receiver, into the event store, and into the index.
+// The IDs of the arrows along an event's path: to a receiver, into the event store, and into the
+// index.
 inline constexpr QLatin1StringView kPublishFlow{"flow:publish"};
 inline constexpr QLatin1StringView kStoreFlow{"flow:store"};
 inline constexpr QLatin1StringView kIndexFlow{"flow:index"};
 
 /// Returns the ID of the card of a database connection. The first connection has kDatabaseBox.
-QString databaseBox(const ClusterPlan &plan, const QString &connection);
+QString databaseCardId(const ClusterPlan &plan, const QString &connection);
 /// Returns the ID of the card of the service that stores the events.
 QString eventStoreBox(const ClusterPlan &plan);
 /// Returns the key of a ZooKeeper server in TopologyState::elements.
@@ -70,8 +73,8 @@ QStringList nodeBoxIds(const ClusterPlan &plan);
 /// the key concerns the whole cluster.
 QString boxIdForPlanKey(const QString &where, const ClusterPlan &plan);
 
-/// Returns the state before any connection test: errors and warnings mark their nodes and services,
-/// and the other services are not tested.
+/// Returns the drawing's state before any connection test. Nodes and services show their errors and
+/// warnings from `issues`, and the remaining services appear as not tested.
 TopologyState topologyState(const ClusterPlan &plan, const QList<Issue> &issues);
 
 } // namespace das

@@ -108,7 +108,7 @@ void checkKeyPairIsCreated(const RuleInput &input, Issues &issues)
 
 /// Returns the inspection result for the installation folder of the node at `index`. Returns
 /// nullptr if the folder was not inspected or contains another product.
-const PackSurvey *surveyOfNode(const RuleInput &input, qsizetype index)
+const PackSurvey *inspectedNodeFolder(const RuleInput &input, qsizetype index)
 {
     const auto home = input.packs.homes.constFind(input.plan.nodes[index].snapshotOrHomePath());
     const bool isInspected = input.profile != nullptr && home != input.packs.homes.constEnd() &&
@@ -132,7 +132,7 @@ void addKeystoreIssuesForNodes(
     };
     QList<SharedDefect> sharedDefects;
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
-        const PackSurvey *home = surveyOfNode(input, i);
+        const PackSurvey *home = inspectedNodeFolder(input, i);
         for (const KeystoreDefect &defect :
              home == nullptr ? KeystoreDefects() : findDefects(*home)) {
             auto sharedDefect =
@@ -207,7 +207,7 @@ bool installsDefaultKey(const RuleInput &input)
         return false;
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
         const NodePlan &node = input.plan.nodes[i];
-        if (surveyOfNode(input, i) == nullptr && node.snapshot.isEmpty() &&
+        if (inspectedNodeFolder(input, i) == nullptr && node.snapshot.isEmpty() &&
             node.templateNodeId.isEmpty())
             return true;
     }

@@ -415,19 +415,19 @@ void checkInvalidHeapSize(const ClusterPlan &plan, qsizetype index, Issues &issu
 /// node. The new node would lack the cluster's keystores, jars and custom settings.
 void checkMissingTemplateNode(const RuleInput &input, Issues &issues)
 {
-    const auto surveyOf = [&input](const NodePlan &node) {
+    const auto inspectedFolderOf = [&input](const NodePlan &node) {
         return input.packs.homes.value(node.snapshotOrHomePath());
     };
     const QStringList userStoresOfPack = input.packs.source.value_or(PackSurvey()).customUserStores;
     QList<NodePlan> existingNodes = input.plan.nodes;
     existingNodes.removeIf([&](const NodePlan &node) {
-        const QStringList userStores = surveyOf(node).customUserStores;
+        const QStringList userStores = inspectedFolderOf(node).customUserStores;
         return node.snapshot.isEmpty() && (userStores.isEmpty() || userStores == userStoresOfPack);
     });
     for (qsizetype i = 0; i < input.plan.nodes.size() && !existingNodes.isEmpty(); ++i) {
         const NodePlan &node = input.plan.nodes[i];
         if (!node.templateNodeId.isEmpty() || existingNodes.contains(node) ||
-            !surveyOf(node).editedFiles.isEmpty())
+            !inspectedFolderOf(node).editedFiles.isEmpty())
             continue;
         const auto nodeWithSameRoles =
             std::ranges::find(existingNodes, node.roles, &NodePlan::roles);
