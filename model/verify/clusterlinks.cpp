@@ -13,188 +13,194 @@ QString endpoint(const QString &host, int port)
 
 } // namespace
 
-ClusterLinks::ClusterLinks(const ClusterPlan &plan, const QList<Result<LogFacts>> &nodes,
-                           const ProcessObservations &processes)
-    : m_nodes(nodes),
-      m_processes(processes),
-      m_lastLines(nodes.size())
+ClusterMembershipGraph::ClusterMembershipGraph(const ClusterPlan &plan,
+                                               const QList<Result<LogFacts>> &nodes,
+                                               const ProcessObservations &processes)
+    : m_nodeLogs(nodes),
+      m_processObservations(processes),
+      m_lastMemberLogLines(nodes.size())
 {
     mapAddressesToNodes(plan);
-    for (qsizetype a = 0; a < m_nodes.size(); ++a)
+    for (qsizetype a = 0; a < m_nodeLogs.size(); ++a)
         readMembers(a);
-    pairByMessages();
-    pairByLostMembers();
-    pairByStoppedWitnesses();
-    for (qsizetype a = 0; a < m_nodes.size(); ++a)
-        m_clusters.append(hasEnded(a) || isLostByOthers(a) ? -1 : a);
+    joinNodesBySyncRequests();
+    joinNodesThatSawSameMemberLeave();
+    joinNodesSeenByStoppedNode();
+    for (qsizetype a = 0; a < m_nodeLogs.size(); ++a)
+        m_clusterIdByNode.append(hasServerStopped(a) || isReportedGoneByOtherNode(a) ? -1 : a);
     mergeClusters();
 }
 
-bool ClusterLinks::areJoined(qsizetype a, qsizetype b) const
+bool ClusterMembershipGraph::areJoined(qsizetype a, qsizetype b) const
 {
     if (isDown(a) || isDown(b) || findLeaveLine(a, b) != nullptr || findLeaveLine(b, a) != nullptr)
         return false;
-    return m_clusters[a] == m_clusters[b] || findJoinLine(a, b) != nullptr ||
-           findJoinLine(b, a) != nullptr || m_pairs.contains(NodePair(a, b));
+    return m_clusterIdByNode[a] == m_clusterIdByNode[b] || findJoinLine(a, b) != nullptr ||
+           findJoinLine(b, a) != nullptr || m_indirectlyJoinedPairs.contains(NodePair(a, b));
 }
 
-const LogMember *ClusterLinks::findLeaveLine(qsizetype a, qsizetype b) const
+const LogMember *ClusterMembershipGraph::findLeaveLine(qsizetype a, qsizetype b) const
 {
     const LogMember *line = lastLineAbout(a, b);
     return line != nullptr && !line->isInCluster ? line : nullptr;
 }
 
-const LogMember *ClusterLinks::findJoinLine(qsizetype a, qsizetype b) const
+const LogMember *ClusterMembershipGraph::findJoinLine(qsizetype a, qsizetype b) const
 {
     const LogMember *line = lastLineAbout(a, b);
     return line != nullptr && line->isInCluster ? line : nullptr;
 }
 
-QList<LogMember> ClusterLinks::unplannedMembers(qsizetype a) const
+QList<LogMember> ClusterMembershipGraph::unplannedMembers(qsizetype a) const
 {
-    QList<LogMember> unplanned;
-    if (!m_nodes[a])
-        return unplanned;
-    for (const LogMember &member : m_nodes[a]->members) {
+    QList<LogMember> membersNotInPlan;
+    if (!m_nodeLogs[a])
+        return membersNotInPlan;
+    for (const LogMember &member : m_nodeLogs[a]->members) {
         if (member.isInCluster && nodeAt(member.address) < 0 && nodeAt(member.name) < 0)
-            unplanned.append(member);
+            membersNotInPlan.append(member);
     }
-    return unplanned;
+    return membersNotInPlan;
 }
 
-qsizetype ClusterLinks::nodeAt(const QString &address) const
+qsizetype ClusterMembershipGraph::nodeAt(const QString &address) const
 {
-    return m_addresses.value(address, -1);
+    return m_nodeIndexByAddress.value(address, -1);
 }
 
-void ClusterLinks::mapAddressesToNodes(const ClusterPlan &plan)
+void ClusterMembershipGraph::mapAddressesToNodes(const ClusterPlan &plan)
 {
     // The address that a node has really bound takes precedence over a planned one.
-    for (qsizetype i = 0; i < m_nodes.size(); ++i) {
-        if (m_nodes[i] && m_nodes[i]->localMember.isKnown())
-            m_addresses.insert(m_nodes[i]->localMember.value, i);
+    for (qsizetype i = 0; i < m_nodeLogs.size(); ++i) {
+        if (m_nodeLogs[i] && m_nodeLogs[i]->localMember.isKnown())
+            m_nodeIndexByAddress.insert(m_nodeLogs[i]->localMember.value, i);
     }
-    for (qsizetype i = 0; i < m_nodes.size(); ++i) {
+    for (qsizetype i = 0; i < m_nodeLogs.size(); ++i) {
         const QString planned = endpoint(plan.nodes[i].ip, plan.nodes[i].port);
-        if (!m_addresses.contains(planned))
-            m_addresses.insert(planned, i);
+        if (!m_nodeIndexByAddress.contains(planned))
+            m_nodeIndexByAddress.insert(planned, i);
     }
 }
 
-void ClusterLinks::readMembers(qsizetype a)
+void ClusterMembershipGraph::readMembers(qsizetype a)
 {
-    if (!m_nodes[a])
+    if (!m_nodeLogs[a])
         return;
-    for (const LogMember &member : m_nodes[a]->members) {
-        const qsizetype byAddress = nodeAt(member.address);
-        const qsizetype b = byAddress >= 0 ? byAddress : nodeAt(member.name);
+    for (const LogMember &member : m_nodeLogs[a]->members) {
+        const qsizetype nodeIndexByAddress = nodeAt(member.address);
+        const qsizetype b = nodeIndexByAddress >= 0 ? nodeIndexByAddress : nodeAt(member.name);
         if (b < 0 || b == a)
             continue;
-        const LogMember *&line = m_lastLines[a][b];
+        const LogMember *&line = m_lastMemberLogLines[a][b];
         if (line == nullptr || line->fact.time <= member.fact.time)
             line = &member;
     }
 }
 
-/// Pairs the sender of a request to synchronize with its receivers (facts: logs, synchronizer).
-void ClusterLinks::pairByMessages()
+/// Records that two nodes are in one cluster if one has received an artifact synchronization
+/// request that the other sent (facts: logs, synchronizer).
+void ClusterMembershipGraph::joinNodesBySyncRequests()
 {
-    QHash<QString, qsizetype> senders;
-    for (qsizetype a = 0; a < m_nodes.size(); ++a) {
-        if (!m_nodes[a])
+    QHash<QString, qsizetype> senderByRequestId;
+    for (qsizetype a = 0; a < m_nodeLogs.size(); ++a) {
+        if (!m_nodeLogs[a])
             continue;
-        for (const QString &id : m_nodes[a]->sentRequestIds)
-            senders.insert(id, a);
+        for (const QString &id : m_nodeLogs[a]->sentRequestIds)
+            senderByRequestId.insert(id, a);
     }
-    for (qsizetype b = 0; b < m_nodes.size() && !senders.isEmpty(); ++b) {
-        if (!m_nodes[b])
+    for (qsizetype b = 0; b < m_nodeLogs.size() && !senderByRequestId.isEmpty(); ++b) {
+        if (!m_nodeLogs[b])
             continue;
-        for (const QString &id : m_nodes[b]->receivedRequestIds) {
-            if (const qsizetype a = senders.value(id, b); a != b)
-                m_pairs.insert(NodePair(a, b));
+        for (const QString &id : m_nodeLogs[b]->receivedRequestIds) {
+            if (const qsizetype a = senderByRequestId.value(id, b); a != b)
+                m_indirectlyJoinedPairs.insert(NodePair(a, b));
         }
     }
 }
 
-/// Pairs the nodes that have seen the same run of a member leave. That member may have been the
-/// only one that had logged both of them.
-void ClusterLinks::pairByLostMembers()
+/// Records that two nodes are in one cluster if both logged that the same Hazelcast member left.
+/// The log of that member may have been the only other evidence.
+void ClusterMembershipGraph::joinNodesThatSawSameMemberLeave()
 {
-    QHash<QString, qsizetype> firstWitnesses;
-    for (qsizetype a = 0; a < m_nodes.size(); ++a) {
-        if (!m_nodes[a] || hasEnded(a))
+    QHash<QString, qsizetype> firstObserverByMemberId;
+    for (qsizetype a = 0; a < m_nodeLogs.size(); ++a) {
+        if (!m_nodeLogs[a] || hasServerStopped(a))
             continue;
-        for (const LogMember &member : m_nodes[a]->members) {
+        for (const LogMember &member : m_nodeLogs[a]->members) {
             if (member.isInCluster)
                 continue;
-            if (const qsizetype witness = firstWitnesses.value(member.id, a); witness != a)
-                m_pairs.insert(NodePair(a, witness));
+            if (const qsizetype witness = firstObserverByMemberId.value(member.id, a); witness != a)
+                m_indirectlyJoinedPairs.insert(NodePair(a, witness));
             else
-                firstWitnesses.insert(member.id, a);
+                firstObserverByMemberId.insert(member.id, a);
         }
     }
 }
 
-/// Pairs the nodes that a stopped node had seen join. They may not have logged its loss yet.
-void ClusterLinks::pairByStoppedWitnesses()
+/// Records that nodes are in one cluster if a node that has since stopped logged that they joined.
+/// They may not have logged its departure yet.
+void ClusterMembershipGraph::joinNodesSeenByStoppedNode()
 {
-    for (qsizetype witness = 0; witness < m_nodes.size(); ++witness) {
-        QList<qsizetype> joined = m_lastLines[witness].keys();
-        joined.removeIf([&](qsizetype b) {
-            return !hasEnded(witness) || hasEnded(b) || findJoinLine(witness, b) == nullptr;
+    for (qsizetype witness = 0; witness < m_nodeLogs.size(); ++witness) {
+        QList<qsizetype> joinedNodeIndexes = m_lastMemberLogLines[witness].keys();
+        joinedNodeIndexes.removeIf([&](qsizetype b) {
+            return !hasServerStopped(witness) || hasServerStopped(b) ||
+                   findJoinLine(witness, b) == nullptr;
         });
-        for (qsizetype i = 1; i < joined.size(); ++i)
-            m_pairs.insert(NodePair(joined.first(), joined[i]));
+        for (qsizetype i = 1; i < joinedNodeIndexes.size(); ++i)
+            m_indirectlyJoinedPairs.insert(
+                NodePair(joinedNodeIndexes.first(), joinedNodeIndexes[i]));
     }
 }
 
-bool ClusterLinks::hasEnded(qsizetype a) const
+bool ClusterMembershipGraph::hasServerStopped(qsizetype a) const
 {
-    const std::optional<ProcessObservation> process = m_processes.value(a);
-    return (process && !process->isRunning) || (m_nodes[a] && m_nodes[a]->stopped.isKnown());
+    const std::optional<ProcessObservation> process = m_processObservations.value(a);
+    return (process && !process->isRunning) || (m_nodeLogs[a] && m_nodeLogs[a]->stopped.isKnown());
 }
 
-bool ClusterLinks::isLostByOthers(qsizetype a) const
+bool ClusterMembershipGraph::isReportedGoneByOtherNode(qsizetype a) const
 {
-    for (qsizetype b = 0; b < m_nodes.size(); ++b) {
+    for (qsizetype b = 0; b < m_nodeLogs.size(); ++b) {
         // In a split brain, each side logs that the other has left. A dead node logs nothing.
-        if (b != a && !hasEnded(b) && findLeaveLine(b, a) != nullptr &&
+        if (b != a && !hasServerStopped(b) && findLeaveLine(b, a) != nullptr &&
             findLeaveLine(a, b) == nullptr)
             return true;
     }
     return false;
 }
 
-/// Merges the clusters of all nodes that are joined directly.
-void ClusterLinks::mergeClusters()
+/// Assigns the same cluster to all nodes that are connected, directly or through other nodes.
+void ClusterMembershipGraph::mergeClusters()
 {
     const auto mergeIfJoined = [this](qsizetype a, qsizetype b) {
-        const qsizetype first = m_clusters[a];
-        const qsizetype second = m_clusters[b];
+        const qsizetype first = m_clusterIdByNode[a];
+        const qsizetype second = m_clusterIdByNode[b];
         if (first >= 0 && second >= 0 && first != second && areJoined(a, b))
-            std::ranges::replace(m_clusters, second, first);
+            std::ranges::replace(m_clusterIdByNode, second, first);
     };
-    for (qsizetype a = 0; a < m_nodes.size(); ++a) {
-        for (const qsizetype b : m_lastLines[a].keys())
+    for (qsizetype a = 0; a < m_nodeLogs.size(); ++a) {
+        for (const qsizetype b : m_lastMemberLogLines[a].keys())
             mergeIfJoined(a, b);
     }
-    for (const auto &[a, b] : m_pairs)
+    for (const auto &[a, b] : m_indirectlyJoinedPairs)
         mergeIfJoined(a, b);
 }
 
-/// Returns the last line in which `a` has logged the current run of `b`, or nullptr. A line about
-/// an earlier run has another member ID and precedes the current run. After two clusters have
-/// merged, the ID is new too, but the line is later.
-const LogMember *ClusterLinks::lastLineAbout(qsizetype a, qsizetype b) const
+/// Returns the last "Member joined" or "Member left" line that node `a` logged about node `b`, or
+/// nullptr. A line from before the last restart of `b` is ignored. It is recognized by both an
+/// older time and another member ID, because the ID also changes when two clusters merge.
+const LogMember *ClusterMembershipGraph::lastLineAbout(qsizetype a, qsizetype b) const
 {
-    const LogMember *line = m_lastLines[a].value(b, nullptr);
-    if (line == nullptr || !m_nodes[b])
+    const LogMember *line = m_lastMemberLogLines[a].value(b, nullptr);
+    if (line == nullptr || !m_nodeLogs[b])
         return line;
-    const LogFacts &other = *m_nodes[b];
-    if (!other.first.isKnown() && m_processes.value(b)) // The new run has not logged anything yet.
+    const LogFacts &other = *m_nodeLogs[b];
+    if (!other.first.isKnown() &&
+        m_processObservations.value(b)) // The new run has not logged anything yet.
         return nullptr;
-    const bool isOtherRun = other.localId.value != line->id;
-    return isOtherRun && line->fact.time < other.run.time ? nullptr : line;
+    const bool hasOtherMemberId = other.localId.value != line->id;
+    return hasOtherMemberId && line->fact.time < other.run.time ? nullptr : line;
 }
 
 } // namespace das

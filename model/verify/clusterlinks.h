@@ -11,7 +11,8 @@
 
 namespace das {
 
-/// The observations that a host has sent with its log. A copied log has none.
+/// The state of a server's process, as its host reported it together with the log. It is not
+/// available for a log file that the user has copied.
 struct ProcessObservation {
     bool isRunning = false;
     qint64 logAge = 0;    ///< The number of seconds since the server last wrote to its log.
@@ -26,10 +27,10 @@ using ProcessObservations = QList<std::optional<ProcessObservation>>;
 /// A node logs only the members that join after it (facts: logs, members). Two nodes that start
 /// together never log each other, so they count as joined if a third, live node has logged both.
 /// Nodes are given as indexes into the plan. The object refers to its constructor's arguments.
-class ClusterLinks {
+class ClusterMembershipGraph {
 public:
-    ClusterLinks(const ClusterPlan &plan, const QList<Result<LogFacts>> &nodes,
-                 const ProcessObservations &processes);
+    ClusterMembershipGraph(const ClusterPlan &plan, const QList<Result<LogFacts>> &nodes,
+                           const ProcessObservations &processes);
 
     bool areJoined(qsizetype a, qsizetype b) const;
     /// Returns the line in which node `a` logged that the current run of node `b` left, or nullptr.
@@ -41,40 +42,41 @@ public:
     QList<LogMember> unplannedMembers(qsizetype a) const;
     /// Returns true if the node is stopped, or if other nodes have logged that it left while it has
     /// not logged the same about them.
-    bool isDown(qsizetype a) const { return m_clusters[a] < 0; }
+    bool isDown(qsizetype a) const { return m_clusterIdByNode[a] < 0; }
     /// Returns true if the node has a log and is not down.
-    bool isLive(qsizetype a) const { return m_nodes[a] && !isDown(a); }
+    bool isLive(qsizetype a) const { return m_nodeLogs[a] && !isDown(a); }
     /// Returns the index of the node whose cluster address is `address` ("host:port"), or -1.
     qsizetype nodeAt(const QString &address) const;
 
 private:
     /// An unordered pair of node indexes.
     struct NodePair {
-        NodePair(qsizetype a, qsizetype b) : lower(qMin(a, b)), higher(qMax(a, b)) {}
+        NodePair(qsizetype a, qsizetype b) : lowerIndex(qMin(a, b)), higherIndex(qMax(a, b)) {}
         auto operator<=>(const NodePair &) const = default;
 
-        qsizetype lower;
-        qsizetype higher;
+        qsizetype lowerIndex;
+        qsizetype higherIndex;
     };
 
     void mapAddressesToNodes(const ClusterPlan &plan);
     void readMembers(qsizetype a);
-    void pairByMessages();
-    void pairByLostMembers();
-    void pairByStoppedWitnesses();
-    bool hasEnded(qsizetype a) const;
-    bool isLostByOthers(qsizetype a) const;
+    void joinNodesBySyncRequests();
+    void joinNodesThatSawSameMemberLeave();
+    void joinNodesSeenByStoppedNode();
+    bool hasServerStopped(qsizetype a) const;
+    bool isReportedGoneByOtherNode(qsizetype a) const;
     void mergeClusters();
     const LogMember *lastLineAbout(qsizetype a, qsizetype b) const;
 
-    const QList<Result<LogFacts>> &m_nodes;
-    const ProcessObservations &m_processes;
-    QHash<QString, qsizetype> m_addresses;
+    const QList<Result<LogFacts>> &m_nodeLogs;
+    const ProcessObservations &m_processObservations;
+    QHash<QString, qsizetype> m_nodeIndexByAddress;
     /// For each node, the last line of its log about each other node, by node index.
-    QList<QHash<qsizetype, const LogMember *>> m_lastLines;
-    std::set<NodePair> m_pairs; ///< Nodes that are joined by indirect evidence.
+    QList<QHash<qsizetype, const LogMember *>> m_lastMemberLogLines;
+    /// Pairs of nodes that other evidence than a "Member joined" line shows to be in one cluster.
+    std::set<NodePair> m_indirectlyJoinedPairs;
     /// For each node, the index of one node that represents its cluster, or -1 if it is down.
-    QList<qsizetype> m_clusters;
+    QList<qsizetype> m_clusterIdByNode;
 };
 
 } // namespace das

@@ -20,9 +20,9 @@ void addLoggedErrors(const VerdictInput &input, const QList<LoggedError> &errors
     // Copied logs can be in different time zones, which differ by at most 26 hours.
     constexpr qint64 kMaxZoneDifferenceSeconds = qint64(26) * 60 * 60;
     const LogFacts &facts = input.facts();
-    RunTimes times{.started = {},
-                   .now = secondsOfLogTime(facts.last.time),
-                   .areStoresUp = facts.storesUp.isKnown()};
+    ServerRunTimes times{.started = {},
+                         .now = secondsOfLogTime(facts.last.time),
+                         .areStoresUp = facts.storesUp.isKnown()};
     if (facts.started.isKnown() || !facts.run.isKnown())
         times.started = secondsOfLogTime(facts.started.time);
     // The errors of a stopped server are evaluated at the time of its last log line, because they
@@ -33,7 +33,8 @@ void addLoggedErrors(const VerdictInput &input, const QList<LoggedError> &errors
     else if (!input.isDown())
         times.now = std::max(times.now, input.newestLogTime - kMaxZoneDifferenceSeconds);
     for (const LoggedError &error : errors) {
-        // An outage is reported once, on the node that is down.
+        // Skip errors that merely result from another node's outage. The node that is down gets the
+        // issue instead.
         if (error.kind() != ErrorKind::Outage || !isAnyNodeDown)
             input.issues.append(issueOf(error, times));
     }
@@ -111,7 +112,7 @@ QList<NodeVerdict> evaluateClusterLogs(const ProductProfile &profile, const Clus
                                        const ProcessObservations &processes)
 {
     Q_ASSERT(nodes.size() == plan.nodes.size());
-    const ClusterLinks links(plan, nodes, processes);
+    const ClusterMembershipGraph links(plan, nodes, processes);
     qint64 newestLogTime = 0;
     bool isAnyNodeDown = false;
     for (qsizetype index = 0; index < nodes.size(); ++index) {

@@ -14,14 +14,14 @@
 
 namespace das {
 
-/// The IDs of the issues to which a deployment reacts.
+/// The IDs of the search index issues that the deployment code looks for on the nodes.
 inline constexpr QLatin1StringView kDroppedIndexerIssue{"index.dropped"};
 inline constexpr QLatin1StringView kUnownedShardsIssue{"index.shards"};
 
 /// The conclusions from the logs about one node.
 struct NodeVerdict {
     QString node;
-    bool isDown = false; ///< See ClusterLinks::isDown().
+    bool isDown = false; ///< True if the server has stopped or the other nodes have lost it.
     QStringList members; ///< The nodes that the logs show in one cluster with this one.
     QList<Issue> issues; ///< Sorted by severity. A cause comes before its consequences.
 };
@@ -32,7 +32,7 @@ QList<NodeVerdict> evaluateClusterLogs(const ProductProfile &profile, const Clus
                                        const QList<Result<LogFacts>> &nodes,
                                        const ProcessObservations &processes = {});
 
-/// Returns the IDs of all checks. Logged errors have other IDs.
+/// Returns the issue IDs of all log checks. The IDs of known error messages are not included.
 QStringList verdictIds();
 
 } // namespace das

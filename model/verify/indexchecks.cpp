@@ -8,8 +8,8 @@ namespace das {
 
 namespace {
 
-/// All members of the group log the shard mapping within this time after a change.
-constexpr qint64 kMappingSpreadSeconds = 5;
+/// All indexers log the new assignment of index shards within this time after it changes.
+constexpr qint64 kShardMappingLogDelaySeconds = 5;
 
 bool isIndexer(const VerdictInput &input)
 {
@@ -22,15 +22,18 @@ QString indexIdOf(const VerdictInput &input)
                                            : input.process().value_or(ProcessObservation()).indexId;
 }
 
-/// The group of indexers, as the live nodes have last logged it.
-struct IndexGroup {
-    const LogFacts *newest = nullptr; ///< The log with the newest mapping. Null if none has one.
-    QSet<QString> absentIds;          ///< The owners of shards that are not in the group.
+/// The state of the search index's group of indexer nodes, according to the logs of the running
+/// nodes.
+struct IndexerGroupState {
+    /// The log with the newest assignment of shards to indexers, or null if no log has one.
+    const LogFacts *newest = nullptr;
+    QSet<QString>
+        absentShardOwnerIds; ///< The index node IDs that own shards but have left the group.
 };
 
 /// Returns the current group of indexers. A node that has dropped out of the group logs no more
 /// changes, so only the newest shard mappings are used.
-IndexGroup indexGroupOf(const VerdictInput &input)
+IndexerGroupState indexGroupOf(const VerdictInput &input)
 {
     QMultiMap<qint64, const LogFacts *> logsByAge;
     for (qsizetype i = 0; i < input.nodes.size(); ++i) {
@@ -38,44 +41,47 @@ IndexGroup indexGroupOf(const VerdictInput &input)
             node.isLive() && !node.facts().shards.isEmpty())
             logsByAge.insert(node.ageOf(node.facts().shardMapping), &node.facts());
     }
-    IndexGroup group;
+    IndexerGroupState group;
     for (const auto &[age, facts] : logsByAge.asKeyValueRange()) {
-        if (age > logsByAge.firstKey() + kMappingSpreadSeconds)
+        if (age > logsByAge.firstKey() + kShardMappingLogDelaySeconds)
             break;
         group.newest = logsByAge.first();
         for (const QList<ShardOwner> &owners : facts->shards) {
             for (const ShardOwner &owner : owners) {
                 if (owner.address.isEmpty())
-                    group.absentIds.insert(owner.indexId);
+                    group.absentShardOwnerIds.insert(owner.indexId);
             }
         }
     }
     return group;
 }
 
-/// Returns the index node IDs of absent shard owners that match no node of the plan.
-QSet<QString> unclaimedIds(const VerdictInput &input, const IndexGroup &group)
+/// Returns the index node IDs that own shards, but belong neither to a current indexer nor to any
+/// node of the plan.
+QSet<QString> unplannedShardOwnerIds(const VerdictInput &input, const IndexerGroupState &group)
 {
-    QSet<QString> ids = group.absentIds;
+    QSet<QString> ids = group.absentShardOwnerIds;
     for (qsizetype i = 0; i < input.nodes.size() && !ids.isEmpty(); ++i)
         ids.remove(indexIdOf(input.forNode(i)));
     return ids;
 }
 
-bool hasDroppedOut(const VerdictInput &input, const IndexGroup &group)
+bool hasDroppedOut(const VerdictInput &input, const IndexerGroupState &group)
 {
     if (!isIndexer(input) || !input.isLive() || !input.hasFacts() || input.isStarting() ||
         group.newest == nullptr)
         return false;
     if (const QString id = indexIdOf(input); !id.isEmpty())
-        return group.absentIds.contains(id);
-    // A copied log that begins after the start does not have the ID, so look for the address.
-    const bool isListed = std::ranges::any_of(group.newest->shards, [&input](const auto &owners) {
-        return std::ranges::any_of(owners, [&input](const ShardOwner &owner) {
-            return input.links.nodeAt(owner.address) == input.index;
+        return group.absentShardOwnerIds.contains(id);
+    // The index node ID is unknown if the log lacks the server's start. Identify the node among the
+    // shard owners by its address instead.
+    const bool isListedAsShardOwner =
+        std::ranges::any_of(group.newest->shards, [&input](const auto &owners) {
+            return std::ranges::any_of(owners, [&input](const ShardOwner &owner) {
+                return input.links.nodeAt(owner.address) == input.index;
+            });
         });
-    });
-    return !isListed && !unclaimedIds(input, group).isEmpty();
+    return !isListedAsShardOwner && !unplannedShardOwnerIds(input, group).isEmpty();
 }
 
 void checkIndexingMatchesRole(const VerdictInput &input)
@@ -92,7 +98,7 @@ void checkIndexerIsInGroup(const VerdictInput &input)
 {
     if (!isIndexer(input) || input.facts().indexing.value == "No"_L1)
         return;
-    if (const IndexGroup group = indexGroupOf(input); hasDroppedOut(input, group))
+    if (const IndexerGroupState group = indexGroupOf(input); hasDroppedOut(input, group))
         input.addIssue(
             group.newest->shardMapping.place,
             Text::tr("The indexer runs, but has dropped out of the group of indexers (as of %1)")
@@ -100,11 +106,12 @@ void checkIndexerIsInGroup(const VerdictInput &input)
             Text::tr("Restart this indexer"));
 }
 
-qsizetype countUnownedShards(const VerdictInput &input, const IndexGroup &group)
+qsizetype countUnownedShards(const VerdictInput &input, const IndexerGroupState &group)
 {
     const auto isRunning = [&](const ShardOwner &owner) {
         const qsizetype node = input.links.nodeAt(owner.address);
-        return !group.absentIds.contains(owner.indexId) && (node < 0 || !input.links.isDown(node));
+        return !group.absentShardOwnerIds.contains(owner.indexId) &&
+               (node < 0 || !input.links.isDown(node));
     };
     return std::ranges::count_if(group.newest->shards, [&](const QList<ShardOwner> &owners) {
         return std::ranges::none_of(owners, isRunning);
@@ -123,7 +130,7 @@ void checkShardsHaveOwners(const VerdictInput &input)
     if (!input.anyNode([](const VerdictInput &node) { return isIndexer(node) && !node.isDown(); }))
         return input.addIssue({}, Text::tr("No indexer is running, so every search finds nothing"),
                               Text::tr("Start the indexers"));
-    const IndexGroup group = indexGroupOf(input);
+    const IndexerGroupState group = indexGroupOf(input);
     if (const qsizetype count = group.newest == nullptr ? 0 : countUnownedShards(input, group))
         input.addIssue(
             group.newest->shardMapping.place,
@@ -145,8 +152,8 @@ void checkShardOwnersArePlanned(const VerdictInput &input)
     if (!isIndexer(input) || input.firstNode(isIndexer) != input.index ||
         input.anyNode(hasUnknownId))
         return;
-    const IndexGroup group = indexGroupOf(input);
-    QStringList ids = unclaimedIds(input, group).values();
+    const IndexerGroupState group = indexGroupOf(input);
+    QStringList ids = unplannedShardOwnerIds(input, group).values();
     ids.sort();
     if (!ids.isEmpty())
         input.addIssue(group.newest->shardMapping.place,

@@ -73,13 +73,13 @@ QList<KnownError> loadBuiltInErrors()
 }
 
 /// Searches a text for the identifying texts ("signs") of all known errors in one pass.
-class SignTable {
+class KnownErrorTextIndex {
 public:
-    SignTable()
+    KnownErrorTextIndex()
     {
         for (const KnownError &row : knownErrors()) {
             for (const QString &sign : row.signs)
-                m_signs[bucketIndex(sign)].push_back({sign, &row});
+                m_searchTextBuckets[bucketIndex(sign)].push_back({sign, &row});
         }
     }
 
@@ -87,7 +87,7 @@ public:
     void find(QStringView text, MatchHandler onMatch) const
     {
         for (; text.size() >= kHashedLength; text = text.sliced(1)) {
-            for (const Sign &sign : m_signs[bucketIndex(text)]) {
+            for (const SearchText &sign : m_searchTextBuckets[bucketIndex(text)]) {
                 if (text.startsWith(sign.text))
                     onMatch(*sign.row);
             }
@@ -95,13 +95,13 @@ public:
     }
 
 private:
-    struct Sign {
+    struct SearchText {
         QString text;
         const KnownError *row;
     };
 
-    static constexpr qsizetype kHashedLength =
-        3; // The first three characters distinguish most signs.
+    // The number of leading characters that are hashed. Three distinguish most of the search texts.
+    static constexpr qsizetype kHashedLength = 3;
     static constexpr size_t kBucketCount = 4096;
 
     static size_t bucketIndex(QStringView text)
@@ -112,13 +112,15 @@ private:
         return (letter(0) ^ letter(1) << 3 ^ letter(2) << 6) % kBucketCount;
     }
 
-    std::array<std::vector<Sign>, kBucketCount> m_signs;
+    std::array<std::vector<SearchText>, kBucketCount> m_searchTextBuckets;
 };
 
-/// Returns true if the event meets all conditions of the row other than its signs.
+/// Returns true if the event meets the conditions of the known error `row`, such as its logger. The
+/// search texts (KnownError::signs) are checked separately.
 bool meetsOtherConditions(const KnownError &row, const LogEvent &event, QStringView logger)
 {
-    // A row without a logger matches only warnings and errors, which excludes most events.
+    // A known error that names no logger matches only warnings and errors, which excludes most
+    // events.
     if (row.logger.isEmpty() ? event.level < LogLevel::Warn : logger != row.logger)
         return false;
     return event.message.contains(row.also) || event.more.contains(row.also);
@@ -155,7 +157,7 @@ const QList<KnownError> &knownErrors()
 const KnownError *findKnownError(const LogEvent &event, bool isStarted)
 {
     const QStringView logger = QStringView(event.logger).mid(event.logger.lastIndexOf(u'.') + 1);
-    static const SignTable signs;
+    static const KnownErrorTextIndex signs;
     const KnownError *firstMatch = nullptr;
     const auto onMatch = [&](const KnownError &row) {
         if ((firstMatch == nullptr || &row < firstMatch) &&

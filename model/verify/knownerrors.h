@@ -13,11 +13,11 @@ namespace das {
 
 /// Decides for how long a logged error describes the present state of a server.
 enum class ErrorKind : quint8 {
-    /// The error is current while it is recent. If it is logged during the start, it stays current
-    /// until the next start, because the server does not activate a failed component again.
+    /// A general failure. It counts as unresolved while it is recent. If it occurs during startup,
+    /// it counts until the next restart, because the server does not retry a failed component.
     Fault,
-    /// The server lost a connection. The error is treated like a Fault, except that it has ended if
-    /// the start went on to connect the stores.
+    /// The server lost a connection. This is treated like a Fault, but counts as resolved if the
+    /// startup later connected to the event stores.
     Connection,
     Permanent, ///< The error is current until the server restarts.
     Traffic,   ///< The error affects single events, and is expected until the server has started.
@@ -37,12 +37,12 @@ struct KnownError {
     QString logger;
     QStringList signs; ///< The event must contain one of these texts.
     QString also;      ///< The log event must also contain this text.
-    /// The word after this text names an artifact, and each artifact gets its own issue.
+    /// The text that precedes the name of a deployed artifact in the log message. If it is set,
+    /// each affected artifact gets its own issue.
     QString artifactPrefix;
-    QByteArray meaning; ///< The untranslated message of the issue.
-    QByteArray fix;     ///< The untranslated remedy.
-    bool appliesOnlyDuringStart =
-        false; ///< True if the row matches only until the start is complete.
+    QByteArray meaning;                  ///< The untranslated message of the issue.
+    QByteArray fix;                      ///< The untranslated remedy.
+    bool appliesOnlyDuringStart = false; ///< True if the error is recognized only during startup.
 
     QString translatedMeaning() const;
     QString translatedFix() const;

@@ -8,7 +8,7 @@ namespace das {
 namespace {
 
 // These limits bound the memory that the facts of a log can use.
-constexpr qsizetype kMaxEntries = 4096;
+constexpr qsizetype kMaxFactMapEntries = 4096;
 constexpr qsizetype kMaxRequestIds = 256;
 constexpr qsizetype kMaxTextLength = 200;
 
@@ -23,7 +23,7 @@ LogFact factFromEvent(const LogEvent &event, const QString &value)
 template <typename T>
 void insertBounded(QMap<QString, T> &map, const QString &key, const T &value)
 {
-    if (map.size() < kMaxEntries || map.contains(key))
+    if (map.size() < kMaxFactMapEntries || map.contains(key))
         map.insert(key, value);
 }
 
@@ -56,7 +56,7 @@ void recordMemberChange(LogFacts &facts, const LogEvent &event, const Match &mat
     member.fact = factFromEvent(event, address);
     insertBounded(facts.members, address, member);
     if (!member.isInCluster && facts.groupLeader.value == address)
-        facts.groupLeader = {}; // Not every node logs the next leader.
+        facts.groupLeader = {}; // Forget the leader that left; its successor may not be logged.
 }
 
 void recordGroupMemberLeft(LogFacts &facts, const LogEvent &, const Match &match)
@@ -78,7 +78,8 @@ void recordGroupLeader(LogFacts &facts, const LogEvent &event, const Match &matc
 
 void recordHaPeer(LogFacts &facts, const LogEvent &event, const Match &match)
 {
-    insertBounded(facts.haPeers, match.captured(2), factFromEvent(event, match.captured(1)));
+    insertBounded(facts.eventSyncConnections, match.captured(2),
+                  factFromEvent(event, match.captured(1)));
 }
 
 void recordTaskServerWait(LogFacts &facts, const LogEvent &event, const Match &match)
@@ -105,8 +106,8 @@ void recordReceivedRequest(LogFacts &facts, const LogEvent &, const Match &match
     appendRequestId(facts.receivedRequestIds, match.captured(1));
 }
 
-/// Records that the start waits for a group leader. A running server also logs this line whenever a
-/// member leaves, but it does not wait then.
+/// Records that the server's startup is waiting for the leader of an analytics cluster group. After
+/// startup the line is ignored, because it is then logged whenever a member leaves.
 void recordLeaderWait(LogFacts &facts, const LogEvent &event, const Match &)
 {
     if (!facts.leaderWait.isKnown() && !facts.storesUp.isKnown() && !facts.indexing.isKnown())
@@ -152,7 +153,7 @@ void clearArtifactErrors(LogFacts &facts, const LogEvent &, const Match &match)
 
 /// A pattern for a log line that states a fact. A match either sets `fact` to the first captured
 /// group, or is passed to `handler`. A pattern begins with fixed text, which speeds up the search.
-struct FactRow {
+struct LogLinePattern {
     const char *loggers; ///< Class names without their packages, separated by spaces.
     const char *pattern;
     LogFact LogFacts::*fact = nullptr;
@@ -168,9 +169,9 @@ constexpr const char *kSparkLogger = "SparkAnalyticsExecutor";
 constexpr const char *kIndexerLogger = "IndexNodeCoordinator";
 constexpr const char *kDataServiceLogger = "AnalyticsDataServiceImpl";
 
-/// The lines that describe the cluster (facts: logs, roles). From carbon-analytics 1.3.25 on, those
-/// of Spark begin with a prefix in brackets, so their patterns are not anchored.
-const FactRow kFactRows[] = {
+/// The patterns of the log lines that describe the cluster (facts: logs, roles). Spark's patterns
+/// are not anchored, because its lines have a prefix in brackets from carbon-analytics 1.3.25 on.
+const LogLinePattern kLogLinePatterns[] = {
     {"CarbonCoreActivator", "^Starting WSO2 Carbon", nullptr, recordRunStart},
     {"StartupFinalizerServiceComponent", "^WSO2 Carbon started in (\\d+) sec", &LogFacts::started},
     {"StartupFinalizerServiceComponent AppDeployerServiceComponent",
@@ -206,14 +207,14 @@ const FactRow kFactRows[] = {
     {"AnalyticsClusterManagerImpl", "^Member Removed Event : Member \\[([^\\]]*)\\]:(\\d+)",
      nullptr, recordGroupMemberLeft},
 
-    {kSparkLogger, "Starting SPARK in the LOCAL mode", &LogFacts::sparkLocal},
+    {kSparkLogger, "Starting SPARK in the LOCAL mode", &LogFacts::sparkStartedInLocalMode},
     {kSparkLogger, "Started SPARK MASTER in (\\S+)", &LogFacts::sparkMaster},
     {kSparkLogger, "Started SPARK WORKER in (\\S+)", &LogFacts::sparkWorker},
     {kSparkLogger, "Started Spark CLIENT in the cluster", &LogFacts::sparkClient},
 
     {"ManagementModeConfigurationLoader",
      "^CEP started with clustering enabled, but SingleNode configuration given",
-     &LogFacts::haSingle},
+     &LogFacts::singleNodeEventProcessing},
     {"HAManager", "^Became CEP HA (Active|Passive|Backup) Member", &LogFacts::haRole},
     // The active receiver stores the events of both receivers (facts: event store, who stores).
     {"CarbonEventSinkManagementService", "^This (has become|node will not) the leader",
@@ -239,7 +240,7 @@ const FactRow kFactRows[] = {
     {"ApplicationManager", "^Successfully Deployed Carbon Application : (\\S+)", nullptr,
      clearArtifactErrors},
     {"AnalyticsDataIndexer", "^Analytics Indexing Mode: (\\w+)", &LogFacts::indexing},
-    {"EmbeddedRegistryService", "^Configured Registry in (\\d+)ms", &LogFacts::registryUp},
+    {"EmbeddedRegistryService", "^Configured Registry in (\\d+)ms", &LogFacts::registryStarted},
     {"EmbeddedRegistryService", "^Connected to mount at (.*) in \\d+ms", &LogFacts::mount},
     {"CarbonDeploymentSchedulerTask",
      "^Sent \\[SynchronizeRepositoryRequest\\{.*messageId=([\\w-]+)", nullptr, recordSentRequest},
@@ -248,17 +249,17 @@ const FactRow kFactRows[] = {
      recordReceivedRequest},
 };
 
-struct CompiledRow {
-    const FactRow *row = nullptr;
+struct CompiledLogLinePattern {
+    const LogLinePattern *row = nullptr;
     QRegularExpression pattern;
 };
 
-using RowsByLogger = QHash<QString, QList<CompiledRow>>;
+using PatternsByLogger = QHash<QString, QList<CompiledLogLinePattern>>;
 
-RowsByLogger compiledRows()
+PatternsByLogger compilePatternsByLogger()
 {
-    RowsByLogger rows;
-    for (const FactRow &row : kFactRows) {
+    PatternsByLogger rows;
+    for (const LogLinePattern &row : kLogLinePatterns) {
         for (const QString &logger : QString::fromLatin1(row.loggers).split(u' '))
             rows[logger].append({&row, QRegularExpression(QString::fromLatin1(row.pattern))});
     }
@@ -266,7 +267,7 @@ RowsByLogger compiledRows()
 }
 
 /// Returns the fixed text with which the pattern of `row` begins. It may be empty.
-QByteArray fixedPatternPrefix(const FactRow &row)
+QByteArray fixedPatternPrefix(const LogLinePattern &row)
 {
     const std::string_view pattern(row.pattern + (*row.pattern == '^' ? 1 : 0));
     return {pattern.data(),
@@ -278,11 +279,12 @@ QByteArray fixedPatternPrefix(const FactRow &row)
 QHash<QByteArray, QByteArrayList> fixedTextsByLogger()
 {
     QHash<QByteArray, QByteArrayList> parts;
-    for (const FactRow &row : kFactRows) {
+    for (const LogLinePattern &row : kLogLinePatterns) {
         for (const QByteArray &logger : QByteArray(row.loggers).split(' '))
             parts[logger].append(fixedPatternPrefix(row));
     }
-    // The texts that identify a known error may be in later lines, so every message is accepted.
+    // Accept every message of a logger that has known errors, because the identifying text may be
+    // in a later line of the event.
     for (const KnownError &error : knownErrors())
         parts[error.logger.toLatin1()].append(QByteArray());
     return parts;
@@ -293,13 +295,13 @@ QString className(const QString &logger)
     return logger.mid(logger.lastIndexOf(u'.') + 1);
 }
 
-void collectFromRows(LogFacts &facts, const LogEvent &event, const QString &logger)
+void collectFactsFromPatterns(LogFacts &facts, const LogEvent &event, const QString &logger)
 {
-    static const RowsByLogger rows = compiledRows();
+    static const PatternsByLogger rows = compilePatternsByLogger();
     const auto found = rows.constFind(logger);
     if (found == rows.constEnd())
         return;
-    for (const CompiledRow &compiled : *found) {
+    for (const CompiledLogLinePattern &compiled : *found) {
         const Match match = compiled.pattern.match(event.message);
         if (!match.hasMatch())
             continue;
@@ -328,7 +330,7 @@ bool storesEvents(const LogFacts &facts)
            (!facts.haRole.isKnown() || facts.haRole.value == "Active"_L1);
 }
 
-bool mayContainFact(const LogHead &head)
+bool mayContainFact(const LogLineFields &head)
 {
     static const QHash<QByteArray, QByteArrayList> parts = fixedTextsByLogger();
     if (head.level >= LogLevel::Warn)
@@ -345,7 +347,7 @@ QStringList factSearchTexts()
 {
     constexpr qsizetype kMinDistinctiveLength = 12;
     QStringList texts;
-    for (const FactRow &row : kFactRows) {
+    for (const LogLinePattern &row : kLogLinePatterns) {
         if (const QByteArray text = fixedPatternPrefix(row); text.size() >= kMinDistinctiveLength)
             texts.append(QString::fromLatin1(text));
         else
@@ -361,18 +363,19 @@ QStringList factSearchTexts()
 
 void collectFact(LogFacts &facts, const LogEvent &event)
 {
-    // An event without a time means that Java has refused to start a new run.
+    // An event without a time is the JVM's own message that it could not start.
     if (event.time.isEmpty()) {
         facts = {};
         facts.stopped = factFromEvent(event, {});
     } else if (facts.stopped.isKnown() && facts.stopped.time.isEmpty()) {
-        // The failure belonged to another Java process, because the server is still logging.
+        // The server is still logging, so the earlier JVM startup failure came from another
+        // process. Discard it.
         facts = {};
     }
     if (!facts.first.isKnown())
         facts.first = factFromEvent(event, {});
     facts.last = factFromEvent(event, {});
-    collectFromRows(facts, event, className(event.logger));
+    collectFactsFromPatterns(facts, event, className(event.logger));
     collectError(facts, event);
 }
 

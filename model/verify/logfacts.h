@@ -44,10 +44,11 @@ struct LogFacts {
     LogFact first;   ///< The first line that the server has logged.
     LogFact last;    ///< The newest line of the log.
     LogFact run;     ///< The line "Starting WSO2 Carbon...". It is unknown if the log begins later.
-    LogFact started; ///< The line that ends the start. Its value is the duration in seconds.
+    LogFact started; ///< The line "WSO2 Carbon started". Its value is the startup time in seconds.
     LogFact stopped;
-    LogFact awaitedServices; ///< The OSGi services for which the start last waited.
-    /// Set while the start waits for the leader of a group (facts: clustering, lost leader flag).
+    LogFact awaitedServices; ///< The OSGi services that the startup last waited for.
+    /// Set while the server's startup waits for the leader of an analytics cluster group (facts:
+    /// clustering, lost leader flag).
     LogFact leaderWait;
     QMap<QString, int> ports; ///< The ports that the server has opened, by EffectivePort::id.
 
@@ -61,29 +62,33 @@ struct LogFacts {
     LogFact groupLeader;              ///< The address of the data service group's leader.
     QMap<QString, LogMember> members; ///< The other cluster members, by address.
 
-    LogFact sparkLocal;
+    LogFact sparkStartedInLocalMode;
     LogFact sparkMaster; ///< The start of the Spark master. The value is "spark://host:port".
     LogFact sparkWorker;
-    LogFact sparkClient; ///< Only the analyzer that leads Spark starts the client.
+    LogFact sparkClient; ///< The start of the Spark client, which only the leading analyzer logs.
 
-    LogFact haSingle; ///< The event processor runs in single mode although clustering is on.
-    LogFact haRole;   ///< The high-availability role: "Active", "Passive" or "Backup".
+    LogFact singleNodeEventProcessing; ///< The event processor runs in single mode although
+                                       ///< clustering is on.
+    LogFact haRole; ///< The high-availability role: "Active", "Passive" or "Backup".
     /// The last line that says whether this receiver stores events. See storesEvents().
     LogFact eventSink;
     /// The event sync connections by "host:port". The value is "initiated" or "disconnected".
-    QMap<QString, LogFact> haPeers;
+    QMap<QString, LogFact> eventSyncConnections;
 
     LogFact storesUp;
     LogFact indexing;                ///< The value is "No" if this node does not index.
     LogFact indexId;                 ///< The index node ID of this node.
     LogFact shardMapping;            ///< The line from which `shards` was read.
     QList<QList<ShardOwner>> shards; ///< The owners of each shard, as this node last saw them.
-    LogFact registryUp;
-    LogFact mount;              ///< The last mounted registry.
-    LogFact commit;             ///< The last request to the other nodes to update their artifacts.
-    QStringList sentRequestIds; ///< The IDs of the last update requests that the node has sent.
-    QStringList receivedRequestIds; ///< The IDs of the last update requests that it has received.
-    /// The task types for which the start waits. The value is the number of required servers.
+    LogFact registryStarted;
+    LogFact mount;  ///< The last mounted registry.
+    LogFact commit; ///< The last request to the other nodes to update their artifacts.
+    /// The IDs of the latest artifact synchronization requests that the node has sent.
+    QStringList sentRequestIds;
+    /// The IDs of the latest artifact synchronization requests that the node has received.
+    QStringList receivedRequestIds;
+    /// The types of scheduled tasks for which the startup waits until enough servers have joined.
+    /// Each value is the number of required servers.
     QMap<QString, LogFact> waitingTasks;
 
     QList<LoggedError> errors;        ///< The known errors, in the order of their first lines.
@@ -95,15 +100,16 @@ struct LogFacts {
 /// Returns false if the receiver has logged that it is on standby, or that it drops its events.
 bool storesEvents(const LogFacts &facts);
 
-/// Returns true if collectFact() may find more in an event than its time.
-bool mayContainFact(const LogHead &head);
+/// Returns false if the log event with this first line certainly contains no fact or error, so that
+/// it need not be decoded.
+bool mayContainFact(const LogLineFields &head);
 
 /// Returns the texts that a host searches for in the older part of a large log. Every line that
 /// states a fact contains one of them.
 QStringList factSearchTexts();
 
-/// Adds the facts of `event`. The start of a new run discards all earlier facts (facts: logs,
-/// file).
+/// Updates `facts` with the information in one log event. If the event shows that the server has
+/// restarted, all earlier facts are discarded (facts: logs, file).
 void collectFact(LogFacts &facts, const LogEvent &event);
 
 } // namespace das

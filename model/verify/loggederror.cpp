@@ -21,9 +21,9 @@ constexpr qsizetype kMaxQuoteLength = 400;
 /// The maximum length of the part of a message that is quoted before its cause.
 constexpr qsizetype kMaxMessagePrefixLength = 160;
 /// Occurrences that follow each other within this time belong to one burst.
-constexpr std::chrono::seconds kBurstPause = 20s;
+constexpr std::chrono::seconds kMaxPauseWithinBurst = 20s;
 /// Receivers deploy their event stores within this time after the start (facts: logs, lost events).
-constexpr std::chrono::seconds kArtifactDelay = 30s;
+constexpr std::chrono::seconds kArtifactDeploymentDelay = 30s;
 
 /// Returns the innermost exception of an event, such as "PoolExhaustedException: Pool empty". The
 /// result is empty if the event's message already contains that reason.
@@ -41,7 +41,8 @@ QString innermostCause(const LogEvent &event)
     return quoteLogText(last.captured(1));
 }
 
-/// Returns the class, the message and the exception's type, without the words that have digits.
+/// Returns a key for grouping repetitions of an error: the logging class, the message and the
+/// exception type. Words with digits, such as IDs, are left out.
 QString errorSignature(const LogEvent &event)
 {
     static const QRegularExpression wordWithDigit(uR"([\w-]*\d[\w-]*)"_s);
@@ -63,9 +64,9 @@ QString affectedArtifact(const KnownError &row, const LogEvent &event)
         .section(u' ', 0, 0);
 }
 
-/// Drops the rarest entry that has a signature if there are too many, so that a flood of different
-/// errors cannot hide one that continues.
-void makeRoomForSignature(QList<LoggedError> &errors)
+/// Removes the rarest error if the list has too many distinct messages, so that a flood of
+/// different errors cannot hide a recurring one. Entries without a signature are never removed.
+void dropRarestErrorIfFull(QList<LoggedError> &errors)
 {
     const auto hasSignature = [](const LoggedError &error) { return !error.signature.isEmpty(); };
     if (std::ranges::count_if(errors, hasSignature) >= kMaxDistinctErrors)
@@ -76,7 +77,7 @@ void makeRoomForSignature(QList<LoggedError> &errors)
 
 /// Returns for how long an error must be absent before it counts as ended. An error that recurs
 /// regularly, such as that of a nightly script, must be absent for several of its intervals.
-std::chrono::seconds requiredAbsence(const LoggedError &error)
+std::chrono::seconds quietTimeUntilResolved(const LoggedError &error)
 {
     constexpr int kMissedIntervals = 3;
     const bool isOutage = error.kind() == ErrorKind::Outage;
@@ -91,29 +92,30 @@ std::chrono::seconds requiredAbsence(const LoggedError &error)
 /// twice must not make the cluster appear faulty.
 bool isRepeated(const LoggedError &error)
 {
-    constexpr int kRepeatedCount = 3;
-    return error.count >= kRepeatedCount || (error.known == nullptr && error.interval > 0 &&
-                                             std::chrono::seconds(error.interval) <= 1h);
+    constexpr int kMinOccurrencesOfRepeatedError = 3;
+    return error.count >= kMinOccurrencesOfRepeatedError ||
+           (error.known == nullptr && error.interval > 0 &&
+            std::chrono::seconds(error.interval) <= 1h);
 }
 
-bool isContinuing(const LoggedError &error, const RunTimes &times)
+bool isContinuing(const LoggedError &error, const ServerRunTimes &times)
 {
     const qint64 last = secondsOfLogTime(error.last.time);
-    const auto isLoggedBeforeStartPlus = [&](std::chrono::seconds delay) {
+    const auto isLoggedBeforeDelayAfterStartup = [&](std::chrono::seconds delay) {
         return !times.started || last <= *times.started + delay.count();
     };
-    const bool isRecent = times.now - last <= requiredAbsence(error).count();
+    const bool isRecent = times.now - last <= quietTimeUntilResolved(error).count();
     switch (error.kind()) {
     case ErrorKind::Fault:
-        return isRecent || isLoggedBeforeStartPlus(0s);
+        return isRecent || isLoggedBeforeDelayAfterStartup(0s);
     case ErrorKind::Connection:
-        return isRecent || (isLoggedBeforeStartPlus(0s) && !times.areStoresUp);
+        return isRecent || (isLoggedBeforeDelayAfterStartup(0s) && !times.areStoresUp);
     case ErrorKind::Permanent:
         return true;
     case ErrorKind::Traffic:
-        return isRecent && !isLoggedBeforeStartPlus(kArtifactDelay);
+        return isRecent && !isLoggedBeforeDelayAfterStartup(kArtifactDeploymentDelay);
     case ErrorKind::Sporadic:
-        return isRecent && isRepeated(error) && !isLoggedBeforeStartPlus(0s);
+        return isRecent && isRepeated(error) && !isLoggedBeforeDelayAfterStartup(0s);
     case ErrorKind::Outage:
         break;
     }
@@ -135,7 +137,8 @@ QString errorDetailText(const LoggedError &error)
 
 QString quoteLogText(QString text)
 {
-    // "(using password: YES)" is a part of MySQL's message. Spark writes: password "SECRET".
+    // Matches secrets such as password=x, and Spark's form password "x". MySQL's harmless "(using
+    // password: YES)" is excluded.
     static const QRegularExpression secret(
         uR"(((?:password|passwd|pwd|secret(?:_?key)?|token)(?:["']?\s*[=:>]\s*|\s+(?=["'])))(?!(?:YES|NO)\))(?:"[^"]*"?|'[^']*'?|\{[^}]*\}?|[^\s&;<]+))"_s,
         QRegularExpression::CaseInsensitiveOption);
@@ -156,7 +159,8 @@ QString LoggedError::text() const
     const QString cause = innermostCause(last);
     if (cause.isEmpty())
         return message;
-    // OSGi describes a whole component in its message, so the cause has to come first then.
+    // Put the cause first if the message is long, so that it is not cut off. OSGi messages, for
+    // example, describe a whole component.
     return message.size() <= kMaxMessagePrefixLength
                ? QString(message + u" Caused by: "_s + cause).trimmed()
                : cause + u": "_s + message.first(kMaxMessagePrefixLength) + u"..."_s;
@@ -171,18 +175,18 @@ void addLoggedError(QList<LoggedError> &errors, const KnownError *known, const L
     });
     if (entry == errors.end()) {
         if (!signature.isEmpty())
-            makeRoomForSignature(errors);
+            dropRarestErrorIfFull(errors);
         errors.append({known, signature, 0, event.place, event.time, event});
         entry = std::prev(errors.end());
     }
     const qint64 pause = secondsOfLogTime(event.time) - secondsOfLogTime(entry->last.time);
-    if (pause > kBurstPause.count())
+    if (pause > kMaxPauseWithinBurst.count())
         entry->previousInterval = std::exchange(entry->interval, pause);
     ++entry->count;
     entry->last = event;
 }
 
-Issue issueOf(const LoggedError &error, const RunTimes &times)
+Issue issueOf(const LoggedError &error, const ServerRunTimes &times)
 {
     Issue issue{.id = u"log.errors"_s,
                 .message = Text::tr("The log has an error that DAS Setup does not know"),

@@ -33,9 +33,11 @@ QString quoteLogText(QString text);
 /// different ones, the rarest is dropped.
 void addLoggedError(QList<LoggedError> &errors, const KnownError *known, const LogEvent &event);
 
-/// Times of a server's run, in the seconds of secondsOfLogTime().
-struct RunTimes {
-    /// The end of the start. It is 0 if the log begins later, and empty while the server starts.
+/// The times that decide whether a logged error is still current, in seconds as returned by
+/// secondsOfLogTime().
+struct ServerRunTimes {
+    /// The time at which the server finished starting. It is 0 if that was before the log begins,
+    /// and empty while the server is still starting.
     std::optional<qint64> started;
     qint64 now = 0;           ///< The present time, or the time of the last line of a copied log.
     bool areStoresUp = false; ///< True if the server has logged that its stores are connected.
@@ -43,6 +45,6 @@ struct RunTimes {
 
 /// Returns the issue for `error`, with its first and last time. An error that has ended is only a
 /// warning; ErrorKind describes when that is.
-Issue issueOf(const LoggedError &error, const RunTimes &times);
+Issue issueOf(const LoggedError &error, const ServerRunTimes &times);
 
 } // namespace das

@@ -7,14 +7,14 @@ namespace das {
 
 namespace {
 
-// Lines are std::string_view: unlike those of QByteArrayView, its comparisons are inlined.
+// This file uses std::string_view for speed: its comparisons are inlined, unlike QByteArrayView's.
 constexpr size_t kNotFoundPosition = std::string_view::npos;
 
 constexpr size_t kMaxLineLength = 16 * 1024; ///< The number of bytes that are kept of a line.
 /// The number of characters that are kept of an event's following lines, such as a stack trace.
 constexpr qsizetype kMaxFollowingLinesLength = 16 * 1024;
 /// A line's message must begin within this number of bytes.
-constexpr size_t kMaxHeadLength = 1024;
+constexpr size_t kMaxLinePrefixLength = 1024;
 
 struct LevelName {
     std::string_view name;
@@ -47,12 +47,12 @@ bool isJavaFailure(std::string_view line)
 
 /// Parses a line that begins an event (facts: logs, lines). On the console the tenant is missing,
 /// and the name of the server may follow the time (CARBON_CONSOLE in log4j.properties).
-std::optional<LogHead> parseLogHead(std::string_view line)
+std::optional<LogLineFields> parseLogHead(std::string_view line)
 {
     if (isJavaFailure(line))
-        return LogHead{LogLevel::Fatal, {}, "java", line};
+        return LogLineFields{LogLevel::Fatal, {}, "java", line};
     constexpr std::string_view time("[0000-00-00 00:00:00,000] ");
-    const std::string_view head = line.substr(0, kMaxHeadLength);
+    const std::string_view head = line.substr(0, kMaxLinePrefixLength);
     size_t timeStart = 0;
     if (head.starts_with("TID: ["))
         timeStart = head.find("] ", head.find("] [") + 3) + 2;
@@ -71,8 +71,8 @@ std::optional<LogHead> parseLogHead(std::string_view line)
             continue;
         const size_t end = head.find('}', name);
         if (end != kNotFoundPosition && end > name + 1 && head.substr(end).starts_with("} - "))
-            return LogHead{level->level, head.substr(timeStart + 1, time.size() - 3),
-                           head.substr(name + 1, end - name - 1), line.substr(end + 4)};
+            return LogLineFields{level->level, head.substr(timeStart + 1, time.size() - 3),
+                                 head.substr(name + 1, end - name - 1), line.substr(end + 4)};
     }
     return std::nullopt;
 }
@@ -88,7 +88,7 @@ bool removeLoggerSuffix(std::string_view &message, std::string_view logger)
     return hasSuffix;
 }
 
-LogEvent decodeLogEvent(LogHead head, const FileLocation &place, const QString &more)
+LogEvent decodeLogEvent(LogLineFields head, const FileLocation &place, const QString &more)
 {
     removeLoggerSuffix(head.message, head.logger);
     return {place,
@@ -116,14 +116,14 @@ bool isContainerNameCharacter(char c)
 
 /// Removes and returns the name of the container that wrote the line. Docker Compose prints it as
 /// "das1-1  | ", and `kubectl --prefix` as "[pod/das-0/das] ".
-std::string_view takeContainer(std::string_view &line)
+std::string_view takeContainerName(std::string_view &line)
 {
-    constexpr std::string_view pod("[pod/");
-    const bool isPod = line.starts_with(pod);
+    constexpr std::string_view podPrefix("[pod/");
+    const bool isPod = line.starts_with(podPrefix);
     const auto *const nameEnd = isPod ? std::ranges::find(line, ']')
                                       : std::ranges::find_if_not(line, isContainerNameCharacter);
     const auto *const end = std::find_if_not(nameEnd, line.end(), [](char c) { return c == ' '; });
-    const std::string_view name(line.begin() + (isPod ? pod.size() : 0), nameEnd);
+    const std::string_view name(line.begin() + (isPod ? podPrefix.size() : 0), nameEnd);
     const std::string_view remainder(end, line.end());
     if (name.empty() || !remainder.starts_with(isPod ? "] " : "| "))
         return {};
@@ -147,19 +147,19 @@ void takeTimestamp(std::string_view &line)
 std::string withoutColours(std::string_view line)
 {
     static const QRegularExpression colour(u"\\x1b\\[[\\d;]*m"_s);
-    // Latin-1 maps each byte to one character and back.
+    // Converting through Latin-1 preserves all bytes, whatever the real encoding of the line is.
     return QString::fromLatin1(line).remove(colour).toLatin1().toStdString();
 }
 
 /// A line of the server without the decorations that terminals and container tools add.
-struct BareLine {
+struct UndecoratedLine {
     std::string_view text;
     std::string_view container; ///< The container's name, if the line had one.
 };
 
 /// Removes the carriage return, the colours, and the container's name and timestamp from `line`.
 /// The result may point into `buffer`.
-BareLine bareLine(std::string_view line, std::string &buffer)
+UndecoratedLine stripLineDecorations(std::string_view line, std::string &buffer)
 {
     if (line.ends_with('\r'))
         line.remove_suffix(1);
@@ -167,7 +167,7 @@ BareLine bareLine(std::string_view line, std::string &buffer)
         return {line, {}};
     if (line.find('\x1b') != kNotFoundPosition)
         line = buffer = withoutColours(line);
-    const std::string_view container = takeContainer(line);
+    const std::string_view container = takeContainerName(line);
     takeTimestamp(line);
     return {line, container};
 }
@@ -224,8 +224,8 @@ QList<LogEvent> LogReader::pending() const
     if (m_firstLineNumber > 0)
         events.append(pendingEvent());
     std::string buffer;
-    const std::string_view last = bareLine(m_incompleteLine, buffer).text;
-    if (std::optional<LogHead> head = parseLogHead(last);
+    const std::string_view last = stripLineDecorations(m_incompleteLine, buffer).text;
+    if (std::optional<LogLineFields> head = parseLogHead(last);
         head && (last.starts_with('[') || removeLoggerSuffix(head->message, head->logger)))
         events.append(decodeLogEvent(*head, {m_file, m_lineCount + 1}, {}));
     return events;
@@ -243,23 +243,24 @@ void LogReader::processLine(std::string_view line, const LogEventHandler &handle
     if (++m_lineCount == 1 && line.starts_with(byteOrderMark))
         line.remove_prefix(byteOrderMark.size());
     std::string buffer;
-    const BareLine bare = bareLine(line, buffer);
-    if (const std::optional<LogHead> head = parseLogHead(bare.text)) {
-        if (m_isWanted)
+    const UndecoratedLine undecorated = stripLineDecorations(line, buffer);
+    if (const std::optional<LogLineFields> head = parseLogHead(undecorated.text)) {
+        if (m_isPendingEventAccepted)
             handleEvent(pendingEvent());
-        m_isWanted = m_firstLineNumber == 0 || m_filter == nullptr || m_filter(*head);
+        m_isPendingEventAccepted = m_firstLineNumber == 0 || m_filter == nullptr || m_filter(*head);
         m_firstLineNumber = m_lineCount;
-        m_firstLineText = bare.text;
+        m_firstLineText = undecorated.text;
         m_followingLines.clear();
-        m_isInTrace = false;
-        recordContainer(bare.container);
-    } else if (m_isWanted) {
-        const bool isFrameLine = isStackFrame(bare.text);
-        if (m_followingLines.size() < kMaxFollowingLinesLength && !(isFrameLine && m_isInTrace))
-            m_followingLines += QString::fromUtf8(bare.text).left(kMaxFollowingLinesLength -
-                                                                  m_followingLines.size()) +
+        m_isInStackTrace = false;
+        recordContainer(undecorated.container);
+    } else if (m_isPendingEventAccepted) {
+        const bool isFrameLine = isStackFrame(undecorated.text);
+        if (m_followingLines.size() < kMaxFollowingLinesLength &&
+            !(isFrameLine && m_isInStackTrace))
+            m_followingLines += QString::fromUtf8(undecorated.text)
+                                    .left(kMaxFollowingLinesLength - m_followingLines.size()) +
                                 u'\n';
-        m_isInTrace = isFrameLine;
+        m_isInStackTrace = isFrameLine;
     }
 }
 

@@ -37,7 +37,7 @@ struct LogEvent {
 qint64 secondsOfLogTime(QStringView time);
 
 /// The undecoded parts of the first line of an event.
-struct LogHead {
+struct LogLineFields {
     LogLevel level = LogLevel::Info;
     std::string_view time;
     std::string_view logger;
@@ -45,7 +45,7 @@ struct LogHead {
 };
 
 /// Returns false for an event that need not be decoded.
-using LogFilter = bool (*)(const LogHead &head);
+using LogFilter = bool (*)(const LogLineFields &head);
 
 using LogEventHandler = std::function<void(const LogEvent &)>;
 
@@ -91,8 +91,8 @@ private:
     qint64 m_firstLineNumber = 0; ///< The first line's number, or 0 if no event is pending.
     std::string m_firstLineText;
     QString m_followingLines;
-    bool m_isWanted = false;
-    bool m_isInTrace = false; ///< True if the event's last line was a stack frame.
+    bool m_isPendingEventAccepted = false;
+    bool m_isInStackTrace = false; ///< True if the event's last line was a stack frame.
 
     QString m_container; ///< The container that wrote the first event.
     QString m_otherContainer;

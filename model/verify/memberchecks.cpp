@@ -17,7 +17,7 @@ QString hostPartOf(const QString &address)
 }
 
 /// Returns true if the plan leaves the membership scheme and the addresses to the nodes, as on AWS.
-bool keepsMembership(const VerdictInput &input)
+bool isMembershipLeftToNodes(const VerdictInput &input)
 {
     return input.plan.cluster.membership == Membership::KeepExisting;
 }
@@ -41,7 +41,7 @@ void checkHazelcastConfiguration(const VerdictInput &input)
 
 void checkMembershipScheme(const VerdictInput &input)
 {
-    if (input.facts().scheme.isKnown() && !keepsMembership(input) &&
+    if (input.facts().scheme.isKnown() && !isMembershipLeftToNodes(input) &&
         input.facts().scheme.value != "wka"_L1)
         input.addIssue(
             input.facts().scheme.place,
@@ -82,14 +82,15 @@ void checkAnnouncedHost(const VerdictInput &input)
 {
     const QString host = hostPartOf(input.facts().localMember.value);
     if (input.facts().localMember.isKnown() && host != input.node().ip &&
-        host != input.node().hostName && !isAtLoopback(input) && !keepsMembership(input))
+        host != input.node().hostName && !isAtLoopback(input) && !isMembershipLeftToNodes(input))
         input.addIssue(input.facts().localMember.place,
                        Text::tr("Hazelcast announces this node at %1 instead of %2")
                            .arg(host, input.node().ip),
                        compareWithPlanHint());
 }
 
-/// Reports a node that the others have lost although it was not seen to stop.
+/// Reports a node that has left the cluster according to the other nodes' logs, although its server
+/// is not known to have stopped.
 void checkLostMember(const VerdictInput &input)
 {
     const std::optional<ProcessObservation> process = input.process();
@@ -98,15 +99,15 @@ void checkLostMember(const VerdictInput &input)
     const qsizetype witness = input.firstNode([&input](const VerdictInput &other) {
         return input.links.findLeaveLine(other.index, input.index) != nullptr;
     });
-    const LogFact &loss = input.links.findLeaveLine(witness, input.index)->fact;
-    const QString time = loss.time.left(kLogTimeLength);
+    const LogFact &memberLeftLine = input.links.findLeaveLine(witness, input.index)->fact;
+    const QString time = memberLeftLine.time.left(kLogTimeLength);
     if (process)
         input.addIssue(
-            loss.place,
+            memberLeftLine.place,
             Text::tr("The other nodes lost this server at %1, although it kept running").arg(time),
             Text::tr("Open the cluster port in both directions, then restart this node"));
     else
-        input.addIssue(loss.place,
+        input.addIssue(memberLeftLine.place,
                        Text::tr("The server is down: the other nodes lost it at %1").arg(time),
                        Text::tr("Check its host, then start the server"));
 }
@@ -120,21 +121,22 @@ void checkNetworkPartition(const VerdictInput &input)
     const qsizetype first = input.firstNode(hasLeft);
     if (first < 0)
         return;
-    const LogFact &loss = input.links.findLeaveLine(input.index, first)->fact;
-    input.addIssue(
-        loss.place,
-        Text::tr("It lost the connection to %1 at %2")
-            .arg(input.otherNodeIds(hasLeft).join(u", "_s), loss.time.left(kLogTimeLength)),
-        Text::tr("Open the cluster port in both directions, then restart one of them"));
+    const LogFact &memberLeftLine = input.links.findLeaveLine(input.index, first)->fact;
+    input.addIssue(memberLeftLine.place,
+                   Text::tr("It lost the connection to %1 at %2")
+                       .arg(input.otherNodeIds(hasLeft).join(u", "_s),
+                            memberLeftLine.time.left(kLogTimeLength)),
+                   Text::tr("Open the cluster port in both directions, then restart one of them"));
 }
 
-/// Returns true if the node may know of members that its log does not show. Only the product's own
-/// membership schemes are known to log them.
-bool mayHideMembers(const VerdictInput &input)
+/// Returns true if the node's log may omit cluster members. Only WSO2's built-in membership schemes
+/// are known to log every member that joins.
+bool mayLogOmitMembers(const VerdictInput &input)
 {
-    static const QStringList loggingSchemes{u""_s, u"wka"_s, u"multicast"_s, u"aws"_s};
+    static const QStringList schemesThatLogMembers{u""_s, u"wka"_s, u"multicast"_s, u"aws"_s};
     return !input.isDown() && !input.isStarting() &&
-           (!input.facts().run.isKnown() || !loggingSchemes.contains(input.facts().scheme.value));
+           (!input.facts().run.isKnown() ||
+            !schemesThatLogMembers.contains(input.facts().scheme.value));
 }
 
 void checkMissingMembers(const VerdictInput &input)
@@ -146,7 +148,7 @@ void checkMissingMembers(const VerdictInput &input)
                !input.links.areJoined(input.index, other.index) &&
                input.links.findLeaveLine(input.index, other.index) == nullptr;
     });
-    if (!nodes.isEmpty() && !input.anyNode(mayHideMembers))
+    if (!nodes.isEmpty() && !input.anyNode(mayLogOmitMembers))
         input.addIssue(
             input.facts().localMember.place,
             Text::tr("Not in one cluster with %1").arg(nodes.join(u", "_s)),
@@ -165,7 +167,7 @@ void checkUnplannedMembers(const VerdictInput &input)
 
 /// Returns true if two clusters have merged: each coordinator saw the other join after its
 /// election.
-bool areMerged(const VerdictInput &a, const VerdictInput &b)
+bool haveClustersMerged(const VerdictInput &a, const VerdictInput &b)
 {
     const LogMember *joinOfB = a.links.findJoinLine(a.index, b.index);
     const LogMember *joinOfA = a.links.findJoinLine(b.index, a.index);
@@ -182,7 +184,7 @@ void checkSingleCoordinator(const VerdictInput &input)
     if (!isCoordinator(input))
         return;
     const QStringList others = input.otherNodeIds([&](const VerdictInput &other) {
-        return isCoordinator(other) && !areMerged(input, other);
+        return isCoordinator(other) && !haveClustersMerged(input, other);
     });
     if (!others.isEmpty())
         input.addIssue(
@@ -210,8 +212,8 @@ void checkSingleLeader(const VerdictInput &input)
         return;
     const QStringList others = input.otherNodeIds([&](const VerdictInput &other) {
         const QString otherLeader = leaderOf(other);
-        // Within one cluster, a different name means an earlier leader, because not every node logs
-        // a change of leader.
+        // A node of the same cluster that names another leader is merely out of date, because not
+        // every node logs a change of leader.
         return !otherLeader.isEmpty() && otherLeader != leader &&
                !input.links.areJoined(input.index, other.index);
     });

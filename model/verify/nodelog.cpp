@@ -27,12 +27,12 @@ void NodeLog::feed(QByteArrayView bytes)
 
 Result<> NodeLog::readFile(const QString &path)
 {
-    constexpr qint64 kPieceSize = qint64(1024) * 1024;
+    constexpr qint64 kLogReadChunkBytes = qint64(1024) * 1024;
     QFile file(path);
     if (const QFileInfo info(file); info.exists() && !info.isFile() && !info.isDir())
         return fail(Text::tr("the log is a pipe or a device, not a file"), path);
     beginFile(path);
-    QByteArray piece(kPieceSize, Qt::Uninitialized);
+    QByteArray piece(kLogReadChunkBytes, Qt::Uninitialized);
     qint64 size = -1;
     if (file.open(QIODevice::ReadOnly | QIODevice::Unbuffered)) {
         while ((size = file.read(piece.data(), piece.size())) > 0)
@@ -59,10 +59,11 @@ LogFacts NodeLog::facts() const
 QStringList findLogFiles(const QString &current)
 {
     const QFileInfo info(current);
-    const QRegularExpression rotated(u'^' + QRegularExpression::escape(info.fileName()) +
-                                     u"\\.\\d{4}-\\d\\d-\\d\\d$"_s);
+    const QRegularExpression rotatedFilePattern(u'^' + QRegularExpression::escape(info.fileName()) +
+                                                u"\\.\\d{4}-\\d\\d-\\d\\d$"_s);
     QStringList files;
-    for (const QString &name : info.dir().entryList(QDir::Files, QDir::Name).filter(rotated))
+    for (const QString &name :
+         info.dir().entryList(QDir::Files, QDir::Name).filter(rotatedFilePattern))
         files.append(info.dir().filePath(name));
     if (info.exists())
         files.append(current);

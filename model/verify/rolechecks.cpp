@@ -21,17 +21,17 @@ bool isAnalyzer(const VerdictInput &input)
 
 void checkSparkIsClustered(const VerdictInput &input)
 {
-    if (isAnalyzer(input) && input.facts().sparkLocal.isKnown() &&
+    if (isAnalyzer(input) && input.facts().sparkStartedInLocalMode.isKnown() &&
         !input.otherNodeIds(isAnalyzer).isEmpty())
-        input.addIssue(input.facts().sparkLocal.place, Text::tr("Spark runs only on this node"),
-                       compareWithPlanHint());
+        input.addIssue(input.facts().sparkStartedInLocalMode.place,
+                       Text::tr("Spark runs only on this node"), compareWithPlanHint());
 }
 
 void checkSparkStarted(const VerdictInput &input)
 {
-    if (!input.isComplete() || !isAnalyzer(input) || input.facts().sparkLocal.isKnown() ||
-        input.facts().sparkMaster.isKnown() || input.facts().sparkWorker.isKnown() ||
-        input.facts().sparkClient.isKnown())
+    if (!input.isComplete() || !isAnalyzer(input) ||
+        input.facts().sparkStartedInLocalMode.isKnown() || input.facts().sparkMaster.isKnown() ||
+        input.facts().sparkWorker.isKnown() || input.facts().sparkClient.isKnown())
         return;
     input.addIssue(
         input.facts().started.place, Text::tr("Spark did not start"),
@@ -44,19 +44,20 @@ void checkSparkClientRuns(const VerdictInput &input)
 {
     if (!isAnalyzer(input))
         return;
-    int masters = 0;
+    int sparkMasterCount = 0;
     for (qsizetype other = 0; other < input.nodes.size(); ++other) {
         const VerdictInput analyzer = input.forNode(other);
         if (!isAnalyzer(analyzer) || analyzer.isDown())
             continue;
         if (other < input.index || !analyzer.isComplete() ||
-            analyzer.facts().sparkClient.isKnown() || analyzer.facts().sparkLocal.isKnown())
+            analyzer.facts().sparkClient.isKnown() ||
+            analyzer.facts().sparkStartedInLocalMode.isKnown())
             return;
-        masters += analyzer.facts().sparkMaster.isKnown() ? 1 : 0;
+        sparkMasterCount += analyzer.facts().sparkMaster.isKnown() ? 1 : 0;
     }
     input.addIssue(input.facts().sparkMaster.place,
                    Text::tr("Spark cannot run scripts; %1 of %2 masters are running")
-                       .arg(masters)
+                       .arg(sparkMasterCount)
                        .arg(input.plan.spark.masterCount),
                    Text::tr("Start at least as many analyzers as carbon.spark.master.count"));
 }
@@ -88,9 +89,9 @@ void checkSparkOnlyOnAnalyzers(const VerdictInput &input)
 
 void checkHaModeIsOn(const VerdictInput &input)
 {
-    if (input.facts().haSingle.isKnown() && isHaWorker(input))
+    if (input.facts().singleNodeEventProcessing.isKnown() && isHaWorker(input))
         input.addIssue(
-            input.facts().haSingle.place,
+            input.facts().singleNodeEventProcessing.place,
             Text::tr("Event processing is not in HA mode: every result is published twice"),
             compareWithPlanHint());
 }
@@ -98,7 +99,7 @@ void checkHaModeIsOn(const VerdictInput &input)
 void checkHaStarted(const VerdictInput &input)
 {
     if (input.isComplete() && !input.facts().haRole.isKnown() &&
-        !input.facts().haSingle.isKnown() && isHaWorker(input))
+        !input.facts().singleNodeEventProcessing.isKnown() && isHaWorker(input))
         input.addIssue(
             input.facts().started.place, Text::tr("Event processing did not start in HA mode"),
             Text::tr("Compare event-processor.xml with the plan (das-setup diff), and find errors "
@@ -119,17 +120,18 @@ void checkSingleActiveReceiver(const VerdictInput &input)
                        Text::tr("Compare domain and members, then restart one of them"));
 }
 
-/// Reports a pair without an active receiver, on the first receiver that is not down.
+/// Reports a high-availability pair of receivers in which neither is active. The issue is added to
+/// the first receiver that is not down.
 void checkActiveReceiverExists(const VerdictInput &input)
 {
     const auto isReceiverUp = [](const VerdictInput &node) {
         return isHaWorker(node) && !node.isDown();
     };
-    const auto mayStore = [&](const VerdictInput &node) {
+    const auto mayStoreEvents = [&](const VerdictInput &node) {
         return isReceiverUp(node) && storesEvents(node.facts());
     };
     if (isHaWorker(input) && input.firstNode(isReceiverUp) == input.index &&
-        !input.anyNode(mayStore))
+        !input.anyNode(mayStoreEvents))
         input.addIssue(
             input.facts().haRole.place,
             Text::tr("Events are not stored, because no running receiver is the active one"),
@@ -146,7 +148,7 @@ void checkHaPeerConnected(const VerdictInput &input)
     if (!isHaWorker(input) ||
         input.anyNode(isAbsentReceiver)) // The absent receiver is reported instead.
         return;
-    for (const auto &[peer, fact] : input.facts().haPeers.asKeyValueRange()) {
+    for (const auto &[peer, fact] : input.facts().eventSyncConnections.asKeyValueRange()) {
         if (fact.value == "disconnected"_L1)
             input.addIssue(
                 fact.place,
@@ -162,19 +164,19 @@ void checkStoresStarted(const VerdictInput &input)
 {
     if (!input.isComplete() || input.facts().storesUp.isKnown())
         return;
-    const auto isReason = [](const LoggedError &error) {
+    const auto isSevereError = [](const LoggedError &error) {
         return error.known->severity == Severity::Error;
     };
-    if (std::ranges::none_of(input.facts().errors, isReason))
+    if (std::ranges::none_of(input.facts().errors, isSevereError))
         input.addIssue(input.facts().started.place, Text::tr("The stores may not be running"),
                        Text::tr("Find errors above this line"));
 }
 
 void checkRegistryMounted(const VerdictInput &input)
 {
-    if (input.isComplete() && input.facts().registryUp.isKnown() &&
+    if (input.isComplete() && input.facts().registryStarted.isKnown() &&
         !input.facts().mount.isKnown() && !isStandalone(input.plan))
-        input.addIssue(input.facts().registryUp.place,
+        input.addIssue(input.facts().registryStarted.place,
                        Text::tr("The shared registry is not mounted"), compareWithPlanHint());
 }
 

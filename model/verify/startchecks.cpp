@@ -6,13 +6,14 @@ namespace das {
 
 namespace {
 
-/// The time limit for finding a group leader. It took 3 seconds on a host with a load average of
-/// 47.
+/// A starting server counts as stuck if it waits longer than this for the leader of its cluster
+/// group. The wait took 3 seconds on a heavily loaded host.
 constexpr qint64 kMaxLeaderWaitSeconds = 90;
-/// A node waits for its task servers for as long as the slowest of them needs to start.
+/// A starting server counts as stuck if it waits longer than this for OSGi services or for the
+/// other nodes that run scheduled tasks. The limit must allow the slowest of those nodes to start.
 constexpr qint64 kMaxServiceWaitSeconds = 300;
-/// The time limit for a start. The slowest observed start took 200 seconds, with a load average of
-/// 47.
+/// A server counts as stuck if its startup takes longer than this. The slowest observed startup
+/// took 200 seconds, on a host with a load average of 47.
 constexpr qint64 kMaxStartSeconds = 900;
 
 void checkLogExists(const VerdictInput &input)
@@ -64,7 +65,7 @@ void checkServerNotStopped(const VerdictInput &input)
                      "server"));
 }
 
-bool isLeaderFlagLost(const VerdictInput &input)
+bool isStuckWaitingForGroupLeader(const VerdictInput &input)
 {
     return input.isStarting() && input.facts().leaderWait.isKnown() &&
            input.anyNode([](const VerdictInput &node) {
@@ -74,7 +75,7 @@ bool isLeaderFlagLost(const VerdictInput &input)
            });
 }
 
-bool isStuck(const VerdictInput &input)
+bool isStartupStuck(const VerdictInput &input)
 {
     const LogFacts &facts = input.facts();
     if (!input.isStarting() || !input.hasFacts())
@@ -82,13 +83,14 @@ bool isStuck(const VerdictInput &input)
     const auto hasWaitedLong = [&input](const LogFact &wait) {
         return wait.isKnown() && input.ageOf(wait) > kMaxServiceWaitSeconds;
     };
-    return isLeaderFlagLost(input) || input.ageOf(facts.run) > kMaxStartSeconds ||
+    return isStuckWaitingForGroupLeader(input) || input.ageOf(facts.run) > kMaxStartSeconds ||
            hasWaitedLong(facts.awaitedServices) ||
            std::ranges::any_of(facts.waitingTasks, hasWaitedLong);
 }
 
-/// Adds the services or task servers for which the start waits. Returns false if there are none.
-bool addAwaitedServices(const VerdictInput &input)
+/// Adds an issue that names the OSGi services or task servers that the starting server is waiting
+/// for. Returns false if it waits for neither.
+bool reportAwaitedServices(const VerdictInput &input)
 {
     const LogFacts &facts = input.facts();
     if (!facts.waitingTasks.isEmpty()) {
@@ -104,13 +106,13 @@ bool addAwaitedServices(const VerdictInput &input)
 
 void checkStartNotStuck(const VerdictInput &input)
 {
-    if (isLeaderFlagLost(input))
+    if (isStuckWaitingForGroupLeader(input))
         input.addIssue(
             input.facts().leaderWait.place,
             Text::tr("The start is stuck, because the cluster has lost the flag for which every "
                      "starting node waits"),
             Text::tr("Stop all nodes, then start them. Restarting only this node does not help"));
-    else if (isStuck(input) && !addAwaitedServices(input))
+    else if (isStartupStuck(input) && !reportAwaitedServices(input))
         input.addIssue(input.facts().last.place,
                        Text::tr("The start that began at %1 is stuck")
                            .arg(input.facts().run.time.left(kLogTimeLength)),
@@ -119,7 +121,7 @@ void checkStartNotStuck(const VerdictInput &input)
 
 void checkStartFinished(const VerdictInput &input)
 {
-    if (input.isStarting() && !isStuck(input) && !addAwaitedServices(input))
+    if (input.isStarting() && !isStartupStuck(input) && !reportAwaitedServices(input))
         input.addIssue(input.facts().run.place, Text::tr("The server is still starting"),
                        Text::tr("Wait a few minutes, then check again"));
 }

@@ -24,9 +24,9 @@ struct VerdictInput {
     const ClusterPlan &plan;
     const QList<Result<LogFacts>> &nodes;
     const ProcessObservations &processes;
-    const ClusterLinks &links;
+    const ClusterMembershipGraph &links;
     qint64 newestLogTime; ///< The time of the newest line of any log; see secondsOfLogTime().
-    QList<Issue> &issues; ///< Receives the issues of the node.
+    QList<Issue> &issues; ///< The list to which the checks add this node's issues.
     qsizetype index = 0;
     const Check *check = nullptr; ///< The running check, whose ID and severity addIssue() uses.
 
@@ -58,20 +58,23 @@ struct VerdictInput {
     void addIssue(const FileLocation &place, const QString &message, const QString &fix) const;
 };
 
-/// Returns the checks of the log itself, and of the server's start and stop (facts: logs, start).
+/// Returns the checks that a node's log exists and is complete, and that its server has finished
+/// starting and has not stopped (facts: logs, start).
 std::span<const Check> startChecks();
-/// Returns the checks of clustering (facts: logs, members).
+/// Returns the checks that the nodes have formed one Hazelcast cluster, as planned (facts: logs,
+/// members).
 std::span<const Check> memberChecks();
 /// Returns the checks of the indexers and their shards (facts: clustering, analytics groups).
 std::span<const Check> indexChecks();
 /// Returns the checks of Spark, event processing, stores and synchronizer (facts: logs, roles).
 std::span<const Check> roleChecks();
 
-/// Returns an issue without ID for a start whose `waitingTasks` are not empty (facts: clustering,
-/// task servers).
+/// Returns the issue for a starting server that waits for other nodes to run scheduled tasks
+/// (facts: clustering, task servers). `facts.waitingTasks` must not be empty. The issue's ID is
+/// left empty.
 Issue taskServerWaitIssue(const LogFacts &facts);
 
-/// Returns the remedy for a file that may differ from the plan.
+/// Returns the advice to show when a node's configuration may differ from the plan.
 QString compareWithPlanHint();
 
 } // namespace das
