@@ -143,7 +143,7 @@ Result<> FileEditor::checkPasswordNotOverriddenByVault(const SourceText &source,
     if (!vaultAlias || vaultAlias->isEmpty())
         return {};
     return fail(Text::tr("%1 is in Secure Vault as %2. Turn Secure Vault on, run `das-setup "
-                         "restore --force`, or remove svns:secretAlias")
+                         "undo --force`, or remove svns:secretAlias")
                     .arg(op.location, *vaultAlias),
                 source.file());
 }

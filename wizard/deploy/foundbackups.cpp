@@ -84,7 +84,7 @@ FoundBackups findBackups(const ClusterPlan &plan)
     const Result<QStringList> interruptedFolders = interruptedHomes(homes);
     if (interruptedFolders && !interruptedFolders->isEmpty()) {
         found.problem = {Text::tr("An earlier deployment was interrupted. Restore it first: choose "
-                                  "\"On this computer\" on the other tab"),
+                                  "\"Into DAS_HOME folders\" on the other tab"),
                          interruptedFolders->first()};
         return found;
     }
