@@ -14,7 +14,7 @@ namespace {
 
 const QByteArray kPassword = "Own-Passw0rd";
 const QByteArray kPasswordElement = "<Password>" + kPassword + "</Password>";
-const QString kUserFile = u"user-mgt.xml"_s;
+const QString kUserManagementXml = u"user-mgt.xml"_s;
 
 } // namespace
 
@@ -47,7 +47,7 @@ private slots:
         QVERIFY2(deployment.exitCode == ExitDone, deployment.err.constData());
         QVERIFY(!(diff.out + diff.err + deployment.out + deployment.err).contains(kPassword));
         QVERIFY(!deployment.err.contains("management console"));
-        QVERIFY(pair.file(kUserFile, u"node2"_s).contains(kPasswordElement));
+        QVERIFY(pair.file(kUserManagementXml, u"node2"_s).contains(kPasswordElement));
         const QByteArray dataApiConfig = pair.file(u"analytics/analytics-data-config.xml"_s);
         QVERIFY(dataApiConfig.isEmpty() || dataApiConfig.contains(kPasswordElement));
         const QByteArray vaultProperties = pair.file(u"security/cipher-text.properties"_s);
@@ -72,7 +72,7 @@ private slots:
         const QByteArray password = savedSecrets->value(kAdminPasswordName).toUtf8();
         QCOMPARE(password.size(), 20);
         QVERIFY(!(deployment.out + deployment.err).contains(password));
-        QVERIFY(pair.file(kUserFile).contains(password));
+        QVERIFY(pair.file(kUserManagementXml).contains(password));
         QCOMPARE(pair.run(u"diff"_s).exitCode, int(ExitDone));
     }
 
@@ -81,9 +81,9 @@ private slots:
         LocalPair pair;
         pair.plan.security.hasCustomAdminPassword = true;
         QVERIFY(QFile::link(pair.path(u"missing/file"_s), pair.path(u"pair.secrets.json"_s)));
-        const QByteArray original = pair.file(kUserFile);
+        const QByteArray original = pair.file(kUserManagementXml);
         QCOMPARE(pair.deploy().exitCode, int(ExitUsage));
-        QCOMPARE(pair.file(kUserFile), original);
+        QCOMPARE(pair.file(kUserManagementXml), original);
     }
 
     void password_that_the_server_would_refuse_is_an_error()
@@ -93,7 +93,7 @@ private slots:
             qputenv(kAdminPasswordVariable, password);
             const CliRun deployment = pair.deploy();
             QVERIFY2(deployment.err.contains("5 to 30 characters"), deployment.err.constData());
-            QVERIFY(pair.file(kUserFile).contains("<Password>admin<"));
+            QVERIFY(pair.file(kUserManagementXml).contains("<Password>admin<"));
         }
     }
 
@@ -122,7 +122,7 @@ private slots:
     {
         LocalPair pair;
         pair.configureByHand();
-        pair.edit(kUserFile, u"<Password>admin<"_s, u"<Password>theirs<"_s);
+        pair.edit(kUserManagementXml, u"<Password>admin<"_s, u"<Password>theirs<"_s);
         pair.import();
         qputenv(kAdminPasswordVariable, "only for the test event ${");
         QCOMPARE(pair.run(u"diff"_s).exitCode, int(ExitDone));
@@ -132,7 +132,7 @@ private slots:
         QVERIFY(pair.deploy().err.contains("the cluster has one already"));
         qputenv(kAdminPasswordVariable, kPassword);
         QVERIFY(pair.deploy().err.contains("management console"));
-        QVERIFY(pair.file(kUserFile).contains(kPasswordElement));
+        QVERIFY(pair.file(kUserManagementXml).contains(kPasswordElement));
     }
 
     void encrypted_password_stays_in_the_vault()
@@ -144,14 +144,14 @@ private slots:
         QCOMPARE(pair.deploy().exitCode, int(ExitDone));
         // These edits imitate what ciphertool.sh does.
         pair.edit(u"security/cipher-text.properties"_s, uR"(=\[[^\n]*\])"_s, u"=Y2lwaGVy"_s);
-        pair.edit(kUserFile, u"<UserManager>"_s,
+        pair.edit(kUserManagementXml, u"<UserManager>"_s,
                   u"<UserManager xmlns:svns=\"http://org.wso2.securevault/configuration\">"_s);
         pair.edit(
-            kUserFile, QString::fromUtf8(kPasswordElement),
+            kUserManagementXml, QString::fromUtf8(kPasswordElement),
             uR"(<Password svns:secretAlias="UserManager.AdminUser.Password">password</Password>)"_s);
         const CliRun deployment = pair.deploy();
         QVERIFY2(deployment.exitCode == ExitDone, deployment.err.constData());
-        QVERIFY(!pair.file(kUserFile).contains(kPassword));
+        QVERIFY(!pair.file(kUserManagementXml).contains(kPassword));
         QVERIFY(!pair.file(u"security/cipher-text.properties"_s).contains(kPassword));
     }
 

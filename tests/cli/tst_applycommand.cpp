@@ -340,7 +340,7 @@ private slots:
         const QString readOnlyFile = u"datasources/metrics-datasources.xml"_s;
         QVERIFY(QFile::setPermissions(home(u"receiver1"_s) + u"/repository/conf/"_s + readOnlyFile,
                                       QFile::ReadOwner));
-        // Add a secret of a kind that plans do not describe.
+        // Add a secret by hand to registry.xml, in a setting that the plan does not manage.
         const QString registry = home(u"receiver1"_s) + u"/repository/conf/registry.xml"_s;
         const QByteArray text = readFile(registry).value();
         QVERIFY_OK(writeFile(registry,
@@ -397,8 +397,8 @@ private slots:
         QVERIFY(!runBeforeEdit.out.contains("+++ now/"));
         QVERIFY(!runBeforeEdit.out.contains("secret"));
 
-        // A second deployment rewrites one file. The "stock" side must still show the original
-        // file.
+        // A second deployment rewrites one file. `diff --sides` must still compare with the
+        // original file from the product pack, not with the result of the first deployment.
         m_plan.cluster.domain = u"another.domain"_s;
         QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
         QCOMPARE(runApply().exitCode, int(ExitDone));

@@ -104,7 +104,8 @@ private slots:
                  run.err.constData());
         QCOMPARE(snapshotTree(path(u"out"_s)), filesBefore);
 
-        // The original plan may still replace its bundles after its file has moved.
+        // Moving the plan file does not make it a different plan, so it may still overwrite the
+        // bundles that it created.
         const QString movedPlanFile = path(u"moved.dasplan"_s);
         QVERIFY(QFile::rename(firstPlanFile, movedPlanFile));
         QCOMPARE(runCliCommand({u"bundle"_s, movedPlanFile, u"--out"_s, path(u"out"_s)}).exitCode,
@@ -215,10 +216,10 @@ private slots:
         QTest::addColumn<int>("exitCode");
         QTest::addColumn<QByteArray>("message");
         const QString sourceFolder = u"pack"_s;
-        const QByteArray noBytes;
-        QTest::newRow("source that is not there") << u"missing.zip"_s << QString() << noBytes
+        const QByteArray emptyContent;
+        QTest::newRow("source that is not there") << u"missing.zip"_s << QString() << emptyContent
                                                   << int(ExitFailure) << QByteArray("missing.zip");
-        QTest::newRow("source that is no zip") << u"x.dasplan"_s << QString() << noBytes
+        QTest::newRow("source that is no zip") << u"x.dasplan"_s << QString() << emptyContent
                                                << int(ExitFailure) << QByteArray("x.dasplan");
         QTest::newRow("file malformed") << sourceFolder << u"repository/conf/carbon.xml"_s
                                         << QByteArray("<Server>\n<a></Server>") << int(ExitFailure)
@@ -338,7 +339,8 @@ private slots:
             QVERIFY2(bundle.err.contains(line), bundle.err.constData());
         }
 
-        // If the same folder is a node's installation folder, the warning names that node.
+        // If the folder of the product pack is also a node's installation folder, the warning about
+        // its leftover files names that node.
         plan.nodes[1].home = root;
         const QString planFileWithHome = savePlan(plan);
         const QByteArray homeWarning =

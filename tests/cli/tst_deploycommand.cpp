@@ -20,10 +20,10 @@ namespace das {
 
 namespace {
 
-/// A replacement for ssh that runs the command on this computer. The host 192.0.2.21 becomes
-/// unreachable from the first call whose input matches the pattern in the file "lose". The input is
-/// a tar archive from Ansible or a script from DAS Setup, and both contain the arguments of node.sh
-/// as text.
+/// A fake ssh that runs the command on this computer and can simulate a lost host. Once the
+/// standard input of a call to 192.0.2.21 matches the pattern in the file "lose", that call and all
+/// later calls to the host time out. The input contains the arguments of node.sh, so the pattern
+/// can select a deployment step.
 const QByteArray kFakeSshScript = R"sh(#!/bin/sh
 folder=${0%/bin/ssh}
 case " $* " in *" -O"* | " -o ControlPersist ") exit 0 ;; esac # These calls run no command.
@@ -42,7 +42,7 @@ exec sh -c "$command"
 )sh";
 
 /// A wrapper that counts the starts of the real ansible-playbook, which comes later in PATH.
-const QByteArray kCountingAnsibleScript = R"sh(#!/bin/sh
+const QByteArray kAnsibleStartCounterScript = R"sh(#!/bin/sh
 echo start >>"${0%/ansible-playbook}/ansible-starts"
 PATH=${PATH#*:} && program=$(command -v ansible-playbook) && PATH=${0%/ansible-playbook}:$PATH
 exec "$program" "$@"
@@ -96,7 +96,8 @@ class TestDeployCommand : public QObject {
                  (failedRun.out + failedRun.err).constData());
     }
 
-    /// Makes the next `count` starts of receiver1 simulate `fault`, as StandInJava defines it.
+    /// Makes the next `count` server starts of receiver1 misbehave. StandInJava::setFault() lists
+    /// the values of `fault`.
     void setFaultCount(const QString &fault, int count) const
     {
         QVERIFY_OK(writeFile(m_plan.nodes[0].home + u'/' + fault, QByteArray::number(count),
@@ -134,7 +135,7 @@ private slots:
         QVERIFY(QDir(m_folder.path()).mkdir(u"bin"_s));
         createFile(u"bin/ssh"_s, kFakeSshScript);
         QCOMPARE(::chmod(qPrintable(m_folder.filePath(u"bin/ssh"_s)), 0755), 0);
-        createFile(u"bin/ansible-playbook"_s, kCountingAnsibleScript);
+        createFile(u"bin/ansible-playbook"_s, kAnsibleStartCounterScript);
         QCOMPARE(::chmod(qPrintable(m_folder.filePath(u"bin/ansible-playbook"_s)), 0755), 0);
         createFile(u"settings.yml"_s, "{das_check_hosts: false, das_manage_hosts: false, "
                                       "das_service: false, das_free_megabytes: 1, das_timeout: 60, "
@@ -143,7 +144,8 @@ private slots:
         qputenv("PATH", m_folder.filePath(u"bin:"_s).toUtf8() + qgetenv("PATH"));
         qputenv("XDG_DATA_HOME", m_folder.filePath(u"data"_s).toUtf8());
         qputenv("ANSIBLE_SSH_RETRIES", "0");
-        // The password "das" also occurs in the cluster domain and in the paths.
+        // Deliberately use the password "das", which is also a substring of the cluster domain and
+        // of the paths.
         qputenv(kDatabasePasswordVariable, "das");
         qputenv(kSvnPasswordVariable, "svn-Passw0rd");
     }
@@ -182,7 +184,8 @@ private slots:
             const QStringList arguments = nodes.lastArguments(node.ip, u"check"_s);
             return arguments.value(arguments.indexOf("--time"_L1) + 1).toLongLong();
         };
-        // Delay the first checks until the clock reaches the next second.
+        // Hold up the first host checks until the clock reaches the next second, so that the checks
+        // that are still queued must get a later --time argument.
         const auto delayChecks = [&] {
             const qint64 firstTime = timeSentTo(deploymentInput.plan.nodes.first());
             const bool hasTimePassed = QTest::qWaitFor(
@@ -225,13 +228,13 @@ private slots:
 
     void each_deployment_has_started_ansible_only_once()
     {
-        // Three of the previous deployments reached their steps on the nodes, and each ran several
-        // waves of steps.
+        // Three deployments of the earlier tests got far enough to run steps on the nodes. Each
+        // must have started Ansible once, not once per step.
         QCOMPARE(readFile(m_folder.filePath(u"bin/ansible-starts"_s)).value_or(QByteArray()),
                  QByteArray("start\n").repeated(3));
     }
 
-    void same_command_finishes_without_a_question_or_a_restart()
+    void repeated_deploy_finishes_without_a_question_or_a_restart()
     {
         const test::CliRun successfulRun = run(u"deploy"_s);
         QVERIFY2(successfulRun.exitCode == ExitDone,
@@ -263,7 +266,8 @@ private slots:
     {
         QVERIFY(QDir(m_folder.filePath(u"data/das-setup/runs"_s)).removeRecursively());
         const test::CliRun refusedRun =
-            run(u"deploy"_s); // receiver2 still has the last run's lock.
+            // The interrupted deployment has left its lock on receiver2.
+            run(u"deploy"_s);
         QVERIFY2(refusedRun.exitCode == ExitUsage && refusedRun.err.contains("--take-over"),
                  (refusedRun.out + refusedRun.err).constData());
         QVERIFY(hasDatabaseUser(0, "first"));
@@ -318,7 +322,7 @@ private slots:
         QCOMPARE(m_firstNodeStartCount, 2);
     }
 
-    void indexer_that_stays_out_is_reported_and_keeps_its_new_files()
+    void indexer_that_never_rejoins_is_reported_and_keeps_its_new_files()
     {
         setFaultCount(u"dropouts"_s, 9);
         const test::CliRun failedRun = deployWithDatabaseUser(u"fifth"_s);

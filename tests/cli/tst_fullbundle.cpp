@@ -102,12 +102,12 @@ private slots:
         program.start(QStringLiteral(DAS_SETUP_PROGRAM),
                       {u"bundle"_s, savePlanWithSource(u"pack.zip"_s), u"--out"_s, path(u"out"_s),
                        u"--full"_s});
-        const auto isWriting = [this] {
+        const auto hasStartedWritingBundles = [this] {
             return QDirIterator(path(u"out"_s), {u"*.zip"_s}, QDir::Files | QDir::Hidden,
                                 QDirIterator::Subdirectories)
                 .hasNext();
         };
-        while (!isWriting() && program.state() != QProcess::NotRunning)
+        while (!hasStartedWritingBundles() && program.state() != QProcess::NotRunning)
             QTest::qWait(1);
         QCOMPARE(::kill(pid_t(program.processId()), SIGINT), 0);
         QVERIFY(program.waitForFinished());
@@ -120,7 +120,8 @@ private slots:
     void folder_as_source_is_a_usage_error()
     {
         QVERIFY(QDir(m_folder->path()).mkdir(u"pack"_s));
-        // The source must be refused before a password is requested.
+        // Unset the password to prove that the command rejects a folder as the product pack before
+        // it needs any password.
         qunsetenv("DAS_SETUP_MYSQL_PASSWORD");
         const CliRun run = runCliCommand(
             {u"bundle"_s, savePlanWithSource(u"pack"_s), u"--out"_s, path(u"out"_s), u"--full"_s});

@@ -136,8 +136,8 @@ Result<Outputs> generateOutputs(const QString &product, Pattern pattern, const Q
     if (!bundles || !placeholderBundles)
         return bundles ? placeholderBundles : bundles;
     outputs.insert(*bundles);
-    // The bundles of the Ansible export differ only by placeholders for passwords, so one checksum
-    // for each node is enough.
+    // The bundles of the Ansible export equal the ordinary bundles, except that placeholders
+    // replace the passwords. It is therefore enough to record one checksum per node.
     for (auto entry = placeholderBundles->cbegin(); entry != placeholderBundles->cend(); ++entry)
         outputs[u"rollout/bundles/"_s + entry.key().section(u'/', 0, 0) + u"/all"_s] +=
             entry.key().toUtf8() + '\0' + entry.value();
@@ -145,9 +145,9 @@ Result<Outputs> generateOutputs(const QString &product, Pattern pattern, const Q
     return outputs;
 }
 
-/// Returns true if the output `name` is recorded as text instead of as a SHA-256 checksum. This
-/// applies only to the human-readable outputs for the sample pack. Changed files of the pack appear
-/// in changes.diff.
+/// Returns true if the golden file for the output `name` stores the full text, and false if it
+/// stores only a SHA-256 checksum. Only the human-readable outputs for the sample pack are stored
+/// as text.
 bool isRecordedAsText(const QString &name)
 {
     static const QRegularExpression textNamePattern(
@@ -238,7 +238,8 @@ private slots:
     {
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "db-secret");
         qputenv("DAS_SETUP_SVN_PASSWORD", "svn-secret");
-        // Jars in the real home folder would be suggested in the outputs.
+        // Hide the user's home folder. Otherwise, the commands would suggest jars that they find
+        // there, and their output would differ between computers.
         qputenv("HOME", "/nowhere");
     }
 

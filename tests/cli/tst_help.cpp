@@ -16,7 +16,7 @@ const QString kProgram = u"das-setup"_s;
 
 /// Translates each text of the command line to itself in angle brackets, which shows whether it is
 /// translatable.
-class MarkingTranslator : public QTranslator {
+class BracketingTranslator : public QTranslator {
 public:
     QString translate(const char *context, const char *text, const char * /*what*/,
                       int /*n*/) const override
@@ -141,7 +141,7 @@ void TestHelp::every_command_has_help()
 
 void TestHelp::every_help_text_is_translatable()
 {
-    MarkingTranslator translator;
+    BracketingTranslator translator;
     QCoreApplication::installTranslator(&translator);
     for (const Command &command : commands()) {
         QVERIFY(command.description.startsWith(u'<'));

@@ -80,8 +80,8 @@ const HostileFile kHostileFiles[] = {
 /// adds further entries to the open zip `z`.
 void createZip(const QString &path, const QString &home, const QString &lines)
 {
-    QString indented = lines;
-    indented.replace(u'\n', u"\n    "_s);
+    QString indentedPythonCode = lines;
+    indentedPythonCode.replace(u'\n', u"\n    "_s);
     const QString program =
         u"import copy, os, stat, sys, zipfile\n"
         "def entry(name, kind=stat.S_IFREG):\n"
@@ -96,7 +96,7 @@ void createZip(const QString &path, const QString &home, const QString &lines)
         "sys.argv[2])\n"
         "            if short != carbon: z.write(path, 'pack/' + short)\n"
         "    "_s +
-        indented;
+        indentedPythonCode;
     QProcess python;
     python.start(u"python3"_s, {u"-W"_s, u"ignore"_s, u"-c"_s, program, path, home});
     QVERIFY(python.waitForFinished(120'000));
@@ -190,8 +190,8 @@ private slots:
         QVERIFY(!QFileInfo::exists(path(u"out"_s)));
     }
 
-    /// The invalid file is in a folder that is both the product pack and a node's installation
-    /// folder.
+    /// One folder serves as both the product pack and a node's installation folder, so that a
+    /// command meets the invalid configuration file whichever of the two it reads.
     void invalid_configuration_file_fails_every_command_that_reads_it_data()
     {
         addHostileFileRows();

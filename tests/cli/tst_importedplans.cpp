@@ -143,7 +143,8 @@ private slots:
         QFETCH(QString, driverClass);
         QFETCH(QString, title);
         LocalPair pair;
-        // The type of the connection remains MySQL.
+        // Change only the JDBC URL and the driver class. The connection keeps the type MySQL, which
+        // must not lead to advice about the MySQL driver.
         DatabaseConnection &connection = pair.plan.connection();
         connection.url = u"jdbc:%1://192.0.2.53:1234/{database}"_s.arg(scheme);
         connection.driverClass = driverClass;

@@ -35,13 +35,13 @@ const QString kKeystore = u"/repository/resources/security/wso2carbon.jks"_s;
 const QString kTruststore = u"/repository/resources/security/client-truststore.jks"_s;
 const QString kCarbonXml = u"/repository/conf/carbon.xml"_s;
 const QString kTomcatXml = u"/repository/conf/tomcat/catalina-server.xml"_s;
-const QString kReceiversXml = u"/repository/conf/data-bridge/data-bridge-config.xml"_s;
+const QString kDataBridgeConfigXml = u"/repository/conf/data-bridge/data-bridge-config.xml"_s;
 const QByteArray kDefaultKeystoreLocation =
     "${carbon.home}/repository/resources/security/wso2carbon.jks";
 const QByteArray kPassword = "Key-Secret-1";
 
 /// Creates the keystores that the tests share. stock.jks and trust.jks imitate those of a pack.
-const QString kKeystoresScript =
+const QString kCreateKeystoresScript =
     u"keytool() { command keytool -J-XX:TieredStopAtLevel=1 \"$@\" 2>&1; }\n"
     "key() { file=$1 alias=$2; shift 2\n"
     "    keytool -genkeypair -keystore $file -alias $alias -storepass Key-Secret-1 -keysize 1024 "
@@ -112,7 +112,7 @@ bool isPrivate(const QString &path)
 class TestKeysCommand : public QObject {
     Q_OBJECT
 
-    QTemporaryDir m_keystores;
+    QTemporaryDir m_sharedKeystoresFolder;
     std::unique_ptr<QTemporaryDir> m_folder;
     ClusterPlan m_plan;
 
@@ -121,7 +121,7 @@ class TestKeysCommand : public QObject {
     QString home() const { return m_plan.nodes.first().home; }
     QByteArray sharedKeystore(const QString &name) const
     {
-        return fileContent(m_keystores.filePath(name));
+        return fileContent(m_sharedKeystoresFolder.filePath(name));
     }
     void savePlan() const { createFile(planFile(), planToJson(m_plan)); }
     void reloadPlan() { m_plan = planFromJson(fileContent(planFile()), planFile()).value(); }
@@ -195,7 +195,7 @@ class TestKeysCommand : public QObject {
         QVERIFY(isPrivate(home() + kKeystore));
         QCOMPARE(fileContent(home() + kCarbonXml).count(kPassword), 2);
         QVERIFY(fileContent(home() + kTomcatXml).contains("keystorePass=\"" + kPassword + '"'));
-        QVERIFY(fileContent(home() + kReceiversXml).contains('>' + kPassword + '<'));
+        QVERIFY(fileContent(home() + kDataBridgeConfigXml).contains('>' + kPassword + '<'));
         const KeystoreSurvey survey = surveyKeystore(expected, QString::fromUtf8(kPassword));
         QVERIFY(
             fileContent(home() + kCarbonXml).contains("<KeyAlias>" + survey.alias.toUtf8() + '<'));
@@ -212,7 +212,8 @@ class TestKeysCommand : public QObject {
 private slots:
     void initTestCase()
     {
-        QVERIFY_EXIT(runShell(m_keystores.path(), {u"-ec"_s, kKeystoresScript}), 0);
+        QVERIFY_EXIT(runShell(m_sharedKeystoresFolder.path(), {u"-ec"_s, kCreateKeystoresScript}),
+                     0);
     }
 
     /// Creates a two-node plan whose installation folders contain the default keystores and the
@@ -246,15 +247,15 @@ private slots:
                        "keystoreFile=\"" +
                            kDefaultKeystoreLocation +
                            "\" keystorePass=\"wso2carbon\"/></Service></Server>");
-            createFile(folder + kReceiversXml, "<dataBridgeConfiguration><keyStoreLocation>" +
-                                                   kDefaultKeystoreLocation +
-                                                   "</keyStoreLocation><keyStorePassword>wso2carbon"
-                                                   "</keyStorePassword></dataBridgeConfiguration>");
+            createFile(folder + kDataBridgeConfigXml,
+                       "<dataBridgeConfiguration><keyStoreLocation>" + kDefaultKeystoreLocation +
+                           "</keyStoreLocation><keyStorePassword>wso2carbon"
+                           "</keyStorePassword></dataBridgeConfiguration>");
         }
         savePlan();
     }
 
-    void new_keystore_has_all_names_and_a_saved_password()
+    void new_keystore_has_all_host_names_and_a_saved_password()
     {
         qunsetenv(kKeystorePasswordVariable);
         m_plan.hosts.append({.name = u"no_name.example.com"_s, .address = m_plan.nodes[1].ip});
@@ -546,7 +547,8 @@ private slots:
         useKeystore(u"own.jks"_s);
         QVERIFY_EXIT(run(u"deploy --local"_s), ExitDone);
         QVERIFY(fileContent(home() + cipherText).contains(alias + '[' + kPassword + ']'));
-        // These are the changes that ciphertool.sh makes for that alias.
+        // Encrypt the keystore password as WSO2's ciphertool.sh would: store cipher text, and make
+        // carbon.xml refer to it by its Secure Vault alias.
         replaceInFile(home() + cipherText, '[' + kPassword + ']', "ZW5jcnlwdGVk");
         replaceInFile(
             home() + kCarbonXml, "<Password>" + kPassword,
@@ -584,7 +586,8 @@ private slots:
         static const QRegularExpression defaultPassword(
             uR"(wso2carbon\.jks(?s:(?!</KeyStore>).){0,300}(Password>|Pass=.)wso2carbon)"_s);
         int filesWithDefaultPassword = 0;
-        // The other servers of Enterprise Integrator have their own keystores.
+        // Search only the analytics server's folder, because the other servers in an Enterprise
+        // Integrator pack have their own keystores.
         const QString serverFolder = m_plan.source + u'/' + profileById(product)->analyticsFolder();
         for (QDirIterator original(serverFolder, {u"*.xml"_s}, QDir::Files,
                                    QDirIterator::Subdirectories);

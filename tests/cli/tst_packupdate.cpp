@@ -170,7 +170,7 @@ private slots:
         VERIFY_RUN(run(u"diff"_s, {}), ExitDone);
     }
 
-    void corrections_of_the_pack_are_kept_and_differences_are_listed()
+    void fixes_in_the_updated_pack_are_kept_and_differences_are_listed()
     {
         createFile(m_oldHome + kArtifactsFolder + u"webapps/analytics.war"_s, "vulnerable");
         createFile(m_oldHome + kArtifactsFolder + u"webapps/analytics/index.jsp"_s, "vulnerable");
@@ -307,7 +307,7 @@ private slots:
         verifyNodeIsIn(m_newHome);
     }
 
-    void forged_move_does_not_lead_to_the_folder_of_another_user()
+    void forged_move_record_cannot_redirect_to_another_users_folder()
     {
         if (::geteuid() != 0)
             QSKIP("only root can give a folder to another user");

@@ -50,8 +50,8 @@ bool isWellFormedXml(const QByteArray &fragment)
     return decodeDocument(DocumentKind::Xml, "<a>" + fragment + "</a>", {}).has_value();
 }
 
-/// Returns a datasource file that contains `settings` in its configuration element, where a
-/// snapshot keeps some values unmasked.
+/// Returns a datasource file with `settings` inside its <configuration> element. The location
+/// matters, because a snapshot leaves some values in that element unmasked.
 QByteArray wrapInDatasource(const QByteArray &settings)
 {
     return "<datasources-configuration><datasources><datasource><definition><configuration>" +
@@ -73,8 +73,9 @@ CliRun runShell(const QStringList &arguments, const QString &path = {})
 
 } // namespace
 
-/// Tests node snapshots on the seven sample nodes as if they had been configured by hand: they
-/// contain settings that a plan does not describe, and no backup of DAS Setup.
+/// Tests node snapshots, which are copies of a node's configuration files with the passwords
+/// masked. The seven sample nodes look as if they were configured by hand: they have settings that
+/// a plan does not describe, and no backup from DAS Setup.
 class TestSnapshots : public QObject {
     Q_OBJECT
 
@@ -93,7 +94,7 @@ class TestSnapshots : public QObject {
         createFile(path(node + kSnapshotSuffix), run.out);
     }
 
-    void setUpByHand()
+    void simulateManualSetup()
     {
         m_plan = test::samplePlanWithHomes(m_folder->path());
         m_plan.spark.symbolicLink = path(u"link"_s);
@@ -142,7 +143,7 @@ class TestSnapshots : public QObject {
             {path(node + u"/das-setup/node.sh"_s), u"install"_s, u"--no-host-check"_s, home(node)});
     }
 
-    void addNodeLike(const QString &peer)
+    void addNodeModelledOn(const QString &peer)
     {
         NodePlan node = *m_plan.node(peer);
         node.id = node.database = u"indexer3"_s;
@@ -386,11 +387,11 @@ private slots:
         }
     }
 
-    /// The snapshot script and the program each have their own list of secrets, and the lists must
-    /// agree.
+    /// snapshot.sh and the C++ code each have their own list of the settings that are secret. The
+    /// script must remove every value that the C++ code treats as secret.
     void snapshot_script_removes_everything_the_program_treats_as_secret()
     {
-        setUpByHand();
+        simulateManualSetup();
         QStringList homes{home(u"receiver1"_s)};
         for (const QString &tree : test::unpackedPackNames())
             homes.append(test::unpackedPacksFolder() + u'/' + tree);
@@ -416,7 +417,7 @@ private slots:
 
     void snapshots_import_to_the_same_plan_as_their_homes()
     {
-        setUpByHand();
+        simulateManualSetup();
         QStringList importArguments{u"import"_s};
         for (const NodePlan &node : std::as_const(m_plan.nodes))
             importArguments.append(node.home);
@@ -465,7 +466,7 @@ private slots:
 
     void changed_url_keeps_its_truststore_password()
     {
-        setUpByHand();
+        simulateManualSetup();
         const QString file =
             home(u"indexer1"_s) + kConfFolder + u"datasources/metrics-datasources.xml"_s;
         const QByteArray urlParameter = "&amp;trustCertificateKeyStorePassword=Trust-Me</url>";
@@ -484,7 +485,7 @@ private slots:
 
     void new_password_is_the_only_change()
     {
-        setUpByHand();
+        simulateManualSetup();
         importSnapshots();
         const QString node = u"receiver2"_s;
         test::FolderSnapshot expected =
@@ -508,7 +509,7 @@ private slots:
 
     void bundle_is_idempotent_and_a_later_bundle_keeps_its_changes()
     {
-        setUpByHand();
+        simulateManualSetup();
         importSnapshots();
         const QString node = u"receiver2"_s;
         const QString axis2Path = home(node) + kConfFolder + u"axis2/axis2.xml"_s;
@@ -534,7 +535,7 @@ private slots:
     }
     void file_changed_since_the_snapshot_is_refused()
     {
-        setUpByHand();
+        simulateManualSetup();
         QFETCH(QString, file);
         importSnapshots();
         const QString node = u"receiver2"_s;
@@ -551,7 +552,7 @@ private slots:
 
     void snapshot_contains_the_certificate_but_not_the_private_key()
     {
-        setUpByHand();
+        simulateManualSetup();
         const QString keystorePath = u"repository/resources/security/wso2carbon.jks"_s;
         const QString file = home(u"indexer1"_s) + u'/' + keystorePath;
         for (const QString &alias : {u"other"_s, u"wso2carbon"_s})
@@ -577,7 +578,7 @@ private slots:
 
     void damaged_snapshot_is_reported()
     {
-        setUpByHand();
+        simulateManualSetup();
         importSnapshots();
         const QString file = path(u"receiver1"_s + kSnapshotSuffix);
         const QByteArray originalContent = readFile(file).value();
@@ -593,7 +594,7 @@ private slots:
 
     void secure_vault_refuses_a_snapshot_without_passwords()
     {
-        setUpByHand();
+        simulateManualSetup();
         const QString userConfigFile = home(u"receiver1"_s) + kConfFolder + u"user-mgt.xml"_s;
         createFile(userConfigFile, readFile(userConfigFile)
                                        .value()
@@ -608,7 +609,7 @@ private slots:
 
     void cluster_with_secure_vault_has_no_difference()
     {
-        setUpByHand();
+        simulateManualSetup();
         m_plan.cluster.secureVault = true;
         savePlan();
         QCOMPARE(runCliCommand({u"apply"_s, planFile()}).exitCode, int(ExitDone));
@@ -626,9 +627,9 @@ private slots:
 
     void new_node_copies_its_peer_from_a_snapshot_with_secrets()
     {
-        setUpByHand();
+        simulateManualSetup();
         importSnapshots();
-        addNodeLike(u"indexer1"_s);
+        addNodeModelledOn(u"indexer1"_s);
         savePlan();
         QCOMPARE(runCliCommand({u"diff"_s, planFile()}).exitCode, int(ExitIssuesFound));
         const CliRun refusedRun =
@@ -643,8 +644,8 @@ private slots:
 
     void new_node_copies_its_peer_from_the_home_of_the_peer()
     {
-        setUpByHand();
-        addNodeLike(u"indexer1"_s);
+        simulateManualSetup();
+        addNodeModelledOn(u"indexer1"_s);
         for (const QString &domain : {u"first.domain"_s, u"second.domain"_s}) {
             m_plan.cluster.domain = domain;
             savePlan();
@@ -656,8 +657,8 @@ private slots:
 
     void keystore_not_copied_to_a_new_node_is_reported()
     {
-        setUpByHand();
-        addNodeLike(u"indexer1"_s);
+        simulateManualSetup();
+        addNodeModelledOn(u"indexer1"_s);
         const QString file = home(u"indexer1"_s) + kConfFolder + u"carbon.xml"_s;
         createFile(file, readFile(file).value().replace(
                              "<Ports>", "<Security><KeyStore><Location>${carbon.home}/ssl/own.jks</"
@@ -669,9 +670,9 @@ private slots:
 
     void peer_snapshot_adds_no_extra_files_and_also_works_for_the_peer()
     {
-        setUpByHand();
+        simulateManualSetup();
         importSnapshots();
-        addNodeLike(u"indexer1"_s);
+        addNodeModelledOn(u"indexer1"_s);
         takeSnapshot(u"indexer1"_s, {u"--with-secrets"_s});
         const QString file = path(u"indexer1"_s + kSnapshotSuffix);
         createFile(file, readFile(file).value().chopped(4) + "file 1 .profile\n:\nend\n");
@@ -681,9 +682,9 @@ private slots:
         QCOMPARE(installBundle(u"indexer1"_s).exitCode, 0);
     }
 
-    void bundle_from_the_pack_never_loses_the_kept_membership_scheme()
+    void bundle_keeps_the_existing_membership_scheme_or_fails()
     {
-        setUpByHand();
+        simulateManualSetup();
         const QString axis2Path = kConfFolder + u"axis2/axis2.xml"_s;
         for (const NodePlan &node : std::as_const(m_plan.nodes))
             createFile(node.home + axis2Path,
@@ -695,7 +696,8 @@ private slots:
         QVERIFY(readFile(path(u"indexer1"_s) + axis2Path).value().contains(">aws<"));
         QVERIFY(QDir(home(u"indexer1"_s)).removeRecursively());
         QVERIFY(runCliCommand({u"diff"_s, planFile()}).err.contains("pack.membership"));
-        // A pack with an unrelated edit does not supply the membership scheme either.
+        // Editing carbon.xml must not make the product pack pass for a configured node. It still
+        // lacks the cluster's membership scheme ("aws"), so creating bundles must fail.
         const QString carbonXmlPath = m_plan.source + kConfFolder + u"carbon.xml"_s;
         createFile(carbonXmlPath,
                    readFile(carbonXmlPath).value().replace("<Offset>0", "<Offset>1"));
@@ -707,14 +709,14 @@ private slots:
 
     void new_password_reaches_a_node_that_matches_the_source()
     {
-        setUpByHand();
+        simulateManualSetup();
         const QString file = kConfFolder + u"datasources/master-datasources.xml"_s;
         const QString node = u"receiver2"_s;
         m_plan.source = home(u"receiver1"_s);
         qputenv(kDatabasePasswordVariable, "New-Secret");
         createAndUnzipBundle(node);
-        // The installation is refused, because this node's file has a different comment than the
-        // source.
+        // The bundle was made from receiver1's files. Installing it on receiver2 is refused,
+        // because a comment in master-datasources.xml differs between the two nodes.
         QVERIFY(installBundle(node).err.contains("master-datasources.xml is neither"));
         for (const QString &name :
              {u"axis2/axis2.xml"_s, u"user-mgt.xml"_s, u"datasources/master-datasources.xml"_s}) {
@@ -739,7 +741,7 @@ private slots:
 
     void local_deployment_leaves_no_difference()
     {
-        setUpByHand();
+        simulateManualSetup();
         importSnapshots();
         m_plan.cluster.domain = u"other.domain"_s;
         savePlan();
@@ -761,7 +763,7 @@ private slots:
         QFETCH(const QFile::Permissions, others);
         if (::geteuid() != 0)
             QSKIP("only root has such files");
-        setUpByHand();
+        simulateManualSetup();
         const QString file = kConfFolder + u"datasources/master-datasources.xml"_s;
         const QStringList nodes{u"receiver1"_s, u"receiver2"_s};
         const QFile::Permissions hardenedPermissions = kPrivateFileMode | QFile::ReadGroup | others;
@@ -784,7 +786,7 @@ private slots:
 
     void existing_passwords_are_kept_when_none_is_supplied()
     {
-        setUpByHand();
+        simulateManualSetup();
         importSnapshots();
         qunsetenv(kDatabasePasswordVariable);
         qunsetenv(kSvnPasswordVariable);
@@ -807,7 +809,7 @@ private slots:
                     .err.contains("mysql.password is missing"));
     }
 
-    void harmless_url_is_kept_data()
+    void url_without_secrets_is_not_masked_data()
     {
         QTest::addColumn<QByteArray>("url");
         for (const char *url :
@@ -821,7 +823,7 @@ private slots:
               "jdbc:postgresql://[::1]/das?sslmode=require"})
             QTest::newRow(url) << QByteArray(url);
     }
-    void harmless_url_is_kept()
+    void url_without_secrets_is_not_masked()
     {
         QFETCH(QByteArray, url);
         const QString file = kConfFolder + u"datasources/master-datasources.xml"_s;
@@ -835,7 +837,7 @@ private slots:
 
     void placeholder_is_not_filled_in_at_a_second_place()
     {
-        setUpByHand();
+        simulateManualSetup();
         importSnapshots();
         const QString file = u"repository/conf/datasources/master-datasources.xml"_s;
         const QByteArray masked =
@@ -863,7 +865,7 @@ private slots:
         QFETCH(const bool, usesVault);
         const QString password = u"a<&\\ \u00e4\u20ac>"_s;
         qputenv(kDatabasePasswordVariable, password.toUtf8());
-        setUpByHand();
+        simulateManualSetup();
         m_plan.cluster.secureVault = usesVault;
         savePlan();
         QCOMPARE(runCliCommand({u"apply"_s, planFile()}).exitCode, int(ExitDone));
@@ -873,7 +875,7 @@ private slots:
         takeSnapshot(node.id);
         const Snapshot snapshot = openSnapshot(path(node.id + kSnapshotSuffix)).value();
         QVERIFY(!snapshot.bytes.contains("Pepper") && !snapshot.bytes.contains("Svn-Secret"));
-        const auto changesFiles = [&](const QByteArray &salt, const Secrets &secrets) {
+        const auto wouldChangeFiles = [&](const QByteArray &salt, const Secrets &secrets) {
             const auto profile =
                 std::ranges::find(builtInProfiles(), m_plan.product, &ProductProfile::id);
             return !computeChanges(*profile, m_plan, node, secrets,
@@ -882,15 +884,15 @@ private slots:
                         .files.isEmpty();
         };
         Secrets secrets{{kDatabasePasswordName, password}, {kSvnPasswordName, u"Svn-Secret"_s}};
-        QVERIFY(!changesFiles("Pepper", secrets));
-        QVERIFY(changesFiles("other", secrets));
+        QVERIFY(!wouldChangeFiles("Pepper", secrets));
+        QVERIFY(wouldChangeFiles("other", secrets));
         secrets[kSvnPasswordName] = u"other"_s;
-        QVERIFY(changesFiles("Pepper", secrets));
+        QVERIFY(wouldChangeFiles("Pepper", secrets));
     }
 
     void local_folder_with_the_path_of_a_remote_node_is_refused()
     {
-        setUpByHand();
+        simulateManualSetup();
         importSnapshots();
         const QString file = path(u"receiver1"_s + kSnapshotSuffix);
         createFile(file, readFile(file).value().replace("\nhost ", "\nhost other-"));
@@ -926,7 +928,7 @@ private slots:
 
     void scripts_pass_shellcheck()
     {
-        setUpByHand();
+        simulateManualSetup();
         importSnapshots();
         createAndUnzipBundle(u"receiver1"_s);
         const CliRun run =

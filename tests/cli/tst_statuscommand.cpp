@@ -235,7 +235,8 @@ private slots:
     {
         const auto monitor = createMonitor();
         QVERIFY(refreshedLog(*monitor).started.isKnown());
-        // A refresh that read the old lines again would now miss the start.
+        // Overwrite the "Carbon started" line that was already read. If the monitor read the whole
+        // log again, it would no longer report the server as started.
         QFile log(logFile());
         QVERIFY(log.open(QIODevice::ReadWrite));
         QByteArray content = log.readAll();
@@ -291,18 +292,19 @@ private slots:
         QCOMPARE(facts.unknownErrors.size(), 1);
     }
 
-    void large_log_keeps_its_facts_and_line_numbers()
+    void large_log_is_parsed_with_correct_line_numbers()
     {
         const auto monitor = createMonitor();
         LogFacts expected = refreshedLog(*monitor);
-        const QByteArray noise = test::logLine(u"2016-09-21 11:30:00,000"_s, u"INFO"_s,
-                                               u"a.DataBridge"_s, u"user admin connected"_s)
-                                     .repeated(50'000);
+        const QByteArray irrelevantLogLine =
+            test::logLine(u"2016-09-21 11:30:00,000"_s, u"INFO"_s, u"a.DataBridge"_s,
+                          u"user admin connected"_s)
+                .repeated(50'000);
         appendToFile(logFile(),
-                     noise +
+                     irrelevantLogLine +
                          test::logLine(u"2016-09-21 11:40:00,000"_s, u"INFO"_s, u"a.HAManager"_s,
                                        u"Became CEP HA Active Member"_s) +
-                         noise + errorLine(u"odd"_s));
+                         irrelevantLogLine + errorLine(u"odd"_s));
         const qint64 lineCount = expected.last.place.line + 100'002;
         for (const LogFacts &facts : {refreshedLog(*monitor), refreshedLog(*createMonitor())}) {
             QCOMPARE(facts.haRole.place.line, lineCount - 50'001);
@@ -316,12 +318,12 @@ private slots:
 
     void persistent_error_is_found_in_the_older_part_of_a_large_log()
     {
-        const QByteArray noise =
+        const QByteArray irrelevantLogLine =
             test::logLine(u"2016-09-21 12:30:00,000"_s, u"INFO"_s, u"a.B"_s, QString(1000, u'x'));
         appendToFile(logFile(),
                      errorLine(u"Error in executing task"_s) +
                          "java.lang.IllegalStateException: SparkContext has been shutdown\n" +
-                         noise.repeated(5000));
+                         irrelevantLogLine.repeated(5000));
         QVERIFY(createMonitor()->refresh().nodes[0].hasIssue("spark.stopped"_L1));
     }
 

@@ -27,7 +27,7 @@ namespace {
 const QString kMySqlPassword = u"mysql-&<\"{{ ö€ ]]>'-secret"_s;
 const QString kSvnPassword = u"svn-$x €{% \\ &amp;-secret"_s;
 
-const QString kThreeHosts = u"receiver1,receiver2,analyzer1"_s;
+const QString kThreeHostLimitArgument = u"receiver1,receiver2,analyzer1"_s;
 
 struct PlaybookRun {
     int exitCode = -1;
@@ -115,7 +115,8 @@ private slots:
         DAS_NEEDS_PROGRAM("sshd");
         if (::geteuid() != 0 && !qEnvironmentVariableIsSet("DAS_REQUIRE_SERVERS"))
             QSKIP("only root can start the SSH hosts");
-        // All hosts get a name that does not resolve, so the deployment has to add it.
+        // Give the simulated hosts a host name that does not resolve, so that the deployment has to
+        // add the name to their hosts files.
         const QByteArrayView name = "own.invalid";
         QVERIFY(::unshare(CLONE_NEWUTS) == 0 && ::sethostname(name.data(), name.size()) == 0);
         m_cluster.start();
@@ -171,8 +172,8 @@ private slots:
     {
         const QString immutableFile = m_plan.nodes[1].home + u"/repository/conf/carbon.xml"_s;
         QCOMPARE(QProcess::execute(u"chattr"_s, {u"+i"_s, immutableFile}), 0);
-        const PlaybookRun refusedRun =
-            runAnsibleProgram(u"ansible-playbook"_s, {u"--limit"_s, kThreeHosts, u"site.yml"_s});
+        const PlaybookRun refusedRun = runAnsibleProgram(
+            u"ansible-playbook"_s, {u"--limit"_s, kThreeHostLimitArgument, u"site.yml"_s});
         QCOMPARE(QProcess::execute(u"chattr"_s, {u"-i"_s, immutableFile}), 0);
         QVERIFY(refusedRun.exitCode != 0);
         QVERIFY2(refusedRun.output.contains("Nothing was changed on the others"),
@@ -195,8 +196,8 @@ private slots:
                                              processId + "; }\nexit $status\n");
         QCOMPARE(::chmod(qPrintable(path(u"shell"_s)), 0755), 0);
         writeHostVariables(u"receiver2"_s, *failingServer, path(u"shell"_s));
-        const PlaybookRun interruptedRun =
-            runAnsibleProgram(u"ansible-playbook"_s, {u"--limit"_s, kThreeHosts, u"site.yml"_s});
+        const PlaybookRun interruptedRun = runAnsibleProgram(
+            u"ansible-playbook"_s, {u"--limit"_s, kThreeHostLimitArgument, u"site.yml"_s});
         QVERIFY(interruptedRun.exitCode != 0);
         QVERIFY2(interruptedRun.output.contains(
                      "receiver2 cannot be reached: its files are all old or all new"),
@@ -208,7 +209,8 @@ private slots:
                                                m_cluster.homeSnapshots[node.id]),
                          QString());
         }
-        // The host responds again. It still has the lock, so the next test has to resume this run.
+        // The lost host is reachable again, but still holds the deployment lock. The next test
+        // therefore has to resume this unfinished deployment.
         QVERIFY(QFileInfo::exists(path(u"out/unfinished-run.json"_s)));
         const auto restartedServer =
             m_cluster.servers.emplace(m_cluster.servers.erase(failingServer));

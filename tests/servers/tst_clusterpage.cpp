@@ -145,11 +145,11 @@ private slots:
         QCOMPARE(page.label(u"node1"_s), u"node1, Unknown"_s);
         QVERIFY(!page.hasGreenIcon());
         QVERIFY(!page.driver.find(u"sendTestEventButton"_s)->isEnabled());
-        QVERIFY(!nodes.takeWasContacted());
+        QVERIFY(!nodes.wasContactedSinceLastCall());
         page.driver.saveScreenshot(u"cluster-not-checked"_s);
         page.driver.click(u"checkClusterButton"_s);
         QVERIFY(page.waitForLabel(u"node1"_s, u"Stopped"_s));
-        QVERIFY(nodes.takeWasContacted());
+        QVERIFY(nodes.wasContactedSinceLastCall());
     }
 
     void local_copies_of_remote_nodes_are_not_taken_for_the_nodes()
@@ -237,7 +237,8 @@ private slots:
             const Result<> startResult = startServer(node.id);
             QVERIFY2(startResult, qPrintable(startResult.error().text()));
         }
-        // Every stand-in logs that it leads Spark, but only one real analyzer does.
+        // In a real cluster, only one analyzer leads Spark, but every fake server logs that it
+        // does. Remove that line from the log of analyzer2.
         const QString log = m_plan.node(u"analyzer2")->home + u"/repository/logs/wso2carbon.log"_s;
         QVERIFY(
             writeFile(log, readFile(log)->replace("Started Spark CLIENT", "-"), kPublicFileMode));
@@ -325,13 +326,13 @@ private slots:
         page.driver.saveScreenshot(u"cluster-dead"_s);
     }
 
-    void test_event_marks_its_path_data()
+    void test_event_highlights_its_route_in_the_diagram_data()
     {
         QTest::addColumn<bool>("isPasswordRight");
         QTest::newRow("arrives") << true;
         QTest::newRow("access denied") << false;
     }
-    void test_event_marks_its_path()
+    void test_event_highlights_its_route_in_the_diagram()
     {
         QFETCH(const bool, isPasswordRight);
         const QTemporaryDir folder;

@@ -34,7 +34,7 @@ class TestClusterYear : public QObject {
     /// The roles of every node that was ever deployed, by installation folder.
     QHash<QString, Roles> m_rolesByHome;
     /// The number of entries in the start and stop history that were already returned.
-    qsizetype m_reportedEventCount = 0;
+    qsizetype m_consumedHistoryEntryCount = 0;
 
     test::CliRun runDeployment(const QStringList &extraArguments = {})
     {
@@ -58,7 +58,7 @@ class TestClusterYear : public QObject {
     QString takeStartsAndStops()
     {
         const QStringList lines = m_cluster.java.startStopHistory().mid(
-            std::exchange(m_reportedEventCount, m_cluster.java.startStopHistory().size()));
+            std::exchange(m_consumedHistoryEntryCount, m_cluster.java.startStopHistory().size()));
         QStringList events;
         for (const QString &line : lines)
             events.append(line.first(1) + line.section(u'/', -1));
@@ -278,7 +278,8 @@ private slots:
         QTRY_COMPARE(m_cluster.java.runningServerCount(), m_plan.nodes.size());
     }
 
-    /// Checks the history of all previous tests, for the two roles that several nodes have.
+    /// Replays the server starts and stops of all previous tests, and verifies that at least one
+    /// receiver and one indexer were always running once the cluster was up.
     void receiver_and_indexer_roles_were_available_at_all_times()
     {
         QMap<QString, Roles> rolesByRunningHome;

@@ -121,9 +121,9 @@ private slots:
         QCOMPARE(tableNamesIn(input.plan.nodes.last().database), u"REG_PATH UM_USER"_s);
         QCOMPARE(tableNamesIn(u"metrics"_s), u"METRIC_GAUGE"_s);
         QCOMPARE(tableNamesIn(u"analytics_processed_data_store"_s), QString());
-        const Result<QStringList> secondResult = createMissingTables(input, scripts);
-        QVERIFY_OK(secondResult);
-        QCOMPARE(*secondResult, QStringList());
+        const Result<QStringList> secondCreationResult = createMissingTables(input, scripts);
+        QVERIFY_OK(secondCreationResult);
+        QCOMPARE(*secondCreationResult, QStringList());
     }
 
     void database_is_created_on_the_server_of_its_url()
@@ -217,15 +217,16 @@ private slots:
         QVERIFY_OK(filledDatabases);
         QCOMPARE(filledDatabases->size(), input.plan.nodes.size() + 3);
         QVERIFY(m_postgres.run({countQuery}, u"regdb"_s).contains("\n2"));
-        // Users with longer names could not write there (facts: databases, postgresql).
+        // The column reg_user_id must be widened from 20 to 31 characters, or users with longer
+        // names could not write to the registry (facts: databases, postgresql).
         QVERIFY(m_postgres
                     .run({u"SELECT character_maximum_length FROM information_schema.columns "
                           "WHERE column_name = 'reg_user_id'"_s},
                          u"regdb"_s)
                     .contains("\n31"));
-        const Result<QStringList> secondResult = createMissingTables(input, scripts);
-        QVERIFY_OK(secondResult);
-        QCOMPARE(*secondResult, QStringList());
+        const Result<QStringList> secondCreationResult = createMissingTables(input, scripts);
+        QVERIFY_OK(secondCreationResult);
+        QCOMPARE(*secondCreationResult, QStringList());
     }
 };
 

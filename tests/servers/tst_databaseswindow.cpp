@@ -44,7 +44,7 @@ class TestDatabasesWindow : public QObject {
         QTest::mouseClick(visibleButton(text), Qt::LeftButton);
     }
 
-    bool hasPassedWithTables()
+    bool hasTestPassedAndFoundTables()
     {
         const QList<ProbeReport> reports = connectionTests().reports({kDatabaseProbeName});
         return connectionTests().counts({kDatabaseProbeName}).notPassedCount == 0 &&
@@ -91,7 +91,7 @@ private slots:
     {
         clickWhenShown(u"Test connect"_s);
         clickWhenShown(u"databases..."_s);
-        QTRY_VERIFY_WITH_TIMEOUT(hasPassedWithTables(), test::kBackgroundWorkTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(hasTestPassedAndFoundTables(), test::kBackgroundWorkTimeoutMs);
         QCOMPARE(m_server.rows(u"SHOW TABLES FROM metrics"_s),
                  QList<QStringList>{{u"METRIC_GAUGE"_s}});
     }
@@ -104,7 +104,7 @@ private slots:
         clickWhenShown(u"Use InnoDB"_s);
         QVERIFY(m_user->plan().eventStore.innoDb);
         clickWhenShown(u"Create tables"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(hasPassedWithTables(), test::kBackgroundWorkTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(hasTestPassedAndFoundTables(), test::kBackgroundWorkTimeoutMs);
 
         m_user->driver().wizard().goToStep(u"event-store"_s);
         QVERIFY(m_user->driver().find<QCheckBox>(u"innoDbCheck"_s)->isChecked());

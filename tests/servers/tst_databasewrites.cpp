@@ -199,7 +199,7 @@ private slots:
         VERIFY_SETTINGS(Passed, u"a test write succeeded"_s);
     }
 
-    void refusal_that_no_variable_shows_is_found_by_the_write()
+    void trial_write_finds_a_refusal_that_server_variables_do_not_show()
     {
         useMariaDb();
         QVERIFY_OK(createMissingTables(probeInput(), kTableScriptsByPath));

@@ -36,8 +36,8 @@ class TestEventPorts : public QObject {
 
     test::NetworkSandbox m_network;
     std::unique_ptr<BundleScriptFixture> m_fixture;
-    std::unique_ptr<QTcpServer> m_receiver;
-    QProcess m_script;
+    std::unique_ptr<QTcpServer> m_eventPortListener;
+    QProcess m_nodeScriptProcess;
 
     void appendToServerLog(const QByteArray &line) const
     {
@@ -77,9 +77,9 @@ class TestEventPorts : public QObject {
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
         environment.insert(u"PATH"_s,
                            m_fixture->folder.filePath(u"bin:"_s) + environment.value(u"PATH"_s));
-        m_script.setProcessEnvironment(environment);
-        m_script.setProcessChannelMode(QProcess::MergedChannels);
-        m_script.start(u"sh"_s, m_fixture->arguments(command, options));
+        m_nodeScriptProcess.setProcessEnvironment(environment);
+        m_nodeScriptProcess.setProcessChannelMode(QProcess::MergedChannels);
+        m_nodeScriptProcess.start(u"sh"_s, m_fixture->arguments(command, options));
     }
 
     /// Begins a restart, and returns when the server has started but stores no events yet.
@@ -98,9 +98,11 @@ class TestEventPorts : public QObject {
 
     void verifyExitWithOpenPorts(int exitCode, const QByteArray &message = {})
     {
-        QVERIFY(m_script.state() == QProcess::NotRunning || m_script.waitForFinished(kTimeoutMs));
-        const QByteArray output = m_script.readAll();
-        QVERIFY2(m_script.exitCode() == exitCode && output.contains(message), output.constData());
+        QVERIFY(m_nodeScriptProcess.state() == QProcess::NotRunning ||
+                m_nodeScriptProcess.waitForFinished(kTimeoutMs));
+        const QByteArray output = m_nodeScriptProcess.readAll();
+        QVERIFY2(m_nodeScriptProcess.exitCode() == exitCode && output.contains(message),
+                 output.constData());
         QCOMPARE(firewallRules(), QByteArray());
         QVERIFY(isPortOpen());
     }
@@ -141,9 +143,9 @@ private slots:
         BundleScriptFixture::createFile(
             m_fixture->home + u"/repository/deployment/server/eventsink/ORDERS.xml"_s, {});
         m_fixture->chownInstallationFolder(1);
-        m_receiver.reset();
-        m_receiver = std::make_unique<QTcpServer>();
-        QVERIFY(m_receiver->listen(QHostAddress::AnyIPv4, kThriftPort));
+        m_eventPortListener.reset();
+        m_eventPortListener = std::make_unique<QTcpServer>();
+        QVERIFY(m_eventPortListener->listen(QHostAddress::AnyIPv4, kThriftPort));
     }
 
     void ports_open_when_the_receiver_stores_events()
@@ -156,8 +158,8 @@ private slots:
     void ports_open_after_a_lost_connection()
     {
         beginRestart();
-        m_script.kill();
-        QVERIFY(m_script.waitForFinished());
+        m_nodeScriptProcess.kill();
+        QVERIFY(m_nodeScriptProcess.waitForFinished());
         QVERIFY(!isPortOpen());
         logEventStoreDeployment();
         QTRY_COMPARE_WITH_TIMEOUT(firewallRules(), QByteArray(), kTimeoutMs);
@@ -193,8 +195,8 @@ private slots:
     void guard_removes_the_rule_of_a_killed_job()
     {
         beginRestart();
-        // A child process of the job runs the restart. That child also starts the guard process,
-        // which removes the firewall rule.
+        // Kill the child of the background job, which performs the restart. The guard process that
+        // this child started must survive and remove the firewall rule.
         shellOutputOf(
             uR"(kill -9 $(grep -l -s -x 'PPid:.%1' /proc/[0-9]*/status | cut -d / -f 3))"_s.arg(
                 jobProcessId()));
@@ -209,7 +211,7 @@ private slots:
                                         script.replace("rule_seconds=60", "rule_seconds=20"));
         beginRestart();
         QVERIFY(jobProcessId() > 1 && ::kill(-jobProcessId(), SIGKILL) == 0);
-        QVERIFY(m_script.waitForFinished(kTimeoutMs));
+        QVERIFY(m_nodeScriptProcess.waitForFinished(kTimeoutMs));
         QTRY_VERIFY_WITH_TIMEOUT(isPortOpen(), kTimeoutMs);
         QVERIFY(QFile::remove(m_fixture->home +
                               u"/repository/deployment/server/eventsink/ORDERS.xml"_s));

@@ -14,7 +14,7 @@ namespace das {
 namespace {
 
 constexpr const char *kPassword = "p\xc3\xa4ss <&\"'> \\ word-5e1f";
-const QString kEntryKey = u"mysql://das@127.0.0.1:3306"_s;
+const QString kKeyringEntryName = u"mysql://das@127.0.0.1:3306"_s;
 
 /// Calls `sendRequest` with a reply callback, and waits for the keyring's reply. A second reply to
 /// the same request is reported as a denial.
@@ -87,9 +87,9 @@ void TestKeyring::initTestCase()
 void TestKeyring::missing_session_bus_reports_no_keyring()
 {
     DesktopKeyring keyring(10s);
-    QCOMPARE(readPassword(keyring, kEntryKey).kind, KeyringReply::NoKeyring);
-    QCOMPARE(writePassword(keyring, kEntryKey, u"x"_s), KeyringReply::NoKeyring);
-    QCOMPARE(removePassword(keyring, kEntryKey), KeyringReply::NoKeyring);
+    QCOMPARE(readPassword(keyring, kKeyringEntryName).kind, KeyringReply::NoKeyring);
+    QCOMPARE(writePassword(keyring, kKeyringEntryName, u"x"_s), KeyringReply::NoKeyring);
+    QCOMPARE(removePassword(keyring, kKeyringEntryName), KeyringReply::NoKeyring);
 }
 
 void TestKeyring::bus_without_a_keyring_service_reports_no_keyring()
@@ -98,10 +98,10 @@ void TestKeyring::bus_without_a_keyring_service_reports_no_keyring()
     DesktopKeyring keyring(10s);
     QElapsedTimer timer;
     timer.start();
-    QCOMPARE(readPassword(keyring, kEntryKey).kind, KeyringReply::NoKeyring);
-    QCOMPARE(writePassword(keyring, kEntryKey, QString::fromUtf8(kPassword)),
+    QCOMPARE(readPassword(keyring, kKeyringEntryName).kind, KeyringReply::NoKeyring);
+    QCOMPARE(writePassword(keyring, kKeyringEntryName, QString::fromUtf8(kPassword)),
              KeyringReply::NoKeyring);
-    QCOMPARE(removePassword(keyring, kEntryKey), KeyringReply::NoKeyring);
+    QCOMPARE(removePassword(keyring, kKeyringEntryName), KeyringReply::NoKeyring);
     QVERIFY(timer.elapsed() < 9000);
 }
 
@@ -131,8 +131,8 @@ void TestKeyring::silent_keyring_times_out()
     DesktopKeyring keyring(500ms);
     QElapsedTimer timer;
     timer.start();
-    QCOMPARE(readPassword(keyring, kEntryKey).kind, KeyringReply::NoKeyring);
-    QCOMPARE(writePassword(keyring, kEntryKey, QString::fromUtf8(kPassword)),
+    QCOMPARE(readPassword(keyring, kKeyringEntryName).kind, KeyringReply::NoKeyring);
+    QCOMPARE(writePassword(keyring, kKeyringEntryName, QString::fromUtf8(kPassword)),
              KeyringReply::NoKeyring);
     QVERIFY(timer.elapsed() >= 900);
     QVERIFY(timer.elapsed() < 10000);
@@ -143,25 +143,25 @@ void TestKeyring::password_is_stored_read_and_deleted()
 {
     QVERIFY(m_session.startKeyring());
     DesktopKeyring keyring(10s);
-    QCOMPARE(readPassword(keyring, kEntryKey).kind, KeyringReply::Absent);
+    QCOMPARE(readPassword(keyring, kKeyringEntryName).kind, KeyringReply::Absent);
     const QString password = QString::fromUtf8(kPassword);
-    QCOMPARE(writePassword(keyring, kEntryKey, password), KeyringReply::Done);
-    QCOMPARE(readPassword(keyring, kEntryKey).password, password);
+    QCOMPARE(writePassword(keyring, kKeyringEntryName, password), KeyringReply::Done);
+    QCOMPARE(readPassword(keyring, kKeyringEntryName).password, password);
     for (const QString &otherKey :
          {u"mysql://das@127.0.0.1:3307"_s, u"mysql://da@127.0.0.1:3306"_s, u"mysql://das"_s})
         QCOMPARE(readPassword(keyring, otherKey).kind, KeyringReply::Absent);
-    QCOMPARE(writePassword(keyring, kEntryKey, u"another"_s), KeyringReply::Done);
-    QCOMPARE(readPassword(keyring, kEntryKey).password, u"another"_s);
-    QCOMPARE(removePassword(keyring, kEntryKey), KeyringReply::Done);
-    QCOMPARE(readPassword(keyring, kEntryKey).kind, KeyringReply::Absent);
-    QCOMPARE(removePassword(keyring, kEntryKey), KeyringReply::Done);
+    QCOMPARE(writePassword(keyring, kKeyringEntryName, u"another"_s), KeyringReply::Done);
+    QCOMPARE(readPassword(keyring, kKeyringEntryName).password, u"another"_s);
+    QCOMPARE(removePassword(keyring, kKeyringEntryName), KeyringReply::Done);
+    QCOMPARE(readPassword(keyring, kKeyringEntryName).kind, KeyringReply::Absent);
+    QCOMPARE(removePassword(keyring, kKeyringEntryName), KeyringReply::Done);
 }
 
 void TestKeyring::locked_keyring_refuses_reads_and_writes()
 {
     {
         DesktopKeyring keyring(10s);
-        QCOMPARE(writePassword(keyring, kEntryKey, QString::fromUtf8(kPassword)),
+        QCOMPARE(writePassword(keyring, kKeyringEntryName, QString::fromUtf8(kPassword)),
                  KeyringReply::Done);
     }
     m_session.stopKeyring();
@@ -169,10 +169,10 @@ void TestKeyring::locked_keyring_refuses_reads_and_writes()
     DesktopKeyring keyring(10s);
     QElapsedTimer timer;
     timer.start();
-    const KeyringReply reply = readPassword(keyring, kEntryKey);
+    const KeyringReply reply = readPassword(keyring, kKeyringEntryName);
     QVERIFY(reply.kind != KeyringReply::Done);
     QCOMPARE(reply.password, QString());
-    QVERIFY(writePassword(keyring, kEntryKey, u"x"_s) != KeyringReply::Done);
+    QVERIFY(writePassword(keyring, kKeyringEntryName, u"x"_s) != KeyringReply::Done);
     QVERIFY(timer.elapsed() < 20000);
 }
 
@@ -181,7 +181,7 @@ void TestKeyring::no_reply_arrives_after_the_keyring_object_is_destroyed()
     bool hasReply = false;
     {
         DesktopKeyring keyring(100ms);
-        keyring.read(kEntryKey, [&](const KeyringReply &) { hasReply = true; });
+        keyring.read(kKeyringEntryName, [&](const KeyringReply &) { hasReply = true; });
     }
     QTest::qWait(500);
     QVERIFY(!hasReply);

@@ -99,9 +99,9 @@ private slots:
         QVERIFY_OK(createdDatabases);
         QCOMPARE(createdDatabases->size(), 10);
         QVERIFY(!createdDatabases->contains(u"regdb"_s));
-        const Result<QStringList> secondResult = createMissingDatabases(probeInput());
-        QVERIFY_OK(secondResult);
-        QCOMPARE(*secondResult, QStringList());
+        const Result<QStringList> secondCreationResult = createMissingDatabases(probeInput());
+        QVERIFY_OK(secondCreationResult);
+        QCOMPARE(*secondCreationResult, QStringList());
         QCOMPARE(characterSetOf(u"userdb"_s), u"utf8mb3"_s);
         QCOMPARE(characterSetOf(u"analytics_processed_data_store"_s), u"latin1"_s);
         QCOMPARE(characterSetOf(u"regdb"_s), u"utf8mb3"_s);
@@ -131,7 +131,7 @@ private slots:
 
     void each_problem_affects_only_its_own_check_data()
     {
-        QTest::addColumn<QStringList>("breakIt");
+        QTest::addColumn<QStringList>("faultStatements");
         QTest::addColumn<QString>("user");
         QTest::addColumn<ProbeStatus>("status");
         QTest::addColumn<QString>("check");
@@ -186,11 +186,11 @@ private slots:
     }
     void each_problem_affects_only_its_own_check()
     {
-        QFETCH(const QStringList, breakIt);
+        QFETCH(const QStringList, faultStatements);
         QFETCH(const ProbeStatus, status);
         QFETCH(const QString, check);
         QFETCH(const QString, words);
-        QVERIFY(m_server.execute(breakIt));
+        QVERIFY(m_server.execute(faultStatements));
         QFETCH(const QString, user);
         m_plan.connection().user = user;
         const QList<ProbeReport> reports = runProbe();

@@ -202,12 +202,13 @@ private slots:
 
     void caching_sha2_requests_the_public_key()
     {
-        constexpr char kFullSignIn = 4;
+        constexpr char kFullAuthenticationRequired = 4;
         constexpr char kPublicKeyRequest = 2;
         ScriptedServer scriptedServer([](ScriptedServer &server, QTcpSocket &socket) {
             server.send(socket, greetingPacket("caching_sha2_password"));
             if (server.receive(socket)) {
-                server.send(socket, mysqlPacket(2, QByteArray("\x01") + kFullSignIn));
+                server.send(socket,
+                            mysqlPacket(2, QByteArray("\x01") + kFullAuthenticationRequired));
                 server.receive(socket);
             }
         });
@@ -223,11 +224,13 @@ private slots:
 
     void caching_sha2_signs_in_from_the_cache()
     {
-        constexpr char kFastSignIn = 3;
+        constexpr char kFastAuthenticationSucceeded = 3;
         const ScriptedServer scriptedServer([](ScriptedServer &server, QTcpSocket &socket) {
             server.send(socket, greetingPacket("caching_sha2_password"));
             if (server.receive(socket)) {
-                server.send(socket, mysqlPacket(2, QByteArray("\x01") + kFastSignIn) + okPacket(3));
+                server.send(socket,
+                            mysqlPacket(2, QByteArray("\x01") + kFastAuthenticationSucceeded) +
+                                okPacket(3));
                 server.receive(socket);
             }
         });

@@ -94,9 +94,9 @@ private slots:
         QVERIFY_OK(created);
         QCOMPARE(created->size(), 10);
         QVERIFY(!created->contains(u"regdb"_s));
-        const Result<QStringList> secondResult = createMissingDatabases(probeInput());
-        QVERIFY_OK(secondResult);
-        QCOMPARE(*secondResult, QStringList());
+        const Result<QStringList> secondCreationResult = createMissingDatabases(probeInput());
+        QVERIFY_OK(secondCreationResult);
+        QCOMPARE(*secondCreationResult, QStringList());
         QVERIFY(
             m_server
                 .run(
@@ -139,7 +139,7 @@ private slots:
     {
         // Each item is a SQL statement, with the prefix "DATABASE: " if it must run in that
         // database.
-        QTest::addColumn<QStringList>("breakIt");
+        QTest::addColumn<QStringList>("faultStatements");
         QTest::addColumn<QString>("user");
         QTest::addColumn<ProbeStatus>("status");
         QTest::addColumn<QString>("check");
@@ -187,11 +187,11 @@ private slots:
     void each_problem_affects_only_its_own_check()
     {
         QVERIFY_OK(createMissingDatabases(probeInput()));
-        QFETCH(const QStringList, breakIt);
+        QFETCH(const QStringList, faultStatements);
         QFETCH(const ProbeStatus, status);
         QFETCH(const QString, check);
         QFETCH(const QString, words);
-        for (const QString &statement : breakIt) {
+        for (const QString &statement : faultStatements) {
             const bool hasDatabasePrefix = statement.contains(u": "_s);
             QVERIFY(!m_server
                          .run({hasDatabasePrefix ? statement.section(u": "_s, 1) : statement},

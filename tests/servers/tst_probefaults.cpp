@@ -89,8 +89,8 @@ private slots:
             {"closes", Fault::ClosesAtOnce},     {"garbage", Fault::Garbage},
             {"web server", Fault::WrongProtocol}};
         for (const Probe &probe : probeCatalog()) {
-            // The hosts probe opens no connections, and the HBase probe leaves these faults to the
-            // ZooKeeper probe.
+            // Skip two connection tests: "hosts" opens no connections, and "hbase" relies on the
+            // ZooKeeper test to report a faulty server.
             if (probe.name == u"hosts"_s || probe.name == u"hbase"_s)
                 continue;
             const QStringList schemes = probe.name == u"svn"_s

@@ -24,7 +24,7 @@ class TestRollingUpdate : public QObject {
     test::NetworkSandbox m_network;
     test::SshCluster m_cluster;
     ClusterPlan &m_plan = m_cluster.plan;
-    qsizetype m_reportedEventCount = 0;
+    qsizetype m_consumedHistoryEntryCount = 0;
     QByteArray m_lastOutput;
 
     int runCommand(const QString &command, const QStringList &options = {u"--no-databases"_s})
@@ -43,7 +43,8 @@ class TestRollingUpdate : public QObject {
     {
         const QStringList history = m_cluster.java.startStopHistory();
         QStringList events;
-        for (const QString &line : history.mid(std::exchange(m_reportedEventCount, history.size())))
+        for (const QString &line :
+             history.mid(std::exchange(m_consumedHistoryEntryCount, history.size())))
             events.append(line.first(1) + line.section(u'/', -2));
         return events.join(u' ');
     }

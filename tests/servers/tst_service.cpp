@@ -22,7 +22,7 @@ namespace das {
 namespace {
 
 constexpr unsigned kOwnerUid = 1; // The user "daemon" exists on every Debian system.
-const QString kHome = u"/srv/100% \"das\" $HOME \\it's"_s;
+const QString kHomeWithSpecialCharacters = u"/srv/100% \"das\" $HOME \\it's"_s;
 
 } // namespace
 
@@ -48,7 +48,7 @@ class TestService : public QObject {
         const QString output =
             m_container.run(QStringList{u"env"_s, u"JAVA_HOME=/srv/jdk"_s, u"sh"_s,
                                         u"/srv/node.sh"_s, u"service"_s} +
-                                options + QStringList{kHome},
+                                options + QStringList{kHomeWithSpecialCharacters},
                             &exitCode);
         if (exitCode != expectedExitCode)
             QTest::qFail(qPrintable(u"%1: %2"_s.arg(exitCode).arg(output)), __FILE__, __LINE__);
@@ -66,7 +66,8 @@ class TestService : public QObject {
     /// Returns the process ID of the server, once the server has written its PID file.
     QString serverProcessId() const
     {
-        return QString::number(test::StandInJava::serverProcessId(m_container.path(kHome)));
+        return QString::number(
+            test::StandInJava::serverProcessId(m_container.path(kHomeWithSpecialCharacters)));
     }
 
     /// Waits until the server has started `count` times in total. Returns false on timeout.
@@ -88,14 +89,15 @@ private slots:
         }
         const std::unique_ptr<PackSource> pack = samplePack();
         for (const QString &name : samplePackFiles())
-            createExecutableFile(kHome + u'/' + name, (*pack->read(name))->bytes);
+            createExecutableFile(kHomeWithSpecialCharacters + u'/' + name,
+                                 (*pack->read(name))->bytes);
         createExecutableFile(
             u"/srv/jdk/bin/java"_s,
             readFile(test::testSourcesFolder() + u"/support/standinjava.py"_s).value());
         createExecutableFile(u"/srv/jdk/members/.keep"_s, {});
-        QCOMPARE(QProcess::execute(u"chown"_s,
-                                   {u"-R"_s, QString::number(kOwnerUid), m_container.path(kHome),
-                                    m_container.path(u"/srv/jdk"_s)}),
+        QCOMPARE(QProcess::execute(u"chown"_s, {u"-R"_s, QString::number(kOwnerUid),
+                                                m_container.path(kHomeWithSpecialCharacters),
+                                                m_container.path(u"/srv/jdk"_s)}),
                  0);
         m_node.id = u"receiver 1%"_s;
         m_node.roles = Role::Receiver;
@@ -112,7 +114,7 @@ private slots:
         const QString existingUnitFile = u"/etc/systemd/system/analytics.service"_s;
         const QString unitText =
             u"[Service]\nExecStart=/bin/true\nEnvironment=%1/bin/wso2server.sh\n[Install]\nWantedBy=multi-user.target\n"_s
-                .arg(kHome);
+                .arg(kHomeWithSpecialCharacters);
         m_container.run(
             {u"sh"_s, u"-c"_s, u"printf %s \"$1\" >\"$0\""_s, existingUnitFile, unitText});
         // The existing unit is not enabled yet, so it does not start the server at boot.
@@ -128,7 +130,8 @@ private slots:
     void no_service_runs_as_root_from_files_of_another_user()
     {
         const auto chownHomeTo = [this](const QString &user) {
-            return QProcess::execute(u"chown"_s, {user, m_container.path(kHome)});
+            return QProcess::execute(u"chown"_s,
+                                     {user, m_container.path(kHomeWithSpecialCharacters)});
         };
         QCOMPARE(chownHomeTo(u"0"_s), 0);
         const QString output = runServiceCommand({}, 2);
@@ -164,11 +167,13 @@ private slots:
             u"Max processes +20000 +20000 .*Uid:\t1\t"_s,
             QRegularExpression::DotMatchesEverythingOption);
         QVERIFY2(processDetails.contains(limitsAndUserPattern), qPrintable(processDetails));
-        // Check the unit's setting, because the container may not allow the process this limit.
+        // Read the open-file limit from the systemd unit instead of from the process, because the
+        // container may cap the limit of the process.
         QCOMPARE(unitProperty(u"LimitNOFILE"_s), u"65535"_s);
         const QString arguments = m_container.run(
             {u"xargs"_s, u"-0"_s, u"-a"_s, procFolder + u"/cmdline"_s, u"printf"_s, u"%s\\n"_s});
-        QVERIFY2(arguments.contains(u"-Dcarbon.home="_s + kHome + u'\n'), qPrintable(arguments));
+        QVERIFY2(arguments.contains(u"-Dcarbon.home="_s + kHomeWithSpecialCharacters + u'\n'),
+                 qPrintable(arguments));
         QVERIFY(arguments.contains("\n-DdisableIndexing=true"_L1));
     }
 
@@ -208,7 +213,7 @@ private slots:
     {
         const QString output =
             m_container.run({u"env"_s, u"JAVA_HOME=/srv/jdk"_s, u"sh"_s, u"/srv/node.sh"_s,
-                             u"start"_s, u"--porcelain"_s, kHome});
+                             u"start"_s, u"--porcelain"_s, kHomeWithSpecialCharacters});
         QVERIFY2(unitProperty(u"ActiveState"_s) == u"active"_s, qPrintable(output));
         m_container.run({u"systemctl"_s, u"stop"_s, serviceName(m_node)});
     }
@@ -219,8 +224,9 @@ private slots:
         const QString unitFile =
             m_container.path(u"/etc/systemd/system/%1.service"_s.arg(serviceName(m_node)));
         const QByteArray originalUnit = readFile(unitFile).value();
-        m_container.run({u"cp"_s, u"-a"_s, kHome, newHome});
-        createExecutableFile(newHome + u"/das-setup-backup/moved-to"_s, kHome.toUtf8() + '\n');
+        m_container.run({u"cp"_s, u"-a"_s, kHomeWithSpecialCharacters, newHome});
+        createExecutableFile(newHome + u"/das-setup-backup/moved-to"_s,
+                             kHomeWithSpecialCharacters.toUtf8() + '\n');
         m_container.run({u"chown"_s, u"-R"_s, QString::number(kOwnerUid), newHome});
         const QString output = m_container.run({u"sh"_s, u"/srv/node.sh"_s, u"move"_s, newHome});
         QVERIFY2(unitProperty(u"ExecStart"_s).contains(newHome + u"/bin/wso2server.sh -"_s),

@@ -23,7 +23,7 @@ class TestSshSession : public QObject {
                                    u"-oUserKnownHostsFile="_s + m_folder.filePath(u"known"_s)}};
     }
 
-    SignInQuestions answerHostKeys(bool isTrusted)
+    SignInQuestions hostKeyPromptHandlers(bool isTrusted)
     {
         return {.trustHostKeys = [this, isTrusted](const QList<HostKey> &keys) {
             m_offeredKeys += keys;
@@ -58,7 +58,7 @@ private slots:
 
     void declined_host_key_prevents_the_sign_in()
     {
-        SshSession session(sshAccess(), answerHostKeys(false));
+        SshSession session(sshAccess(), hostKeyPromptHandlers(false));
         const RemoteResult result =
             session.run({remoteCommand("true"), remoteCommand("true")}, {}).first();
         QVERIFY(!result);
@@ -73,7 +73,7 @@ private slots:
         SshAccess wrongKeyAccess = sshAccess();
         wrongKeyAccess.keyFile = m_folder.filePath(u"other key"_s);
         test::SshServer::makeKey(wrongKeyAccess.keyFile);
-        SshSession session(wrongKeyAccess, answerHostKeys(true));
+        SshSession session(wrongKeyAccess, hostKeyPromptHandlers(true));
         QVERIFY(!session.run({remoteCommand("true")}, {}).first());
 
         // The key file now contains the correct key, so a second attempt to sign in would succeed.
@@ -86,7 +86,7 @@ private slots:
 
     void script_gets_its_arguments_and_returns_only_its_own_output()
     {
-        SshSession session(sshAccess(), answerHostKeys(true));
+        SshSession session(sshAccess(), hostKeyPromptHandlers(true));
         const QByteArray script = "printf '%s|' \"$0\" \"$@\" \"$das_script\"; echo oops >&2";
         const RemoteResult result =
             session.run({remoteCommand(script, {u"a 'b"_s, {}})}, {}).first();
@@ -97,7 +97,7 @@ private slots:
 
     void commands_share_one_connection_and_keep_their_exit_codes()
     {
-        SshSession session(sshAccess(), answerHostKeys(true));
+        SshSession session(sshAccess(), hostKeyPromptHandlers(true));
         const qsizetype signInCountBefore = signInCount();
         for (const int code : {0, 4, 255}) {
             const RemoteResult result =
@@ -113,14 +113,15 @@ private slots:
         const auto areAllSessionsClosed = [this] {
             return m_server.output().count("Disconnected from user") == signInCount();
         };
-        QVERIFY(
-            SshSession(sshAccess(), answerHostKeys(true)).run({remoteCommand("true")}, {}).first());
+        QVERIFY(SshSession(sshAccess(), hostKeyPromptHandlers(true))
+                    .run({remoteCommand("true")}, {})
+                    .first());
         QTRY_VERIFY(areAllSessionsClosed());
     }
 
     void error_output_is_bounded()
     {
-        SshSession session(sshAccess(), answerHostKeys(true));
+        SshSession session(sshAccess(), hostKeyPromptHandlers(true));
         const RemoteResult result =
             session.run({remoteCommand("yes | head -c 999999 >&2")}, {}).first();
         QVERIFY(result);
@@ -129,7 +130,7 @@ private slots:
 
     void cancelling_ends_a_running_command()
     {
-        SshSession session(sshAccess(), answerHostKeys(true));
+        SshSession session(sshAccess(), hostKeyPromptHandlers(true));
         const QDeadlineTimer deadline(500);
         const RemoteResult result =
             session.run({remoteCommand("sleep 3")}, [&] { return deadline.hasExpired(); }).first();
@@ -143,7 +144,7 @@ private slots:
         const QByteArray entry = "[127.0.0.1]:" + QByteArray::number(m_server.port()) + ' ' +
                                  readFile(m_folder.filePath(u"old.pub"_s)).value();
         QVERIFY(writeFile(m_folder.filePath(u"known"_s), entry, kPrivateFileMode));
-        SshSession session(sshAccess(), answerHostKeys(true));
+        SshSession session(sshAccess(), hostKeyPromptHandlers(true));
         const RemoteResult result = session.run({remoteCommand("true")}, {}).first();
         QVERIFY(!result);
         QCOMPARE(result.error().cause, u"The host key has changed"_s);

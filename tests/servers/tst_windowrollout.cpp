@@ -180,7 +180,8 @@ class TestWindowRollout : public QObject {
     {
         QVERIFY(test::NetworkSandbox::addLoopbackAddress(m_inputValues.databaseHost.toLatin1()));
         for (std::size_t i = 0; i < kServicePorts.size(); ++i) {
-            // The connections are never accepted, so the queue must hold those of all host checks.
+            // These listeners never accept a connection, so the listen backlog must be large enough
+            // for the connections of all host checks.
             m_serviceListeners[i].setListenBacklogSize(1000);
             QVERIFY(m_serviceListeners[i].listen(QHostAddress::AnyIPv4, kServicePorts[i]));
         }
@@ -255,7 +256,8 @@ private slots:
         QCOMPARE(driver().step(), u"write"_s);
         press(Qt::Key_D, Qt::AltModifier);
         QTRY_VERIFY(QApplication::activeModalWidget() != nullptr);
-        // Enter would cancel, because the safe answer is the default.
+        // Confirm with the Space key on the destructive button, because Enter would press the
+        // default button, which cancels.
         const auto *question = qobject_cast<QMessageBox *>(QApplication::activeModalWidget());
         QVERIFY(question != nullptr);
         for (QAbstractButton *button : question->buttons()) {
@@ -283,7 +285,7 @@ private slots:
         const QStringList reviewedPaths = reviewedFiles();
         QCOMPARE(reviewedPaths, QStringList(u"analyzer1/bin/wso2server.sh"_s));
         driver().click(u"writeRemedyButton"_s);
-        deployAll(); // This run only announces the restart.
+        deployAll(); // The first attempt changes nothing; it only warns about the restart.
         QCOMPARE(headline(), u"1 node will change, one after another"_s);
         driver().saveScreenshot(u"windowrollout-risks"_s);
         deployAll();
@@ -308,7 +310,7 @@ private slots:
         QVERIFY(driver().wizard().goToStep(u"write"_s));
         driver().click(u"rolloutTargetRadio"_s);
         driver().click(u"writeRemedyButton"_s);
-        deployAll(); // This run only announces the restart.
+        deployAll(); // The first attempt changes nothing; it only warns about the restart.
         QCOMPARE(filesWrittenSince(snapshotBeforeImport), QStringList());
         deployAll();
         QCOMPARE(filesWrittenSince(snapshotBeforeImport), reviewedPaths);

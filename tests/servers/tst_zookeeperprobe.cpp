@@ -112,15 +112,15 @@ private slots:
         m_members.front().freeze();
         const QList<ProbeTask> tasks = zooKeeperTasksFor(m_quorum, m_port);
         const QList<ProbeReport> hangingMemberReports = test::runProbeTask(tasks.first(), 800ms);
-        const bool doOtherMembersPass = waitForStatus(m_quorum.at(1), ProbeStatus::Passed) &&
-                                        waitForStatus(m_quorum.at(2), ProbeStatus::Passed);
+        const bool areOtherMembersHealthy = waitForStatus(m_quorum.at(1), ProbeStatus::Passed) &&
+                                            waitForStatus(m_quorum.at(2), ProbeStatus::Passed);
         m_members.front().thaw();
         QCOMPARE(statusesOf(hangingMemberReports), u"failed skipped skipped"_s);
         QVERIFY2(hangingMemberReports.first().summary.contains(u"does not respond within 0.8 s"_s),
                  qPrintable(hangingMemberReports.first().summary));
         QVERIFY2(hangingMemberReports.first().hint.contains(u"2 of its 3 servers"_s),
                  qPrintable(hangingMemberReports.first().hint));
-        QVERIFY(doOtherMembersPass);
+        QVERIFY(areOtherMembersHealthy);
         QVERIFY(waitForStatus(m_quorum.first(), ProbeStatus::Passed));
     }
 

@@ -59,9 +59,8 @@ inline const Secrets kInstalledPasswords{
 
 /// In-memory installation folders for all nodes of a plan, configured according to the plan.
 struct InMemoryHomes {
-    /// Creates a simulated installation folder for each node of `clusterPlan`. Give each distinct
-    /// plan its own `planCacheKey`, because the name is part of the cache key for the generated
-    /// files.
+    /// Creates a simulated installation folder for each node of `clusterPlan`. The generated files
+    /// are cached, so pass a different `planCacheKey` for each distinct plan.
     explicit InMemoryHomes(const ClusterPlan &clusterPlan, const QString &planCacheKey = {})
         : plan(clusterPlan),
           name(planCacheKey),

@@ -134,7 +134,7 @@ void FakeNodes::expectDeployment(const DeploymentInput &work) const
     }
 }
 
-void FakeNodes::runWithOutdatedFiles(const ClusterPlan &plan) const
+void FakeNodes::simulateServersNeedingRestart(const ClusterPlan &plan) const
 {
     for (const NodePlan &node : plan.nodes) {
         setState(node.ip, u"installed"_s, "yes");
@@ -184,7 +184,7 @@ void FakeNodes::setSudoPassword(const QString &address, const QByteArray &passwo
     setState(address, u"sudo-password"_s, password);
 }
 
-void FakeNodes::setHeld(const QString &address, const QString &command, bool isHeld) const
+void FakeNodes::setCommandBlocked(const QString &address, const QString &command, bool isHeld) const
 {
     setState(address, command + u"-held"_s, isHeld ? "yes" : "");
 }
@@ -195,7 +195,7 @@ QStringList FakeNodes::lastArguments(const QString &address, const QString &comm
     return QString::fromUtf8(readFile(file).value_or(QByteArray())).simplified().split(u' ');
 }
 
-bool FakeNodes::takeWasContacted() const
+bool FakeNodes::wasContactedSinceLastCall() const
 {
     return QFile::remove(m_folder.filePath(u"contacted"_s));
 }

@@ -16,10 +16,12 @@ public:
     ~FakeNodes();
     Q_DISABLE_COPY_MOVE(FakeNodes)
 
-    /// Sets the files and the backup that the fake nodes report after their installation.
+    /// Tells the fake nodes which deployment to expect, so that they report its files and its
+    /// backup after their installation step.
     void expectDeployment(const DeploymentInput &work) const;
-    /// Simulates running servers that have not read their files yet. Call expectDeployment() first.
-    void runWithOutdatedFiles(const ClusterPlan &plan) const;
+    /// Simulates servers that were started before the new files were installed, and so need a
+    /// restart. Call expectDeployment() first.
+    void simulateServersNeedingRestart(const ClusterPlan &plan) const;
     /// Simulates a node that belongs to the cluster, although `plan` no longer has it.
     void addFormerNode(const ClusterPlan &plan, const KnownNode &node) const;
     /// Adds `lines` to the output of `node.sh status`.
@@ -34,13 +36,13 @@ public:
     /// Makes sudo refuse every command that does not come with `password`.
     void setSudoPassword(const QString &address, const QByteArray &password) const;
     /// Makes a command of node.sh wait for as long as `isHeld` is true.
-    void setHeld(const QString &address, const QString &command, bool isHeld) const;
+    void setCommandBlocked(const QString &address, const QString &command, bool isHeld) const;
 
     /// Returns the arguments of the last call of the node.sh command `command` on the node at
     /// `address`.
     QStringList lastArguments(const QString &address, const QString &command) const;
     /// Returns true if ssh has run since the last call.
-    bool takeWasContacted() const;
+    bool wasContactedSinceLastCall() const;
 
 private:
     /// Writes the state file "ADDRESS.NAME", or removes it if `content` is empty.

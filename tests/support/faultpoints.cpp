@@ -18,11 +18,11 @@ bool hasUnsyncedWrite = false; ///< Whether a file was written since the last sy
 bool hasUnsyncedRename = false;
 int renamesAfterUnsyncedWrite = 0;
 
-enum class CallRequirement { DiskSpace, Nothing };
+enum class ResourceNeededByCall { DiskSpace, Nothing };
 
 /// Counts an intercepted file system call. Returns false and sets errno if the call must fail
 /// because of the injected fault.
-bool countAndPermitCall(CallRequirement requirement)
+bool countAndPermitCall(ResourceNeededByCall requirement)
 {
     using das::test::InjectedFault;
     ++callCount;
@@ -36,7 +36,7 @@ bool countAndPermitCall(CallRequirement requirement)
         return false;
     case InjectedFault::NoSpace:
         errno = ENOSPC;
-        return requirement == CallRequirement::Nothing;
+        return requirement == ResourceNeededByCall::Nothing;
     case InjectedFault::Fail:
         break;
     }
@@ -81,7 +81,7 @@ ssize_t write(int fileDescriptor, const void *bytes, size_t size)
     static const auto libcFunction = findLibcFunction("write", &write);
     hasUnsyncedWrite = hasUnsyncedWrite || fileDescriptor > STDERR_FILENO;
     // Writes to standard output and standard error do not count as file system changes.
-    return fileDescriptor <= STDERR_FILENO || countAndPermitCall(CallRequirement::DiskSpace)
+    return fileDescriptor <= STDERR_FILENO || countAndPermitCall(ResourceNeededByCall::DiskSpace)
                ? libcFunction(fileDescriptor, bytes, size)
                : -1;
 }
@@ -91,51 +91,54 @@ int rename(const char *from, const char *to) noexcept
     static const auto libcFunction = findLibcFunction("rename", &rename);
     renamesAfterUnsyncedWrite += int(hasUnsyncedWrite);
     hasUnsyncedRename = true;
-    return countAndPermitCall(CallRequirement::Nothing) ? libcFunction(from, to) : -1;
+    return countAndPermitCall(ResourceNeededByCall::Nothing) ? libcFunction(from, to) : -1;
 }
 
 int unlink(const char *path) noexcept
 {
     static const auto libcFunction = findLibcFunction("unlink", &unlink);
-    return countAndPermitCall(CallRequirement::Nothing) ? libcFunction(path) : -1;
+    return countAndPermitCall(ResourceNeededByCall::Nothing) ? libcFunction(path) : -1;
 }
 
 int rmdir(const char *path) noexcept
 {
     static const auto libcFunction = findLibcFunction("rmdir", &rmdir);
-    return countAndPermitCall(CallRequirement::Nothing) ? libcFunction(path) : -1;
+    return countAndPermitCall(ResourceNeededByCall::Nothing) ? libcFunction(path) : -1;
 }
 
 int mkdir(const char *path, mode_t mode) noexcept
 {
     static const auto libcFunction = findLibcFunction("mkdir", &mkdir);
-    return countAndPermitCall(CallRequirement::DiskSpace) ? libcFunction(path, mode) : -1;
+    return countAndPermitCall(ResourceNeededByCall::DiskSpace) ? libcFunction(path, mode) : -1;
 }
 
 int syncfs(int fileDescriptor) noexcept
 {
     static const auto libcFunction = findLibcFunction("syncfs", &syncfs);
     hasUnsyncedWrite = hasUnsyncedRename = false;
-    return countAndPermitCall(CallRequirement::Nothing) ? libcFunction(fileDescriptor) : -1;
+    return countAndPermitCall(ResourceNeededByCall::Nothing) ? libcFunction(fileDescriptor) : -1;
 }
 
 int fchmod(int fileDescriptor, mode_t mode) noexcept
 {
     static const auto libcFunction = findLibcFunction("fchmod", &fchmod);
-    return countAndPermitCall(CallRequirement::Nothing) ? libcFunction(fileDescriptor, mode) : -1;
+    return countAndPermitCall(ResourceNeededByCall::Nothing) ? libcFunction(fileDescriptor, mode)
+                                                             : -1;
 }
 
 int fchown(int fileDescriptor, uid_t owner, gid_t group) noexcept
 {
     static const auto libcFunction = findLibcFunction("fchown", &fchown);
-    return countAndPermitCall(CallRequirement::Nothing) ? libcFunction(fileDescriptor, owner, group)
-                                                        : -1;
+    return countAndPermitCall(ResourceNeededByCall::Nothing)
+               ? libcFunction(fileDescriptor, owner, group)
+               : -1;
 }
 
 int futimens(int fileDescriptor, const struct timespec times[2]) noexcept
 {
     static const auto libcFunction = findLibcFunction("futimens", &futimens);
-    return countAndPermitCall(CallRequirement::Nothing) ? libcFunction(fileDescriptor, times) : -1;
+    return countAndPermitCall(ResourceNeededByCall::Nothing) ? libcFunction(fileDescriptor, times)
+                                                             : -1;
 }
 
 int open(const char *path, int flags, ...)
@@ -146,7 +149,7 @@ int open(const char *path, int flags, ...)
     va_end(arguments);
     static const auto libcFunction = findLibcFunction("open", &open);
     const bool createsFile = (flags & O_CREAT) != 0;
-    return !createsFile || countAndPermitCall(CallRequirement::DiskSpace)
+    return !createsFile || countAndPermitCall(ResourceNeededByCall::DiskSpace)
                ? libcFunction(path, flags, mode)
                : -1;
 }

@@ -35,8 +35,9 @@ public:
     /// Appends a line to the log of `node`.
     void add(const QString &node, const QString &level, const QString &logger,
              const QString &message);
-    /// Makes all running nodes log a mapping of two shards, each of which every indexer owns. The
-    /// indexers that are not running, and `droppedIndexers`, are not members of the group.
+    /// Makes all running nodes log which indexers own the two shards of the search index. Every
+    /// indexer owns both shards. Stopped indexers and `droppedIndexers` are logged as "null"
+    /// instead of as cluster members.
     void logShardMapping(const QStringList &droppedIndexers = {});
     /// Lets the clock of all nodes advance. Each line also advances it by a second.
     void wait(std::chrono::seconds duration) { m_elapsedSeconds += int(duration.count()); }

@@ -78,7 +78,8 @@ void SshCluster::addHost(const NodePlan &node)
 
 void SshCluster::enablePreDeploymentChecks()
 {
-    // The connections are never accepted, so the queue must hold all connections of a test.
+    // The fake services never accept a connection, so their listen backlog must be large enough for
+    // all connections of a test.
     constexpr int kListenBacklogSize = 1000;
     for (const NetworkEndpoint &endpoint : serviceEndpoints(*profileById(plan.product), plan)) {
         const auto service = m_fakeServiceListeners.emplace_back(std::make_shared<QTcpServer>());

@@ -38,7 +38,7 @@ QByteArray productDisplayName(const QString &productId)
 
 /// Returns whether the product's event-processor.xml has the format of DAS 3.2.0, which names the
 /// single-node mode "Single" (facts: event processing, modes).
-bool usesModeNameSingle(const QString &productId)
+bool hasDas320EventProcessorFormat(const QString &productId)
 {
     return QStringList{u"wso2das-3.2.0"_s,          u"wso2ei-6.2.0"_s,
                        u"wso2ei-6.3.0"_s,           u"wso2am-analytics-2.2.0"_s,
@@ -247,7 +247,7 @@ void StandInPack::adaptEventProcessorXml()
             "            <persistenceIntervalInMinutes>15</persistenceIntervalInMinutes>\n"
             "        </persistence>\n"
             "        <checkMemberUpdateInterval>");
-    if (usesModeNameSingle(m_productId))
+    if (hasDas320EventProcessorFormat(m_productId))
         replace(eventProcessorXml, "name=\"SingleNode\"", "name=\"Single\"");
     else
         removeEnclosingBlock(eventProcessorXml, "    <!-- The first mode", "name=\"SingleNode\"",
@@ -270,7 +270,7 @@ void StandInPack::addStartScript()
                 "| stop");
     if (m_isEnterpriseIntegrator)
         replace(launcher, "/repository/conf\"", "/conf\"");
-    if (m_isEnterpriseIntegrator && usesModeNameSingle(m_productId)) {
+    if (m_isEnterpriseIntegrator && hasDas320EventProcessorFormat(m_productId)) {
         const QByteArray sparkEnvScript = "export CARBON_CONFIG_DIR_PATH=$CARBON_HOME/conf\n";
         const QByteArray exportStatements =
             "[ ! -e \"$CARBON_HOME/bin/load-spark-env-vars.sh\" ] ||\n"

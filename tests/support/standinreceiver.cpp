@@ -95,8 +95,8 @@ StandInReceiver::StandInReceiver(const NodePlan &node, const QSslConfiguration &
     log("INFO", "core.internal.StartupFinalizerServiceComponent", "WSO2 Carbon started in 12 sec");
     signInServer.setSslConfiguration(tls);
     httpsServer.setSslConfiguration(tls);
-    serve(signInServer, node, 9711, &StandInReceiver::respondToBinary);
-    serve(eventServer, node, 9611, &StandInReceiver::respondToBinary);
+    serve(signInServer, node, 9711, &StandInReceiver::respondToBinaryProtocol);
+    serve(eventServer, node, 9611, &StandInReceiver::respondToBinaryProtocol);
     serve(httpsServer, node, 9443, &StandInReceiver::respondToHttp);
 }
 
@@ -121,7 +121,7 @@ void StandInReceiver::deployArtifactsFrom(const QString &home)
     if (m_hasStream || fileCount != 3)
         return;
     m_hasStream = m_hasEventReceiver = true;
-    m_eventReceivers.append(*receiverFile);
+    m_deployedReceiverFileContents.append(*receiverFile);
     log("INFO", sinkLogger, "Deployed successfully analytics event store: DAS_SETUP_TEST.xml");
     log("INFO", receiverLogger,
         "Event receiver deployment held back and in inactive state: DAS_SETUP_TEST.xml, Stream "
@@ -167,11 +167,12 @@ void StandInReceiver::serve(QTcpServer &server, const NodePlan &node, int port, 
     });
 }
 
-QByteArray StandInReceiver::respondToBinary(const QByteArray &request)
+QByteArray StandInReceiver::respondToBinaryProtocol(const QByteArray &request)
 {
     QDataStream message(request);
     qint8 kind = 0;
-    // QDataStream encodes a QByteArray in the same way as the binary protocol encodes a string.
+    // QDataStream writes a QByteArray as a length followed by the bytes, which is also the string
+    // format of WSO2's binary event protocol.
     QByteArray body;
     if ((message >> kind >> body).status() != QDataStream::Ok)
         return {};
@@ -205,9 +206,10 @@ QByteArray StandInReceiver::respondToBinary(const QByteArray &request)
     QByteArray receiver;
     QByteArray token;
     QDataStream(event) >> time >> stream >> receiver >> token;
-    // A reused event receiver loses events (facts: clients, test stream in a pair).
-    const bool isReceiving =
-        m_hasEventReceiver && m_eventReceivers.count(m_eventReceivers.last()) == 1;
+    // Like a real server, drop the events if an identical event receiver file was deployed before
+    // (facts: clients, test stream in a pair).
+    const bool isReceiving = m_hasEventReceiver && m_deployedReceiverFileContents.count(
+                                                       m_deployedReceiverFileContents.last()) == 1;
     if (isReceiving && m_backend.storesEvents && count == 1 && stream == "DAS_SETUP_TEST:1.0.0")
         m_backend.tokensByReceiver.insert(receiver, token);
     return {1, '\0'};

@@ -23,15 +23,17 @@ struct StandInBackend {
     QMap<QByteArray, QByteArray> httpResponses = {};
     QByteArray signInException = {}; ///< If set, every sign-in fails with this message.
 
-    QMap<QByteArray, QByteArray> tokensByReceiver = {}; ///< The records of the test table.
+    /// The stored test events: the token of each event, keyed by the receiver that it names.
+    QMap<QByteArray, QByteArray> tokensByReceiver = {};
     int signInCount = 0;
     int openSessionCount = 0;
     QByteArray receivedBytes = {};    ///< Everything that clients have sent, after decryption.
     QByteArray unencryptedBytes = {}; ///< Everything that clients have sent without TLS.
 };
 
-/// Simulates the running server of a node for the test event: its process, its keystore, the ports
-/// of the binary protocol and the REST API. It responds only while the thread runs an event loop.
+/// Simulates a node's running server, so that DAS Setup can send it a test event. It provides a
+/// process, a keystore, the ports of the binary event protocol and the REST API. It responds only
+/// while the thread runs an event loop.
 class StandInReceiver {
 public:
     StandInReceiver(const NodePlan &node, const QSslConfiguration &tls, StandInBackend &backend);
@@ -48,9 +50,9 @@ public:
 private:
     using Responder = QByteArray (StandInReceiver::*)(const QByteArray &request);
     void serve(QTcpServer &server, const NodePlan &node, int port, Responder respond);
-    /// The two responders return the reply to `request`, or an empty array while the request is
-    /// incomplete.
-    QByteArray respondToBinary(const QByteArray &request);
+    /// Returns the reply to a request in the binary event protocol, or an empty array while the
+    /// request is incomplete. respondToHttp() does the same for the REST API.
+    QByteArray respondToBinaryProtocol(const QByteArray &request);
     QByteArray respondToHttp(const QByteArray &request);
 
     QString m_home;
@@ -58,7 +60,8 @@ private:
     StandInServer m_process;
     bool m_hasStream = false;
     bool m_hasEventReceiver = false;
-    QByteArrayList m_eventReceivers; ///< The files of all event receivers that were deployed.
+    /// The content of each event receiver file that was deployed so far, oldest first.
+    QByteArrayList m_deployedReceiverFileContents;
 };
 
 /// Returns the paths of all files below repository/deployment of an installation folder.

@@ -151,9 +151,10 @@ private slots:
 
         resultSemaphore->release(2);
         QTRY_COMPARE(fixture.buttonText(), u"Test again"_s);
-        static const QRegularExpression testedPattern(
+        static const QRegularExpression testedStatusPattern(
             u"^Tested at \\d\\d:\\d\\d\\. The test changes nothing\\.$"_s);
-        QVERIFY2(testedPattern.match(fixture.status()).hasMatch(), qPrintable(fixture.status()));
+        QVERIFY2(testedStatusPattern.match(fixture.status()).hasMatch(),
+                 qPrintable(fixture.status()));
         QVERIFY(fixture.resultTexts().contains(
             u"The server allows 151, this cluster may open 2,100"_s));
         QVERIFY(fixture.driver.isNextEnabled());
@@ -161,9 +162,10 @@ private slots:
 
         fixture.driver.fill(u"mysqlHostEdit"_s, u"192.0.2.54"_s);
         QCOMPARE(fixture.buttonText(), u"Test again"_s);
-        static const QRegularExpression changedPattern(
+        static const QRegularExpression outdatedStatusPattern(
             u"^Changed since the test at \\d\\d:\\d\\d$"_s);
-        QVERIFY2(changedPattern.match(fixture.status()).hasMatch(), qPrintable(fixture.status()));
+        QVERIFY2(outdatedStatusPattern.match(fixture.status()).hasMatch(),
+                 qPrintable(fixture.status()));
         QVERIFY(fixture.hasResults());
         QVERIFY(fixture.driver.isNextEnabled());
         fixture.driver.saveScreenshot(u"databases-stale"_s);

@@ -18,8 +18,8 @@ using test::ResultSemaphore;
 namespace {
 
 /// A session with simulated connection tests for one MySQL server and two ZooKeeper servers.
-struct SessionFixture {
-    SessionFixture()
+struct ConnectionTestsFixture {
+    ConnectionTestsFixture()
     {
         installFakeTasks();
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
@@ -73,7 +73,7 @@ class TestConnectionTests : public QObject {
 private slots:
     void new_targets_count_as_not_tested()
     {
-        SessionFixture fixture;
+        ConnectionTestsFixture fixture;
         QCOMPARE(fixture.counts().targetCount, 3);
         QCOMPARE(fixture.counts().notPassedCount, 3);
         QCOMPARE(fixture.counts().failedCount, 0);
@@ -83,7 +83,7 @@ private slots:
 
     void reports_are_in_target_order()
     {
-        SessionFixture fixture;
+        ConnectionTestsFixture fixture;
         fixture.runTests();
         const QList<ProbeReport> reports = fixture.tests().reports();
         QCOMPARE(reports.size(), 4);
@@ -96,13 +96,13 @@ private slots:
 
     void results_arrive_while_the_test_runs()
     {
-        SessionFixture fixture;
+        ConnectionTestsFixture fixture;
         fixture.pauseAfterChecks(1);
         QSignalSpy changedSpy(&fixture.tests(), &ConnectionTests::changed);
         fixture.tests().start({u"databases"_s});
         QTRY_COMPARE(fixture.tests().tests({u"databases"_s}).first().reports.size(), 1);
         QCOMPARE(fixture.counts().runningCount, 1);
-        // Reports of a test that is still running are not published.
+        // reports() leaves out the results of a connection test that is still running.
         QVERIFY(fixture.tests().reports().isEmpty());
         QTRY_COMPARE_GE(changedSpy.size(), 2);
         fixture.resultSemaphore->release();
@@ -112,7 +112,7 @@ private slots:
 
     void only_the_requested_probes_run()
     {
-        SessionFixture fixture;
+        ConnectionTestsFixture fixture;
         fixture.runTests({u"zookeeper"_s});
         QCOMPARE(fixture.counts({u"zookeeper"_s}).notPassedCount, 0);
         QCOMPARE(fixture.counts({u"databases"_s}).notPassedCount, 1);
@@ -131,7 +131,7 @@ private slots:
     void counts_follow_the_report_status()
     {
         QFETCH(const ProbeStatus, status);
-        SessionFixture fixture;
+        ConnectionTestsFixture fixture;
         fixture.signInStatus = status;
         fixture.installFakeTasks();
         fixture.runTests({u"databases"_s});
@@ -171,7 +171,7 @@ private slots:
     void changing_an_input_makes_its_test_stale()
     {
         QFETCH(const std::function<void(PlanSession &)>, change);
-        SessionFixture fixture;
+        ConnectionTestsFixture fixture;
         fixture.runTests();
         change(fixture.session);
         QTEST(fixture.counts({u"databases"_s}).isStale, "mysql");
@@ -183,7 +183,7 @@ private slots:
 
     void undo_makes_a_stale_test_valid_again()
     {
-        SessionFixture fixture;
+        ConnectionTestsFixture fixture;
         fixture.runTests();
         fixture.session.update(
             u"change"_s, [](ClusterPlan &editedPlan) { editedPlan.connection().host = u"db2"_s; });
@@ -196,7 +196,7 @@ private slots:
 
     void host_name_test_counts_only_after_it_fails()
     {
-        SessionFixture fixture;
+        ConnectionTestsFixture fixture;
         fixture.tests().setTaskFactory([](const ProbeInput &) {
             return QList<ProbeTask>{
                 fakeProbeTask(u"hosts"_s, u"a"_s, u"nodes/0/ip"_s, {{u"Name"_s}}),
@@ -210,7 +210,7 @@ private slots:
 
     void every_test_run_creates_new_tasks()
     {
-        SessionFixture fixture;
+        ConnectionTestsFixture fixture;
         int factoryCallCount = 0;
         fixture.tests().setTaskFactory([&factoryCallCount](const ProbeInput &) {
             ++factoryCallCount;
@@ -225,7 +225,7 @@ private slots:
 
     void targets_removed_from_the_plan_are_dropped()
     {
-        SessionFixture fixture;
+        ConnectionTestsFixture fixture;
         fixture.runTests();
         fixture.session.update(u"change"_s, [](ClusterPlan &editedPlan) {
             editedPlan.eventStore.zookeeperQuorum.clear();
@@ -236,7 +236,7 @@ private slots:
 
     void starting_another_plan_clears_the_results()
     {
-        SessionFixture fixture;
+        ConnectionTestsFixture fixture;
         fixture.runTests();
         fixture.session.start(fixture.session.plan());
         QVERIFY(!fixture.counts().lastTestEndedAt.isValid());
@@ -245,7 +245,7 @@ private slots:
 
     void probe_does_not_start_without_its_password()
     {
-        SessionFixture fixture;
+        ConnectionTestsFixture fixture;
         fixture.session.setSecrets({});
         QCOMPARE(fixture.tests().missingPasswordNames(), QStringList{u"mysql.password"_s});
         fixture.runTests();
@@ -256,7 +256,7 @@ private slots:
 
     void stop_keeps_the_reports_so_far()
     {
-        SessionFixture fixture;
+        ConnectionTestsFixture fixture;
         fixture.pauseAfterChecks(1);
         fixture.tests().start({u"databases"_s});
         QTRY_COMPARE(fixture.tests().tests({u"databases"_s}).first().reports.size(), 1);
@@ -270,7 +270,7 @@ private slots:
 
     void start_restarts_a_running_test_only_if_its_input_changed()
     {
-        SessionFixture fixture;
+        ConnectionTestsFixture fixture;
         fixture.pauseAfterChecks(1);
         fixture.tests().start({u"databases"_s});
         const auto reportCount = [&fixture] {

@@ -516,7 +516,8 @@ void TestDatabasesPage::failed_test_leaves_the_databases_untested()
     QTRY_COMPARE(countIssues(fixture.page->pageIssues()).errors, 1);
     QTRY_COMPARE(columnTexts(fixture, Column::StateColumn).first(), u"not tested"_s);
 
-    // Choosing another driver makes the failed test stale, but does not complete the page.
+    // Choosing another JDBC driver makes the failed connection test outdated. The page must still
+    // not be shown as completed.
     fixture.dialogs.path = u"/srv/mysql-connector-java-5.1.49-bin.jar"_s;
     fixture.click("mysqlDriverJarButton");
     QVERIFY(tests.counts().isStale);

@@ -147,7 +147,9 @@ private slots:
         const QString outputFolder = fixture.path(u"out"_s);
         ClusterPlan plan = fixture.driver.session().plan();
         plan.source = fixture.driver.session().resolvePath(plan.source);
-        plan.security = {}; // The test replaces all secrets, including the generated ones.
+        // Turn off the options that need generated passwords, because this test replaces all
+        // secrets with just the database and Subversion passwords.
+        plan.security = {};
         fixture.driver.fill(u"writeFolderEdit"_s, outputFolder);
         const auto createBundles = [&](const QString &password) {
             fixture.driver.session().setSecrets(
@@ -231,8 +233,8 @@ private slots:
 
     void spinner_animates_while_a_bundle_is_packed()
     {
-        // The test uses a separate table, because the page resets its rows whenever its state
-        // changes.
+        // Use a table outside the Deploy page, because the page would reset the rows that this test
+        // sets whenever its state changes.
         DeployModel model(u"Bundle"_s, {});
         model.setRows({{u"receiver1.zip"_s}, {u"receiver2.zip"_s}, {u"dashboard.zip"_s}});
         QTableView table;

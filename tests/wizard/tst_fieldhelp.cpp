@@ -154,7 +154,7 @@ private slots:
         QTextCursor endCursor(view->document());
         endCursor.movePosition(QTextCursor::End);
         QStringList links{endCursor.charFormat().anchorHref()};
-        // The list of links grows while the loop runs.
+        // Iterate by index, because the loop appends to `links`.
         for (qsizetype i = 0; i < links.size(); ++i) {
             view->setSource(view->source().resolved(QUrl(links[i])));
             QVERIFY2(view->toPlainText().size() > 200, qPrintable(links[i]));

@@ -122,7 +122,7 @@ private slots:
         QVERIFY(fixture.domainEdit->hasFocus());
     }
 
-    void why_button_shows_the_fact_behind_the_rule()
+    void why_button_shows_the_reason_for_a_validation_rule()
     {
         DomainForm fixture;
         fixture.session.update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain.clear(); });

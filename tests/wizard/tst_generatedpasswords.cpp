@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-ClusterPlan planWithOwnPassword()
+ClusterPlan planWithCustomAdminPassword()
 {
     ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
     plan.security.hasCustomAdminPassword = true;
@@ -48,7 +48,7 @@ struct SecurityTabFixture {
 
     QTemporaryDir folder;
     FakeKeyring keyring; // The keyring must outlive the session.
-    ShownPageFixture<NodesPage> screen{planWithOwnPassword()};
+    ShownPageFixture<NodesPage> screen{planWithCustomAdminPassword()};
 };
 
 } // namespace
@@ -65,7 +65,7 @@ private slots:
         QCOMPARE(fixture.screen.find<QLineEdit>("adminPasswordEdit")->text(), firstPassword);
         fixture.screen.click("adminPasswordCopyButton");
         QCOMPARE(QGuiApplication::clipboard()->text(), firstPassword);
-        fixture.screen.session.start(planWithOwnPassword());
+        fixture.screen.session.start(planWithCustomAdminPassword());
         QCOMPARE(fixture.password().size(), 20);
         QVERIFY(fixture.password() != firstPassword);
     }

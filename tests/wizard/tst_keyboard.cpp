@@ -30,7 +30,7 @@ constexpr int kBackgroundWorkTimeoutMs = 60000;
 constexpr int kFocusFrameMargin = 3;
 
 /// Returns the sample plan with two database servers, so that the Databases page shows tabs.
-ClusterPlan planWithTabs()
+ClusterPlan planWithTwoDatabaseServers()
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.connections.append(plan.connection());
@@ -39,7 +39,7 @@ ClusterPlan planWithTabs()
 }
 
 struct AllPagesDriver : test::WizardDriver {
-    AllPagesDriver() : test::WizardDriver(planWithTabs())
+    AllPagesDriver() : test::WizardDriver(planWithTwoDatabaseServers())
     {
         for (const QString &id : wizard().stepIds())
             session().markVisited(id);

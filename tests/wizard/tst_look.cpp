@@ -50,7 +50,8 @@ private slots:
     void values_keep_their_order_in_right_to_left_layouts_data()
     {
         QTest::addColumn<QString>("text");
-        // The brackets [ and ] represent the Unicode isolate characters.
+        // In the expected text, [ and ] stand for the invisible Unicode characters that begin and
+        // end a bidirectional isolate.
         QTest::addColumn<QString>("drawn");
         const auto addCase = [](const QString &text, const QString &isolatedText) {
             QTest::addRow("%s", qPrintable(text)) << text << isolatedText;

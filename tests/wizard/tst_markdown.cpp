@@ -82,8 +82,8 @@ private slots:
             const QStringList actualLines = renderDocuments(hostilePlan);
             const bool isJarPath = QByteArrayView(planField.where).endsWith("Jar") ||
                                    QByteArrayView(planField.where).endsWith("Jars");
-            // Skip a refused plan, and a jar path with a slash, of which only the file name is
-            // shown.
+            // Skip the cases that cannot be compared. An invalid plan produces no documents, and
+            // the documents shorten a jar path to the part after its last slash.
             if (actualLines.isEmpty() || (isJarPath && value.value.contains(u'/')))
                 continue;
             QStringList expected = harmlessLines;

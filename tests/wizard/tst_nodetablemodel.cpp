@@ -25,7 +25,7 @@ private slots:
     void https_port_is_computed_from_the_port_offset();
     void bulk_edits_fill_and_increment_cells_data();
     void bulk_edits_fill_and_increment_cells();
-    void renaming_keeps_the_committing_node();
+    void renamed_node_remains_the_svn_committer();
 
 private:
     using Change = PlanSession::PlanEdit;
@@ -221,7 +221,7 @@ void TestNodeTableModel::bulk_edits_fill_and_increment_cells()
     QTEST(texts, "texts");
 }
 
-void TestNodeTableModel::renaming_keeps_the_committing_node()
+void TestNodeTableModel::renamed_node_remains_the_svn_committer()
 {
     QCOMPARE(m_session->plan().deploymentSync.autoCommitNode, u"receiver1"_s);
     m_model->setData(m_model->cell(0, NodeColumn::Id), u"front1"_s);

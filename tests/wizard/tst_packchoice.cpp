@@ -89,7 +89,7 @@ private slots:
     void unusable_pack_disables_next();
     void pack_without_a_version_asks_for_the_version();
     void missing_pack_is_a_warning();
-    void window_can_close_during_a_pack_survey();
+    void window_can_close_while_a_pack_is_inspected();
     void pack_of_another_version_offers_its_product();
     void traces_of_an_earlier_server_run_are_reported_data();
     void traces_of_an_earlier_server_run_are_reported();
@@ -218,12 +218,13 @@ void TestPackChoice::missing_pack_is_a_warning()
     QCOMPARE(driver.wizard().page(u"start"_s)->status().state, StepState::Warning);
 }
 
-void TestPackChoice::window_can_close_during_a_pack_survey()
+void TestPackChoice::window_can_close_while_a_pack_is_inspected()
 {
     {
         test::WizardDriver driver(planForProduct(u"wso2das-3.0.0"_s, u"/nowhere/pack.zip"_s));
     }
-    // The result of the background survey arrives after its page has been destroyed.
+    // The pack is inspected in a background thread. Wait for its result, which arrives after the
+    // page has been destroyed.
     QVERIFY(QThreadPool::globalInstance()->waitForDone());
     QCoreApplication::processEvents();
 }
@@ -271,7 +272,7 @@ void TestPackChoice::traces_of_an_earlier_server_run_are_reported()
     QFETCH(QStringList, files);
     QFETCH(const QString, notice);
     test::WizardDriver driver(planForProduct(u"wso2das-"_s + version));
-    // The sample pack is DAS 3.0.0, which lacks this file.
+    // Add tasks-config.xml, so that the sample pack (DAS 3.0.0) can pass for a later version.
     files.append(u"repository/conf/etc/tasks-config.xml"_s);
     const QString folder = unpackSamplePack(driver.files(), files);
     QVERIFY_OK(writeFile(folder + u"/bin/version.txt"_s,
@@ -304,7 +305,8 @@ void TestPackChoice::missing_jars_are_reported_at_their_fields()
 {
     test::WizardDriver driver(planForProduct(u"wso2das-3.0.0"_s));
     driver.fill(u"sourceEdit"_s, unpackSamplePack(driver.files(), {}));
-    // Missing jars are reported immediately, because no value that is entered later supplies them.
+    // A missing jar is reported immediately, without waiting for the user to fill in the other
+    // fields.
     QTRY_VERIFY(!driver.session().issuesForSettings({u"connections/main/driverJar"_s}).isEmpty());
     QVERIFY(!driver.session().issuesForSettings({u"deploymentSync/clientJars"_s}).isEmpty());
     const auto ruleIdAt = [&driver](const QString &where) {

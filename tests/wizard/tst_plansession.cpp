@@ -207,7 +207,8 @@ private slots:
         QVERIFY_OK(session.open(path));
         QVERIFY(!session.isAutoDeriveEnabled());
 
-        // Start the plan as an import of installation folders does.
+        // Start the session with an existing, unsaved plan, as the wizard does after importing a
+        // cluster.
         originalSession.start(session.plan(), true);
         QVERIFY_OK(originalSession.save(path));
         QVERIFY_OK(session.open(path));
@@ -222,7 +223,8 @@ private slots:
         session.start(plan, false, u"/srv/orders.dasplan"_s);
         session.update(u"x"_s,
                        [](ClusterPlan &editedPlan) { editedPlan.nodes[0].id = u"intake"_s; });
-        // The folder may already exist on the host.
+        // Renaming the node must not change its installation folder, because that folder may
+        // already exist on the host.
         QCOMPARE(session.plan().nodes[0].home, plan.nodes[0].home);
     }
 

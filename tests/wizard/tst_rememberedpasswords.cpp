@@ -13,8 +13,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QString kMysqlKey = u"mysql://root@192.0.2.53:3306"_s;
-const QString kSvnKey = u"svn das http://svn.example.com/svn/das300rc_repo"_s;
+const QString kMysqlKeyringEntry = u"mysql://root@192.0.2.53:3306"_s;
+const QString kSvnKeyringEntry = u"svn das http://svn.example.com/svn/das300rc_repo"_s;
 
 /// Shows a page whose session looks up passwords in a simulated keyring.
 template <typename Page>
@@ -78,12 +78,14 @@ void TestRememberedPasswords::remember_checkbox_is_hidden_without_a_keyring()
 
 void TestRememberedPasswords::keyring_fills_the_passwords_of_both_pages()
 {
-    const DatabasesFixture databasesPage({{kMysqlKey, u"s3cret"_s}, {kSvnKey, u"other"_s}});
+    const DatabasesFixture databasesPage(
+        {{kMysqlKeyringEntry, u"s3cret"_s}, {kSvnKeyringEntry, u"other"_s}});
     QCOMPARE(databasesPage.screen.find<QLineEdit>("mysqlPasswordEdit")->text(), u"s3cret"_s);
     const auto *box = databasesPage.screen.find<QCheckBox>("mysqlRememberCheck");
     QVERIFY(box->isVisible() && box->isEnabled() && box->isChecked());
     QVERIFY(databasesPage.showsText(u"in the keyring, not in the plan"_s));
-    const DeploymentSyncFixture syncPage({{kMysqlKey, u"s3cret"_s}, {kSvnKey, u"other"_s}});
+    const DeploymentSyncFixture syncPage(
+        {{kMysqlKeyringEntry, u"s3cret"_s}, {kSvnKeyringEntry, u"other"_s}});
     QCOMPARE(syncPage.screen.find<QLineEdit>("svnPasswordEdit")->text(), u"other"_s);
     QVERIFY(syncPage.screen.find<QCheckBox>("svnRememberCheck")->isChecked());
 }
@@ -91,19 +93,19 @@ void TestRememberedPasswords::keyring_fills_the_passwords_of_both_pages()
 void TestRememberedPasswords::typed_password_takes_precedence_over_the_keyring()
 {
     FakeKeyring keyring;
-    keyring.entries = {{kMysqlKey, u"s3cret"_s}};
+    keyring.entries = {{kMysqlKeyringEntry, u"s3cret"_s}};
     ShownPageFixture<DatabasesPage> screen;
     RememberedPasswords::of(screen.session).setKeyring(keyring);
     QTest::keyClicks(screen.find<QLineEdit>("mysqlPasswordEdit"), u"typed"_s);
     DatabasesFixture::waitForLookup();
     QCOMPARE(screen.find<QLineEdit>("mysqlPasswordEdit")->text(), u"typed"_s);
-    QCOMPARE(keyring.entries.value(kMysqlKey), u"s3cret"_s);
+    QCOMPARE(keyring.entries.value(kMysqlKeyringEntry), u"s3cret"_s);
 }
 
 void TestRememberedPasswords::changing_host_or_user_looks_up_its_own_password()
 {
     const DatabasesFixture databasesPage(
-        {{kMysqlKey, u"s3cret"_s}, {u"mysql://root@db2:3306"_s, u"two"_s}});
+        {{kMysqlKeyringEntry, u"s3cret"_s}, {u"mysql://root@db2:3306"_s, u"two"_s}});
     const int readCountBefore = databasesPage.keyring.readCount;
     databasesPage.screen.fill("mysqlHostEdit", u"db2"_s);
     QCOMPARE(databasesPage.databasePassword(), QString());
@@ -119,7 +121,7 @@ void TestRememberedPasswords::changing_host_or_user_looks_up_its_own_password()
 
 void TestRememberedPasswords::new_plan_looks_up_the_password_again()
 {
-    DatabasesFixture databasesPage({{kMysqlKey, u"s3cret"_s}});
+    DatabasesFixture databasesPage({{kMysqlKeyringEntry, u"s3cret"_s}});
     databasesPage.screen.session.start(databasesPage.screen.session.plan());
     QCOMPARE(databasesPage.databasePassword(), QString());
     databasesPage.waitForLookup();
@@ -143,7 +145,8 @@ void TestRememberedPasswords::checkbox_stores_and_deletes_the_password()
     databasesPage.screen.fill("mysqlPasswordEdit", u"s3cret"_s);
     databasesPage.screen.click("mysqlRememberCheck");
     databasesPage.waitForLookup();
-    QCOMPARE(databasesPage.keyring.entries, (QMap<QString, QString>{{kMysqlKey, u"s3cret"_s}}));
+    QCOMPARE(databasesPage.keyring.entries,
+             (QMap<QString, QString>{{kMysqlKeyringEntry, u"s3cret"_s}}));
     QVERIFY(databasesPage.showsText(u"in the keyring, not in the plan"_s));
     databasesPage.screen.click("mysqlRememberCheck");
     databasesPage.waitForLookup();
@@ -154,10 +157,10 @@ void TestRememberedPasswords::checkbox_stores_and_deletes_the_password()
 
 void TestRememberedPasswords::remembered_password_is_kept_up_to_date()
 {
-    const DatabasesFixture databasesPage({{kMysqlKey, u"s3cret"_s}});
+    const DatabasesFixture databasesPage({{kMysqlKeyringEntry, u"s3cret"_s}});
     databasesPage.screen.fill("mysqlPasswordEdit", u"new"_s);
     databasesPage.waitForLookup();
-    QCOMPARE(databasesPage.keyring.entries.value(kMysqlKey), u"new"_s);
+    QCOMPARE(databasesPage.keyring.entries.value(kMysqlKeyringEntry), u"new"_s);
     databasesPage.screen.fill("mysqlPasswordEdit", {});
     databasesPage.waitForLookup();
     QVERIFY(databasesPage.keyring.entries.isEmpty());

@@ -26,8 +26,8 @@ namespace {
 using test::kBackgroundWorkTimeoutMs;
 using Files = QMap<QString, QByteArray>;
 
-const Secrets kWorkingPasswords{{kDatabasePasswordName, u"db-works"_s},
-                                {kSvnPasswordName, u"svn-works"_s}};
+const Secrets kValidPasswords{{kDatabasePasswordName, u"db-works"_s},
+                              {kSvnPasswordName, u"svn-works"_s}};
 const QString kAxis2File = u"/repository/conf/axis2/axis2.xml"_s;
 
 /// A window with the sample plan, whose seven installation folders are on this computer.
@@ -40,7 +40,7 @@ public:
         plan.nodes[3].roles = Role::Indexer;
         plan.spark = {};
         driver.session().start(plan, true);
-        driver.session().setSecrets(kWorkingPasswords);
+        driver.session().setSecrets(kValidPasswords);
         driver.wizard().resize(1024, 700);
     }
 
@@ -95,15 +95,16 @@ public:
         writtenFiles.removeIf(
             [&filesBefore](Files::iterator file) { return filesBefore[file.key()] == *file; });
         QCOMPARE(writtenFiles.keys(), reviewedFiles.keys());
-        // Files from snapshots have placeholders for their passwords in the review.
+        // If the plan was imported from node snapshots, the Review page shows placeholders where
+        // the written files have passwords.
         for (const auto &[name, content] : writtenFiles.asKeyValueRange())
             QVERIFY2(content == reviewedFiles[name] ||
                          !driver.session().plan().nodes[0].snapshot.isEmpty(),
                      qPrintable(name));
     }
 
-    /// Turns the folders into those of a cluster that was configured by hand, in which indexer2 has
-    /// another domain, and imports it.
+    /// Makes the installation folders look like a cluster that was configured by hand, and imports
+    /// that cluster. The node indexer2 gets a different cluster domain than the others.
     void importCluster(bool usesSnapshots)
     {
         deployAsReviewed(u"homes"_s);
@@ -193,7 +194,7 @@ private slots:
         QFETCH(QString, way);
         ClusterWindow window;
         window.deployAsReviewed(way);
-        const qsizetype firstCount = window.reviewedFiles.size();
+        const qsizetype firstDeploymentFileCount = window.reviewedFiles.size();
         window.collectReviewedFiles();
         QCOMPARE(window.labelText(u"reviewHeadline"_s), u"No pending changes"_s);
         window.driver.saveScreenshot(u"review-nothing"_s);
@@ -207,7 +208,7 @@ private slots:
                  qPrintable(window.labelText(u"reviewValues"_s)));
         window.driver.saveScreenshot(u"review-second"_s);
         window.deployAsReviewed(way);
-        QCOMPARE_LT(window.reviewedFiles.size(), firstCount);
+        QCOMPARE_LT(window.reviewedFiles.size(), firstDeploymentFileCount);
         QVERIFY(window.productFiles().values().join().contains("db-works"));
     }
 

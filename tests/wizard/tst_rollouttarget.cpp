@@ -32,9 +32,9 @@ using test::WizardDriver;
 namespace {
 
 /// A wizard on the Deploy page, with the sample plan and simulated nodes.
-class WizardWithAnsible {
+class WizardWithFakeNodes {
 public:
-    explicit WizardWithAnsible(bool checksNodes = true)
+    explicit WizardWithFakeNodes(bool checksNodes = true)
     {
         QCOMPARE(test::runCliCommand({u"sample"_s, u"--out"_s, m_folder.path()}).exitCode, 0);
         QVERIFY_OK(driver.session().open(path(u"sample.dasplan"_s)));
@@ -61,7 +61,8 @@ public:
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes are ready"_s,
                                   test::kBackgroundWorkTimeoutMs);
     }
-    /// Presses Next twice, declines the question of the second press, and returns that question.
+    /// Presses Next to inspect the nodes, and again to deploy. Declines the confirmation that the
+    /// second press opens, and returns its text.
     QString questionAfterInspection()
     {
         driver.dialogs().shouldAcceptQuestions = false;
@@ -105,25 +106,26 @@ class TestRolloutTarget : public QObject {
 private slots:
     void nothing_connects_before_the_user_asks()
     {
-        WizardWithAnsible window(false);
+        WizardWithFakeNodes window(false);
         QThreadPool::globalInstance()->waitForDone();
-        QVERIFY(!window.nodes.takeWasContacted());
+        QVERIFY(!window.nodes.wasContactedSinceLastCall());
         QCOMPARE(window.driver.reason(), u"Check the nodes to continue"_s);
         window.driver.saveScreenshot(u"rollout-not-checked"_s);
         window.driver.click(u"writeRemedyButton"_s);
         window.waitUntilNodesAreReady();
-        QVERIFY(window.nodes.takeWasContacted());
+        QVERIFY(window.nodes.wasContactedSinceLastCall());
 
         window.driver.session().update(
             u"address"_s, [](ClusterPlan &plan) { plan.nodes[0].ip = u"192.0.2.99"_s; });
         QThreadPool::globalInstance()->waitForDone();
-        QVERIFY(!window.nodes.takeWasContacted());
+        QVERIFY(!window.nodes.wasContactedSinceLastCall());
     }
 
     void files_that_were_not_reviewed_are_shown_before_they_change()
     {
-        WizardWithAnsible fixture(false);
-        // The record makes the review expect nodes that match the plan, but they are unconfigured.
+        WizardWithFakeNodes fixture(false);
+        // Record a deployment that never happened. The Review page then expects no changes,
+        // although the nodes are still unconfigured.
         QList<NodeProgress> deployed = initialProgress(fixture.plan());
         for (NodeProgress &node : deployed) {
             node.step = DeploymentStep::Joined;
@@ -147,7 +149,7 @@ private slots:
 
     void nodes_are_checked_deployed_and_restored()
     {
-        WizardWithAnsible fixture;
+        WizardWithFakeNodes fixture;
         const QAbstractItemModelTester tester(
             fixture.driver.find<QTableView>(u"rolloutTable"_s)->model());
         QCOMPARE(fixture.headline(), u"Checking 7 nodes"_s);
@@ -179,7 +181,7 @@ private slots:
 
     void new_hosts_are_trusted_together()
     {
-        WizardWithAnsible fixture;
+        WizardWithFakeNodes fixture;
         fixture.enterPasswords();
         fixture.nodes.setUnknownKey(fixture.nodeAddress(u"receiver1"_s), "SHA256:first");
         fixture.nodes.setUnknownKey(fixture.nodeAddress(u"receiver2"_s), "SHA256:second");
@@ -197,7 +199,7 @@ private slots:
 
     void unreachable_nodes_can_be_skipped()
     {
-        WizardWithAnsible fixture;
+        WizardWithFakeNodes fixture;
         fixture.enterPasswords();
         fixture.nodes.setSshError(fixture.nodeAddress(u"indexer1"_s),
                                   "root@10.0.0.5: Permission denied (publickey).");
@@ -212,7 +214,7 @@ private slots:
         fixture.driver.saveScreenshot(u"rollout-not-reached"_s);
         emit fixture.driver.find<QTableView>(u"rolloutTable"_s)
             ->activated(fixture.cell(4, RolloutModel::TextColumn));
-        // The details name the remedy.
+        // The details dialog suggests ssh-add as the fix.
         QVERIFY(fixture.driver.dialogs().shownTexts.last().contains(u"ssh-add"_s));
         fixture.driver.click(u"writeAlternativeButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"5 nodes are ready"_s,
@@ -222,7 +224,7 @@ private slots:
 
     void wrong_ssh_user_is_named_in_the_headline()
     {
-        WizardWithAnsible fixture(false);
+        WizardWithFakeNodes fixture(false);
         for (const NodePlan &node : fixture.plan().nodes)
             fixture.nodes.setSshError(node.ip, "admin@host: Permission denied (publickey).");
         fixture.driver.fill(u"rolloutUserEdit"_s, u"admin"_s);
@@ -235,21 +237,21 @@ private slots:
 
     void progress_names_the_phase_before_any_file_changes()
     {
-        WizardWithAnsible fixture;
+        WizardWithFakeNodes fixture;
         fixture.enterPasswords();
         fixture.waitUntilNodesAreReady();
-        fixture.nodes.setHeld(fixture.nodeAddress(u"analyzer1"_s), u"status"_s, true);
+        fixture.nodes.setCommandBlocked(fixture.nodeAddress(u"analyzer1"_s), u"status"_s, true);
         fixture.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(fixture.driver.find<QLabel>(u"writeProgressHeadline"_s)->text(),
                                   u"Inspecting the nodes"_s, test::kBackgroundWorkTimeoutMs);
-        fixture.nodes.setHeld(fixture.nodeAddress(u"analyzer1"_s), u"status"_s, false);
+        fixture.nodes.setCommandBlocked(fixture.nodeAddress(u"analyzer1"_s), u"status"_s, false);
         QTRY_VERIFY_WITH_TIMEOUT(!fixture.page()->blocksNavigation(),
                                  test::kBackgroundWorkTimeoutMs);
     }
 
     void deploying_to_unready_nodes_needs_confirmation()
     {
-        WizardWithAnsible fixture;
+        WizardWithFakeNodes fixture;
         fixture.enterPasswords();
         fixture.nodes.setFailure(fixture.nodeAddress(u"analyzer1"_s), u"check"_s,
                                  "failed=port 7077 is taken");
@@ -269,7 +271,7 @@ private slots:
 
     void reopened_plan_offers_to_undo_its_deployment()
     {
-        WizardWithAnsible fixture;
+        WizardWithFakeNodes fixture;
         fixture.enterPasswords();
         fixture.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 nodes have joined the cluster"_s,
@@ -293,7 +295,7 @@ private slots:
 
     void failure_names_the_node_and_next_resumes_there()
     {
-        WizardWithAnsible fixture;
+        WizardWithFakeNodes fixture;
         fixture.enterPasswords();
         fixture.waitUntilNodesAreReady();
         const QString analyzerAddress = fixture.nodeAddress(u"analyzer1"_s);
@@ -322,10 +324,10 @@ private slots:
 
     void stop_leaves_started_nodes_running()
     {
-        WizardWithAnsible fixture;
+        WizardWithFakeNodes fixture;
         fixture.enterPasswords();
         fixture.waitUntilNodesAreReady();
-        fixture.nodes.setHeld(fixture.nodeAddress(u"analyzer1"_s), u"start"_s, true);
+        fixture.nodes.setCommandBlocked(fixture.nodeAddress(u"analyzer1"_s), u"start"_s, true);
         fixture.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(fixture.cellIconName(2, RolloutModel::StartedColumn),
                                   u"running"_s, test::kBackgroundWorkTimeoutMs);
@@ -342,7 +344,7 @@ private slots:
                           Qt::LeftButton);
         QCOMPARE(fixture.driver.find<QLabel>(u"writeProgressHeadline"_s)->text(),
                  u"Stopping after the current step"_s);
-        fixture.nodes.setHeld(fixture.nodeAddress(u"analyzer1"_s), u"start"_s, false);
+        fixture.nodes.setCommandBlocked(fixture.nodeAddress(u"analyzer1"_s), u"start"_s, false);
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"Stopped: 4 nodes are running"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QCOMPARE(fixture.page()->buttonText(QWizard::NextButton), u"&Resume from indexer1"_s);
@@ -351,16 +353,16 @@ private slots:
 
     void next_start_reports_an_interrupted_deployment()
     {
-        WizardWithAnsible fixture;
+        WizardWithFakeNodes fixture;
         const QString plan = fixture.path(u"sample.dasplan"_s);
         QStringList &shownTexts = fixture.driver.dialogs().shownTexts;
-        RolloutMarker runningMarker;
-        runningMarker.begin(plan);
+        RolloutMarker runningDeploymentMarker;
+        runningDeploymentMarker.begin(plan);
         fixture.driver.wizard().offerRecovery();
         QCOMPARE(shownTexts, QStringList()); // A deployment that is still running is not reported.
-        runningMarker.end();
+        runningDeploymentMarker.end();
 
-        // A killed program leaves this setting behind.
+        // Simulate a program that was killed during a deployment, which leaves this setting behind.
         QSettings().setValue(u"rollout/underWay"_s, plan);
         fixture.driver.session().start({});
         fixture.driver.wizard().goToStep(u"start"_s);
@@ -382,9 +384,9 @@ private slots:
 
     void running_servers_change_only_after_the_order_is_shown()
     {
-        WizardWithAnsible fixture;
+        WizardWithFakeNodes fixture;
         fixture.enterPasswords();
-        fixture.nodes.runWithOutdatedFiles(fixture.plan());
+        fixture.nodes.simulateServersNeedingRestart(fixture.plan());
         fixture.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 nodes will change, one after another"_s,
                                   test::kBackgroundWorkTimeoutMs);
@@ -406,7 +408,7 @@ private slots:
 
     void removing_a_node_needs_confirmation()
     {
-        WizardWithAnsible fixture;
+        WizardWithFakeNodes fixture;
         fixture.enterPasswords();
         fixture.nodes.addFormerNode(fixture.plan(), {u"old"_s, u"192.0.2.99"_s, u"/opt/das"_s});
         QCOMPARE(fixture.questionAfterInspection(), u"Remove 1 node from the cluster?"_s);
@@ -416,7 +418,7 @@ private slots:
 
     void replacing_an_unfinished_deployment_needs_confirmation()
     {
-        WizardWithAnsible fixture;
+        WizardWithFakeNodes fixture;
         fixture.enterPasswords();
         fixture.nodes.addStatus(fixture.nodeAddress(u"indexer1"_s),
                                 "lock=1 admin@elsewhere, today");
@@ -427,7 +429,7 @@ private slots:
 
     void ssh_fields_edit_the_plan_except_for_the_password()
     {
-        WizardWithAnsible fixture(false);
+        WizardWithFakeNodes fixture(false);
         PlanSession &session = fixture.driver.session();
         fixture.driver.fill(u"rolloutUserEdit"_s, u"admin"_s);
         fixture.driver.fill(u"rolloutKeyFileEdit"_s, u"key"_s);
@@ -446,9 +448,9 @@ private slots:
 
     void failure_to_update_the_snapshots_is_reported()
     {
-        WizardWithAnsible fixture;
+        WizardWithFakeNodes fixture;
         fixture.enterPasswords();
-        fixture.nodes.runWithOutdatedFiles(fixture.plan());
+        fixture.nodes.simulateServersNeedingRestart(fixture.plan());
         DeploymentInput deploymentInput = sessionDeploymentInput(fixture.driver.session());
         deploymentInput.plan.nodes.first().snapshot = fixture.path(u"receiver1.snapshot"_s);
         QVERIFY_OK(writeFile(deploymentInput.plan.nodes.first().snapshot, "das-setup-snapshot 1\n",
@@ -463,7 +465,7 @@ private slots:
 
     void missing_ansible_shows_how_to_install_it()
     {
-        WizardWithAnsible fixture;
+        WizardWithFakeNodes fixture;
         fixture.waitUntilNodesAreReady();
         qputenv("PATH", fixture.path(u"nothing"_s).toUtf8());
         fixture.driver.click(u"rolloutTargetRadio"_s);

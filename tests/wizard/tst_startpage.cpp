@@ -32,7 +32,7 @@ class TestStartPage : public QObject {
     Q_OBJECT
 
 private slots:
-    void plan_without_values_has_nodes_by_role_data()
+    void empty_initial_plan_has_nodes_for_each_role_data()
     {
         QTest::addColumn<Pattern>("pattern");
         QTest::addColumn<int>("nodes");
@@ -40,7 +40,7 @@ private slots:
         QTest::newRow("minimum high availability") << Pattern::MinimumHa << 2;
         QTest::newRow("custom") << Pattern::Custom << 0;
     }
-    void plan_without_values_has_nodes_by_role()
+    void empty_initial_plan_has_nodes_for_each_role()
     {
         QFETCH(const Pattern, pattern);
         QFETCH(const int, nodes);
@@ -62,7 +62,8 @@ private slots:
             QCOMPARE(createDefaultPlan().product, profile.id);
             QCOMPARE(createDefaultPlan().pattern, profile.patterns.first());
         }
-        // Only a later version of DAS Setup may support this product.
+        // The remembered product may be unknown, for example if a newer DAS Setup saved it. A new
+        // plan then uses the last built-in product.
         rememberProduct(u"wso2sp-4.4.0"_s);
         QCOMPARE(createDefaultPlan().product, builtInProfiles().last().id);
     }

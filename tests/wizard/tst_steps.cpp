@@ -40,7 +40,7 @@ class TestSteps : public QObject {
     Q_OBJECT
 
 private slots:
-    void every_key_of_an_error_has_a_page()
+    void every_plan_setting_with_an_error_has_a_page()
     {
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
         for (const PlanValue &value : allPlanValues(plan))

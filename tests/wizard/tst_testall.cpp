@@ -207,7 +207,7 @@ private slots:
         QCOMPARE(QApplication::focusWidget(), fixture.driver.find(u"svnUrlEdit"_s));
     }
 
-    void plan_change_clears_the_marks_of_affected_targets()
+    void plan_change_clears_the_test_results_of_affected_targets()
     {
         ReviewPageFixture fixture(sampleTasks());
         fixture.runAllTests();

@@ -148,11 +148,13 @@ private slots:
         QApplication::processEvents();
         const QPoint subversionCardCenter = fixture.cardCenter(u"service:svn"_s);
         QTest::mouseClick(fixture.view->viewport(), Qt::LeftButton, {}, subversionCardCenter);
-        QApplication::processEvents(); // The panel appears, and the card moves.
+        // Let the details panel appear, which moves the clicked card in the diagram.
+        QApplication::processEvents();
         QMouseEvent secondClick(QEvent::MouseButtonDblClick, subversionCardCenter,
                                 subversionCardCenter, Qt::LeftButton, Qt::LeftButton, {});
         QApplication::sendEvent(fixture.view->viewport(), &secondClick);
-        fixture.view->selectCard(u"node:receiver2"_s); // Its issue leads to a field of the node.
+        // Select receiver2, which has an issue that links to one of the node's input fields.
+        fixture.view->selectCard(u"node:receiver2"_s);
         fixture.driver.click(u"topologyGoToButton"_s);
         fixture.view->selectCard(u"node:analyzer1"_s);
         QTest::keyClick(fixture.view, Qt::Key_Return);

@@ -45,7 +45,8 @@ private slots:
         keyboardUser.replaceFocusedText(u"db.example.com"_s);
         keyboardUser.tabTo(u"mysqlPasswordEdit"_s);
         keyboardUser.replaceFocusedText(u"secret"_s);
-        user.advanceToPage(u"review"_s); // The event store and the synchronizer are skipped.
+        // The wizard skips the pages for the event store and the Deployment Synchronizer.
+        user.advanceToPage(u"review"_s);
         user.advanceToPage(u"write"_s);
         QTRY_VERIFY2_WITH_TIMEOUT(user.driver().isNextEnabled(), qPrintable(user.driver().reason()),
                                   test::kBackgroundWorkTimeoutMs);

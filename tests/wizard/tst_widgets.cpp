@@ -35,8 +35,8 @@ namespace {
 
 /// A visible window with a placeholder for the node table and an issue strip below it. The first
 /// `nodesWithoutAddress` nodes have an issue.
-struct StripWindow {
-    explicit StripWindow(int nodesWithoutAddress)
+struct IssueStripWindow {
+    explicit IssueStripWindow(int nodesWithoutAddress)
     {
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
         for (int i = 0; i < nodesWithoutAddress; ++i)
@@ -141,7 +141,7 @@ private slots:
 
     void strip_is_hidden_without_issues()
     {
-        StripWindow fixture(0);
+        IssueStripWindow fixture(0);
         fixture.session.update(u"x"_s, [](ClusterPlan &plan) { plan.nodes.clear(); });
         QVERIFY(fixture.strip->isVisible());
         fixture.strip->setSettingPathPrefixes({u"nothing"_s});
@@ -150,7 +150,7 @@ private slots:
 
     void strip_shows_three_rows_and_keeps_its_height_with_more()
     {
-        StripWindow fixture(6);
+        IssueStripWindow fixture(6);
         QVERIFY(fixture.isActive);
         auto *moreButton = fixture.strip->findChild<QPushButton *>(u"moreFindingsButton"_s);
         QVERIFY(moreButton != nullptr);
@@ -165,7 +165,7 @@ private slots:
 
     void narrow_strip_takes_the_height_of_its_rows()
     {
-        StripWindow fixture(3);
+        IssueStripWindow fixture(3);
         QVERIFY(fixture.isActive);
         fixture.window.resize(420, 500);
         QCoreApplication::processEvents();
@@ -184,7 +184,7 @@ private slots:
 
     void clicking_a_strip_row_activates_its_field()
     {
-        StripWindow fixture(1);
+        IssueStripWindow fixture(1);
         QSignalSpy activatedSpy(fixture.strip, &IssueStrip::issueActivated);
         const QList<Issue> issues = fixture.session.issuesForSettings({u"nodes"_s});
         QVERIFY(!issues.isEmpty());
@@ -200,7 +200,7 @@ private slots:
 
     void fix_in_the_strip_is_one_undo_step()
     {
-        StripWindow fixture(0);
+        IssueStripWindow fixture(0);
         fixture.session.update(u"x"_s,
                                [](ClusterPlan &plan) { plan.nodes[1].ip = plan.nodes[0].ip; });
         QSignalSpy fixAppliedSpy(fixture.strip, &IssueStrip::fixApplied);
@@ -216,7 +216,7 @@ private slots:
 
     void focus_moves_to_the_next_fix_after_applying_one()
     {
-        StripWindow fixture(0);
+        IssueStripWindow fixture(0);
         QVERIFY(fixture.isActive);
         fixture.session.update(u"x"_s, [](ClusterPlan &plan) {
             plan.nodes[1].database = plan.nodes[0].database;
@@ -285,9 +285,9 @@ private slots:
             u"One line of text that is broken where there is little room for it"_s);
         QLabel plainLabel(label.text());
         plainLabel.setWordWrap(true);
-        constexpr std::array kWidths{90, 300, 90};
+        constexpr std::array kLabelWidths{90, 300, 90};
         const auto compareHeights = [&] {
-            for (const int width : kWidths)
+            for (const int width : kLabelWidths)
                 QCOMPARE(label.heightForWidth(width), plainLabel.heightForWidth(width));
         };
         compareHeights();
