@@ -159,7 +159,9 @@ void runApply(CommandContext &context)
         if (home.changes.files.isEmpty())
             // Nothing is written to this folder, so a running server does not matter.
             packs->homes.remove(home.changes.home);
-        packs->homes.remove(home.previousHome); // deployLocally() refuses if its server runs.
+        // Do not ask about the folder that a node moves out of: deployLocally() fails anyway if a
+        // server runs there.
+        packs->homes.remove(home.previousHome);
     }
     printPackWarnings(*work, *packs, context);
     if (!confirmRunningServers(*packs, context.hasFlag(u"--yes"_s), context))

@@ -67,9 +67,10 @@ QString closestOption(const CLI::App &parser, const QString &typed)
     }
     // No command has short options, so a single letter is taken as the start of a long one.
     const auto startsWithWord = [&word](const QString &name) { return name.startsWith(word); };
-    const auto abbreviated = std::ranges::find_if(names, startsWithWord);
-    const QString name =
-        word.size() == 1 && abbreviated != names.end() ? *abbreviated : closestWord(word, names);
+    const auto optionWithPrefix = std::ranges::find_if(names, startsWithWord);
+    const QString name = word.size() == 1 && optionWithPrefix != names.end()
+                             ? *optionWithPrefix
+                             : closestWord(word, names);
     return name.isEmpty() ? name : u"--"_s + name;
 }
 

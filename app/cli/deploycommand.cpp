@@ -27,7 +27,7 @@ bool isUntouchedFormerNode(const NodeProgress &node)
     return node.step == DeploymentStep::Waiting && node.group == 0 && !node.plannedAction.isEmpty();
 }
 
-/// Returns the untranslated word with which the node's line begins, such as "joined".
+/// Returns the untranslated first word of a node's progress line, such as "joined".
 QString progressKeyword(const NodeProgress &node)
 {
     static const QStringList words{u"waiting"_s, u"reached"_s, u"configured"_s, u"starting"_s,
@@ -48,7 +48,7 @@ QString formatProgressLine(const NodeProgress &node)
     return node.remedy.isEmpty() ? line : line + u". "_s + node.remedy;
 }
 
-/// Returns a progress callback that prints a node's line whenever it changes.
+/// Returns a callback that prints a line for a node whenever the node's progress changes.
 std::function<void(const QList<NodeProgress> &)> progressPrinter(const CommandContext &context)
 {
     return [&context,
@@ -71,7 +71,7 @@ std::function<StopRequest()> createStopRequestCallback(const Interruption &inter
         if (!isAnnounced->exchange(true))
             context.printMessage(Text::tr("Stopping after the current step. Running servers keep "
                                           "running. Press Ctrl-C again to stop at once"));
-        return interruption.isRepeated() ? StopRequest::Now : StopRequest::AfterStep;
+        return interruption.wasSignalRepeated() ? StopRequest::Now : StopRequest::AfterStep;
     };
 }
 
@@ -101,8 +101,8 @@ bool confirmClosingEventPorts(DeploymentKind kind, const CommandContext &context
     return false;
 }
 
-/// Asks a user at a terminal to confirm that nodes move to new installation folders. The question
-/// is needed because moves are detected on the hosts. Returns false if the user declines.
+/// Asks the user to confirm that nodes move to new installation folders. Returns false if the user
+/// declines. With --yes or without a terminal, it returns true without asking.
 bool confirmMoves(const DeploymentReview &review, CommandContext &context)
 {
     if (review.movingNodes.isEmpty() || context.hasFlag(u"--yes"_s) || !context.isAtTerminal() ||
@@ -156,7 +156,8 @@ void printDiagnosis(const ClusterDiagnosis &diagnosis, const DeploymentInput &wo
 void printResult(const DeploymentResult &result, const DeploymentInput &work,
                  CommandContext &context)
 {
-    // The user declined a question, and the reason is already printed.
+    // If the exit code is already set, the user has declined a confirmation and the reason was
+    // printed then.
     if (context.exitCode != ExitDone)
         return;
     if (!result.warning.isEmpty())

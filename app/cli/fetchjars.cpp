@@ -75,7 +75,8 @@ bool fetchMissingJars(DeploymentInput &work, CommandContext &context)
         context.reportError(ExitFailure, downloadResult.error());
         return false;
     }
-    // Some issues of the database connections can be detected only once the driver is known.
+    // Validate the plan again, because some database settings can only be checked once the JDBC
+    // driver jar is known.
     for (const Issue &issue : validate(work.plan, nullptr)) {
         if (issue.severity == Severity::Warning && issue.where.startsWith("connections/"_L1))
             context.printMessage(formatIssue(issue));

@@ -36,7 +36,7 @@ bool Interruption::isStopRequested() const
     return signalCount > 0;
 }
 
-bool Interruption::isRepeated() const
+bool Interruption::wasSignalRepeated() const
 {
     return signalCount > 1;
 }

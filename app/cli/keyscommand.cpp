@@ -14,13 +14,15 @@ namespace das {
 
 namespace {
 
-/// Fails if an error in the plan concerns a name that the certificate must contain.
+/// Fails if the plan has a validation error in its node list, IP addresses or host names, because
+/// the certificate is issued for those addresses and names.
 Result<> checkNamesForCertificate(const DeploymentInput &work)
 {
-    static const QStringList nameKeys{u"nodes"_s, u"ip"_s, u"hostName"_s, u"managementHostName"_s,
-                                      u"publicName"_s};
+    static const QStringList hostNameAndAddressKeys{u"nodes"_s, u"ip"_s, u"hostName"_s,
+                                                    u"managementHostName"_s, u"publicName"_s};
     for (const Issue &issue : validate(work.plan, work.profile)) {
-        if (issue.severity == Severity::Error && nameKeys.contains(issue.where.section(u'/', -1)))
+        if (issue.severity == Severity::Error &&
+            hostNameAndAddressKeys.contains(issue.where.section(u'/', -1)))
             return fail(u"%1: %2. %3"_s.arg(issue.where, issue.message, issue.fix.label),
                         work.planFile);
     }
@@ -40,8 +42,8 @@ Result<> enterKeystoreInPlan(const QString &planFile, const QString &keystore)
         });
 }
 
-/// Checks the requirements for creating or renewing the key pair that do not depend on its
-/// password.
+/// Checks that the key pair can be created or renewed. Checks that need the keystore password are
+/// not made here.
 Result<> checkKeysRequirements(const DeploymentInput &work, CertificateRenewal renewal)
 {
     const QString &keystore = work.plan.security.keystore;
@@ -60,11 +62,12 @@ Result<> checkKeysRequirements(const DeploymentInput &work, CertificateRenewal r
 Result<QString> keystorePassword(ClusterPlan plan, const CommandContext &context)
 {
     const QStringList name{kKeystorePasswordName};
-    const QStringList required = hasKeystoreFile(plan) ? name : QStringList();
-    if (required.isEmpty())
-        // With this placeholder, a password saved for the new keystore is found.
+    const QStringList requiredNames = hasKeystoreFile(plan) ? name : QStringList();
+    if (requiredNames.isEmpty())
+        // The keystore does not exist yet. Set a placeholder path, so that readSecrets() still
+        // looks for a keystore password that was saved earlier.
         plan.security.keystore = kKeystoreToBeCreated;
-    return readSecrets(context.text(u"--secrets"_s), required, plan, context, name)
+    return readSecrets(context.text(u"--secrets"_s), requiredNames, plan, context, name)
         .and_then([&context](const Secrets &secrets) -> Result<QString> {
             if (secrets.contains(kKeystorePasswordName))
                 return secrets.value(kKeystorePasswordName);

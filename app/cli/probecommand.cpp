@@ -18,7 +18,7 @@ constexpr double kMaxTimeoutSeconds = 3600;
 
 QString formatProbeReport(const ProbeReport &report)
 {
-    // The JSON output keeps the name "warned", on which scripts rely.
+    // For a warning, the JSON status is "warned", because existing scripts rely on that spelling.
     const QString status =
         report.status == ProbeStatus::Warned ? u"warning"_s : probeStatusName(report.status);
     QString line = status + u"  "_s + report.probe + u"  "_s + report.target + u"  "_s +

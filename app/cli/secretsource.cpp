@@ -48,15 +48,15 @@ private:
     bool m_isStdinTerminal = false;
 };
 
-/// Returns whether the password `name` is read only by commands that request it explicitly. Such a
-/// password is never prompted for while it is optional.
+/// Returns true for the SSH, administrator and keystore passwords. They are loaded only if a
+/// command asks for them by name, and the user is prompted only if they are required.
 bool isLoadedOnlyOnRequest(const QString &name)
 {
     return name == kSshPasswordName || name == kAdminPasswordName || name == kKeystorePasswordName;
 }
 
-/// Returns whether the password `name` may have been saved for this plan when it was generated.
-bool isGeneratedFor(const ClusterPlan &plan, const QString &name)
+/// Returns true if `name` is one of the passwords that DAS Setup generates for this plan.
+bool isGeneratedPassword(const ClusterPlan &plan, const QString &name)
 {
     return generatedPasswordNames(plan).contains(name);
 }
@@ -69,7 +69,7 @@ void readFromKeyring(const QStringList &names, const ClusterPlan &plan,
     QEventLoop loop;
     int pendingKeyringReadCount = 0;
     for (const QString &name : names) {
-        const QString key = isGeneratedFor(plan, name)
+        const QString key = isGeneratedPassword(plan, name)
                                 ? generatedPasswordKey(context.planFile(), name)
                                 : keyringKey(plan, name);
         if (secrets.contains(name) || key.isEmpty())
@@ -127,8 +127,8 @@ Error missingPasswordError(const QString &name)
                 .arg(name, QLatin1StringView(environmentVariable))};
 }
 
-/// Returns the passwords of `secretsFile`, and those in `names` that another source has. Never
-/// prompts.
+/// Returns all passwords in `secretsFile`, and looks up the passwords `names` in the other places
+/// where they can be stored, such as the keyring. Never prompts the user.
 Result<Secrets> readStoredSecrets(const QString &secretsFile, const QStringList &names,
                                   const ClusterPlan &plan, const CommandContext &context)
 {
@@ -144,7 +144,7 @@ Result<Secrets> readStoredSecrets(const QString &secretsFile, const QStringList 
     for (const QString &name : names) {
         if (!secrets->contains(name) && context.streams.environment.contains(name))
             secrets->insert(name, context.streams.environment.value(name));
-        if (secrets->contains(name) || !isGeneratedFor(plan, name))
+        if (secrets->contains(name) || !isGeneratedPassword(plan, name))
             continue;
         Result<Secrets> saved = readSecretsBeside(context.planFile());
         if (!saved)
@@ -163,11 +163,11 @@ Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requi
                             const ClusterPlan &plan, const CommandContext &context,
                             const QStringList &optionalPasswordNames)
 {
-    Result<Secrets> stored =
+    Result<Secrets> storedSecrets =
         readStoredSecrets(secretsFile, requiredNames + optionalPasswordNames, plan, context);
-    if (!stored)
-        return stored;
-    Secrets secrets = *stored;
+    if (!storedSecrets)
+        return storedSecrets;
+    Secrets secrets = *storedSecrets;
     for (const QString &name : requiredNames) {
         if (secrets.contains(name))
             continue;
@@ -219,8 +219,8 @@ bool loadSecrets(DeploymentInput &work, const QStringList &requiredNames, Comman
 
 namespace {
 
-/// Returns the administrator's password for a plan that needs one, when no source has it. It is
-/// generated, unless the cluster has one already.
+/// Returns an administrator's password when none is stored. Generates one for a new cluster. If the
+/// cluster already has a password, prompts for it, and fails if none is entered.
 Result<QString> obtainAdminPassword(const DeploymentInput &work, const CommandContext &context)
 {
     if (!hasAdminPasswordAlready(work.plan, *work.profile)) {
@@ -243,7 +243,7 @@ bool loadPlanSecrets(DeploymentInput &work, bool arePasswordsOptional, CommandCo
     QStringList requiredNames;
     QStringList optionalNames{kAdminPasswordName};
     for (const QString &name : missingSecrets(work.plan, {})) {
-        const bool isOptional = arePasswordsOptional && !isGeneratedFor(work.plan, name);
+        const bool isOptional = arePasswordsOptional && !isGeneratedPassword(work.plan, name);
         if (name != kAdminPasswordName)
             (isOptional ? optionalNames : requiredNames).append(name);
     }

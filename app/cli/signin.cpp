@@ -37,16 +37,17 @@ QList<CommandOption> signInOptions()
 
 Result<SshAccess> plannedSshAccess(const ClusterPlan &plan, const CommandContext &context)
 {
-    ClusterPlan overridden = plan;
+    ClusterPlan planWithSshOverrides = plan;
     if (const QString user = context.text(u"--user"_s); !user.isEmpty())
-        overridden.ssh.user = user;
+        planWithSshOverrides.ssh.user = user;
     if (const QString owner = context.text(u"--owner"_s); !owner.isEmpty())
-        overridden.ssh.owner = owner;
-    return readSshPassword(overridden, context).map([&overridden](const QString &password) {
-        SshAccess access = plannedSshAccess(overridden);
-        access.password = password;
-        return access;
-    });
+        planWithSshOverrides.ssh.owner = owner;
+    return readSshPassword(planWithSshOverrides, context)
+        .map([&planWithSshOverrides](const QString &password) {
+            SshAccess access = plannedSshAccess(planWithSshOverrides);
+            access.password = password;
+            return access;
+        });
 }
 
 SignInQuestions terminalSignInQuestions(const CommandContext &context)

@@ -12,11 +12,12 @@ namespace das {
 
 QList<CommandOption> signInOptions();
 
-/// Returns the plan's SSH settings with the overrides of signInOptions(). Fails if the secrets file
-/// cannot be used.
+/// Returns the plan's SSH settings, overridden by the command line options. Fails if the secrets
+/// file cannot be used.
 Result<SshAccess> plannedSshAccess(const ClusterPlan &plan, const CommandContext &context);
 
-/// Returns the questions for the terminal. They refer to `context`, which must outlive them.
+/// Returns the callbacks that ask on the terminal for passwords and whether to trust SSH host keys.
+/// They refer to `context`, which must outlive them.
 SignInQuestions terminalSignInQuestions(const CommandContext &context);
 
 } // namespace das

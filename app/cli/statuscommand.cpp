@@ -169,11 +169,13 @@ void printStatusWithEvent(const ClusterDiagnosis &diagnosis, ClusterMonitor &mon
 
 void runStatus(CommandContext &context)
 {
-    QStringList modes{u"--watch"_s, u"--event"_s, u"--logs"_s};
-    modes.removeIf([&context](const QString &option) { return context.text(option).isEmpty(); });
-    if (modes.size() > 1)
-        return context.reportError(ExitUsage,
-                                   {Text::tr("%1 cannot be used with %2").arg(modes[0], modes[1])});
+    QStringList givenModeOptions{u"--watch"_s, u"--event"_s, u"--logs"_s};
+    givenModeOptions.removeIf(
+        [&context](const QString &option) { return context.text(option).isEmpty(); });
+    if (givenModeOptions.size() > 1)
+        return context.reportError(
+            ExitUsage,
+            {Text::tr("%1 cannot be used with %2").arg(givenModeOptions[0], givenModeOptions[1])});
     const std::optional<DeploymentInput> work = loadPlanWithNodes(context);
     if (!work)
         return;
@@ -199,8 +201,8 @@ void runStatus(CommandContext &context)
         printStatus(diagnosis, context);
 }
 
-/// Returns true if `verify` can inspect the nodes. Otherwise it reads log files, as version 1.0
-/// did.
+/// Returns true if `das-setup verify` can query the nodes, over SSH or in local installation
+/// folders. If it cannot, the command only reads log files.
 bool canInspectNodes(const DeploymentInput &work, const MonitorOptions &options)
 {
     if (!options.settings.areOnThisComputer)
@@ -210,7 +212,8 @@ bool canInspectNodes(const DeploymentInput &work, const MonitorOptions &options)
     });
 }
 
-/// Adds the logs in the installation folders of the nodes for which `files` has none.
+/// Returns `files` with additional log files: a node without an entry gets the log from its
+/// installation folder on this computer.
 FilesByNode withLogsOnThisComputer(FilesByNode files, const DeploymentInput &work)
 {
     for (const NodePlan &node : work.plan.nodes) {

@@ -8,30 +8,31 @@ namespace das {
 
 namespace {
 
-constexpr int kHopColumnWidth = 15;
-constexpr int kHopTimeWidth = 5;
+constexpr int kEventStepColumnWidth = 15;
+constexpr int kDurationColumnWidth = 5;
 
 /// Returns a line such as "passed  Store  dashboard  0.6 s  The event store has the event".
-QString formatHop(const EventHop &hop, qsizetype nodeWidth)
+QString formatEventStepLine(const EventHop &hop, qsizetype nodeColumnWidth)
 {
-    const QString line = u"%1%2%3 %4 s  %5"_s.arg(
-        hopOutcomeName(hop.outcome).leftJustified(kHopColumnWidth),
-        (hopTitle(hop.kind) + u' ').leftJustified(kHopColumnWidth),
-        hop.node.leftJustified(nodeWidth),
-        QString::number(double(hop.milliseconds) / 1000, 'f', 1).rightJustified(kHopTimeWidth),
-        hop.message);
+    const QString line =
+        u"%1%2%3 %4 s  %5"_s.arg(hopOutcomeName(hop.outcome).leftJustified(kEventStepColumnWidth),
+                                 (hopTitle(hop.kind) + u' ').leftJustified(kEventStepColumnWidth),
+                                 hop.node.leftJustified(nodeColumnWidth),
+                                 QString::number(double(hop.milliseconds) / 1000, 'f', 1)
+                                     .rightJustified(kDurationColumnWidth),
+                                 hop.message);
     return hop.remedy.isEmpty() ? line : line + u". "_s + hop.remedy;
 }
 
 std::function<void(const EventHop &)> hopPrinter(const ClusterPlan &plan,
                                                  const CommandContext &context)
 {
-    qsizetype nodeWidth = 0;
+    qsizetype nodeColumnWidth = 0;
     for (const NodePlan &node : plan.nodes)
-        nodeWidth = std::max(nodeWidth, node.id.size());
-    return [&context, nodeWidth](const EventHop &hop) {
+        nodeColumnWidth = std::max(nodeColumnWidth, node.id.size());
+    return [&context, nodeColumnWidth](const EventHop &hop) {
         if (hop.outcome != HopOutcome::Running && !context.wantsJson())
-            context.print(formatHop(hop, nodeWidth));
+            context.print(formatEventStepLine(hop, nodeColumnWidth));
         context.streams.out.flush();
     };
 }

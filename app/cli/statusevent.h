@@ -11,7 +11,7 @@ namespace das {
 Result<TestEventResult> runTestEvent(ClusterMonitor &monitor, const CancelCheck &isCancelled,
                                      const CommandContext &context);
 
-/// Returns the steps that contacted `node`, for the output of --json.
+/// Returns the steps of the test event that ran on `node`, for the output of --json.
 QJsonArray eventHopsToJson(const TestEventResult &result, const QString &node);
 
 } // namespace das

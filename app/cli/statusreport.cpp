@@ -85,7 +85,8 @@ QJsonObject nodeStatusToJson(const NodeDiagnosis &node)
     QJsonArray issues;
     for (const Issue &issue : node.issues)
         issues.append(withLogLocation(issueToJson(issue), issue));
-    // The time of a copied log has no time zone.
+    // If the state comes from a copied log file, this time has no time zone, because log lines have
+    // none.
     const QString time = node.observedAt.toString(Qt::ISODate);
     return {{u"node"_s, node.node},
             {u"state"_s, serverStateName(node.state)},
@@ -105,11 +106,11 @@ QString formatVerifyLine(const NodeDiagnosis &node, const ClusterDiagnosis &clus
     QString result = node.hasIssue("log.cut"_L1) ? u"unknown"_s : u"ok"_s;
     if (failsVerification(node))
         result = u"failed"_s;
-    QString peers =
+    QString peerCountText =
         Text::tr("%1 of %2 others").arg(node.members.size()).arg(cluster.nodes.size() - 1);
     if (const QStringList missing = missingPeers(node, cluster); !missing.isEmpty())
-        peers += Text::tr(", not seen: %1").arg(missing.join(u", "_s));
-    return u"%1  %2  %3  %4"_s.arg(result, node.node, peers,
+        peerCountText += Text::tr(", not seen: %1").arg(missing.join(u", "_s));
+    return u"%1  %2  %3  %4"_s.arg(result, node.node, peerCountText,
                                    detailsWithLogTime(node).join(u", "_s));
 }
 

@@ -14,8 +14,8 @@ QStringList formatNodeStatus(const NodeDiagnosis &node, qsizetype nodeCount);
 /// Returns the JSON object for one node in the output of `das-setup status --json`.
 QJsonObject nodeStatusToJson(const NodeDiagnosis &node);
 
-/// Returns true if `verify` fails for the node. Unlike `status`, it requires a log and a finished
-/// start from each node, and accepts a node that was not asked.
+/// Returns true if `das-setup verify` reports the node as failed: the node has an error, its log is
+/// missing or empty, or its server has not finished starting.
 bool failsVerification(const NodeDiagnosis &node);
 /// Returns the line of `das-setup verify`, such as "ok  receiver1  6 of 6 others  started in 40 s".
 QString formatVerifyLine(const NodeDiagnosis &node, const ClusterDiagnosis &cluster);

@@ -122,26 +122,26 @@ QString zshOptionSpecLines(const Program &program, const Command &command,
 QString fishCompleteCommands(const Program &program, const QString &linePrefix,
                              const Command &command, const QList<PrintAndExitOption> &infoOptions)
 {
-    QString rules;
+    QString completeCommandLines;
     for (const PrintAndExitOption &option : infoOptions) {
-        rules += linePrefix + u" -l "_s + option.name.sliced(2);
+        completeCommandLines += linePrefix + u" -l "_s + option.name.sliced(2);
         if (!option.shortName.isEmpty())
-            rules += u" -s "_s + option.shortName.sliced(1);
-        rules += u" -d "_s + shellQuoted(firstSentence(option.help)) + u'\n';
+            completeCommandLines += u" -s "_s + option.shortName.sliced(1);
+        completeCommandLines += u" -d "_s + shellQuoted(firstSentence(option.help)) + u'\n';
     }
     for (const CommandOption &option : command.options) {
-        rules += linePrefix;
+        completeCommandLines += linePrefix;
         if (!option.isPositional()) {
-            rules += u" -l "_s + option.name.sliced(2);
-            rules += option.kind == OptionKind::Flag ? u""_s : u" -x"_s;
-            rules += u" -d "_s + shellQuoted(firstSentence(option.help));
+            completeCommandLines += u" -l "_s + option.name.sliced(2);
+            completeCommandLines += option.kind == OptionKind::Flag ? u""_s : u" -x"_s;
+            completeCommandLines += u" -d "_s + shellQuoted(firstSentence(option.help));
         }
         if (const QString completionCode = valueCompletionCode(program, option.completion);
             !completionCode.isEmpty())
-            rules += u" -k -a "_s + shellQuoted(u'(' + completionCode + u')');
-        rules += u'\n';
+            completeCommandLines += u" -k -a "_s + shellQuoted(u'(' + completionCode + u')');
+        completeCommandLines += u'\n';
     }
-    return rules;
+    return completeCommandLines;
 }
 
 } // namespace
@@ -197,15 +197,16 @@ QString fishCompletionCode(const Program &program)
         return fishCommandPrefix +
                u" -n \"%1_verb_is '%2'\""_s.arg(shellFunctionPrefix(program), subcommandName);
     };
-    QString rules = fishCompleteCommands(program, linePrefixForSubcommand({}), program.command,
-                                         program.infoOptions);
+    QString completeCommandLines = fishCompleteCommands(program, linePrefixForSubcommand({}),
+                                                        program.command, program.infoOptions);
     for (const Command &subcommand : program.subcommands) {
-        rules += u"\n%1 -a %2 -d %3\n"_s.arg(linePrefixForSubcommand({}), subcommand.name,
-                                             shellQuoted(subcommand.description));
-        rules += fishCompleteCommands(program, linePrefixForSubcommand(subcommand.name), subcommand,
-                                      program.subcommandInfoOptions);
+        completeCommandLines += u"\n%1 -a %2 -d %3\n"_s.arg(
+            linePrefixForSubcommand({}), subcommand.name, shellQuoted(subcommand.description));
+        completeCommandLines +=
+            fishCompleteCommands(program, linePrefixForSubcommand(subcommand.name), subcommand,
+                                 program.subcommandInfoOptions);
     }
-    return rules;
+    return completeCommandLines;
 }
 
 QString shellFunctionPrefix(const Program &program)
