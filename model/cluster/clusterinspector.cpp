@@ -13,10 +13,10 @@ namespace das {
 
 namespace {
 
-/// One command can last several timeouts, because node.sh may wait for a job that stops a server,
-/// starts it, and starts it again after a failure.
+/// The time limit of a node.sh command, as a multiple of the configured timeout. The command may
+/// have to wait for a restart that stops the server, starts it, and retries the start.
 constexpr int kTimeoutsPerCommand = 4;
-constexpr std::chrono::seconds kConnectionAllowance{120};
+constexpr std::chrono::seconds kExtraTimeForConnecting{120};
 constexpr qsizetype kMaxCauseLength = 600;
 
 } // namespace
@@ -75,7 +75,7 @@ ClusterInspector::ClusterInspector(const DeploymentInput &work, const HostSettin
     const QStringList inventoryNames = ansibleHosts(work.plan);
     for (qsizetype i = 0; i < inventoryNames.size(); ++i) {
         m_nodes.insert(work.plan.nodes[i].id, work.plan.nodes[i]);
-        m_inventoryNames.insert(work.plan.nodes[i].id, inventoryNames[i]);
+        m_ansibleHostNameByNode.insert(work.plan.nodes[i].id, inventoryNames[i]);
     }
     for (const NodeChanges &changes : predictStartScriptChanges(*work.profile, work.plan))
         m_emptyChanges.insert(changes.nodeId, changes);
@@ -87,7 +87,7 @@ void ClusterInspector::addFormerNode(const KnownNode &node)
     added.id = node.id;
     added.ip = node.address;
     added.home = node.home;
-    m_inventoryNames.insert(node.displayName(), node.id);
+    m_ansibleHostNameByNode.insert(node.displayName(), node.id);
 }
 
 QList<NodeState> ClusterInspector::observe(const QStringList &nodes)
@@ -126,7 +126,7 @@ QList<NodeOutput> ClusterInspector::takeSnapshots(const QStringList &nodes, cons
     const QByteArray text = "digest_salt=" + salt + '\n' + snapshotScript({*m_work.profile});
     QList<RemoteCommand> commands;
     for (const QString &name : nodes) {
-        QStringList arguments{m_currentHomes.value(name, node(name).home)};
+        QStringList arguments{m_currentFolderByNode.value(name, node(name).home)};
         if (withSecrets)
             arguments.prepend(u"--with-secrets"_s);
         commands.append(remoteCommand(name, text, arguments));
@@ -145,13 +145,14 @@ QList<NodeOutput> ClusterInspector::run(const QList<NodeCommandLine> &commands)
 
 QList<NodeOutput> ClusterInspector::runUncancellable(const QList<NodeCommandLine> &commands)
 {
-    const QScopedValueRollback<CancelCheck> neverCancelled(m_isCancelled, [] { return false; });
+    const QScopedValueRollback<CancelCheck> cancellationBlocker(m_isCancelled,
+                                                                [] { return false; });
     return run(commands);
 }
 
 QStringList ClusterInspector::commonArguments(const QString &name) const
 {
-    static const QRegularExpression hostTemplate(u"{{ *inventory_hostname *}}"_s);
+    static const QRegularExpression hostNamePlaceholderPattern(u"{{ *inventory_hostname *}}"_s);
     QStringList arguments{u"--for-deployment"_s, u"--timeout"_s,
                           QString::number(m_settings.timeoutSeconds)};
     const auto addIfSet = [&arguments](const QString &option, const QString &value) {
@@ -159,13 +160,15 @@ QStringList ClusterInspector::commonArguments(const QString &name) const
             arguments += {option, value};
     };
     addIfSet(u"--owner"_s, m_ssh.access().owner);
-    addIfSet(u"--from"_s, m_earlierHomes.value(name));
+    addIfSet(u"--from"_s, m_earlierFolderByNode.value(name));
     addIfSet(u"--java-home"_s, m_settings.javaHome);
     addIfSet(u"--java-versions"_s, m_settings.javaVersions.join(u' '));
-    // A removed node must not change the hosts file, because a node of the plan may share its host.
+    // Pass --hosts-file only for nodes of the plan. A removed node must not change that file,
+    // because a remaining node may share its host.
     if (m_work.plan.node(name) != nullptr)
         addIfSet(u"--hosts-file"_s,
-                 QString(m_settings.hostsFile).replace(hostTemplate, m_inventoryNames[name]));
+                 QString(m_settings.hostsFile)
+                     .replace(hostNamePlaceholderPattern, m_ansibleHostNameByNode[name]));
     if (m_settings.installsService)
         arguments.append(u"--service"_s);
     return arguments << node(name).home;
@@ -173,15 +176,15 @@ QStringList ClusterInspector::commonArguments(const QString &name) const
 
 QByteArray ClusterInspector::script(const QString &name, const NodeChanges &changes)
 {
-    return m_scripts.scriptFor(node(name), changes, m_sums);
+    return m_scripts.scriptFor(node(name), changes, m_fileHashCache);
 }
 
 QByteArray ClusterInspector::script(const QString &name)
 {
-    QByteArray &cached = m_scriptCache[name];
-    if (cached.isEmpty())
-        cached = m_scripts.shortScriptFor(node(name), m_emptyChanges.value(name));
-    return cached;
+    QByteArray &cachedScript = m_scriptCache[name];
+    if (cachedScript.isEmpty())
+        cachedScript = m_scripts.shortScriptFor(node(name), m_emptyChanges.value(name));
+    return cachedScript;
 }
 
 RemoteCommand ClusterInspector::remoteCommand(const QString &name, const QByteArray &text,
@@ -193,7 +196,7 @@ RemoteCommand ClusterInspector::remoteCommand(const QString &name, const QByteAr
             .privilege = m_ssh.access().owner.isEmpty() ? RemoteCommand::Privilege::SshUser
                                                         : RemoteCommand::Privilege::Root,
             .timeout = std::chrono::seconds(m_settings.timeoutSeconds) * kTimeoutsPerCommand +
-                       kConnectionAllowance};
+                       kExtraTimeForConnecting};
 }
 
 QList<NodeOutput> ClusterInspector::runScripts(const QList<RemoteCommand> &commands)
@@ -224,7 +227,8 @@ NodeState ClusterInspector::parseStatusOutput(const QString &name, const NodeOut
     NodeState state =
         readNodeState(name, lines, {m_work.plan.cluster.domain, planned.ip, planned.home});
     if (!state.failure) {
-        m_currentHomes[name] = state.currentHome.isEmpty() ? planned.home : state.currentHome;
+        m_currentFolderByNode[name] =
+            state.currentHome.isEmpty() ? planned.home : state.currentHome;
         m_logs[name].read(lines);
         state.log = m_logs[name].facts();
     }

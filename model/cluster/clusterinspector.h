@@ -9,7 +9,7 @@
 
 namespace das {
 
-/// Returns the plan's `ssh` key as access settings.
+/// Returns the SSH settings from the `ssh` section of the plan.
 SshAccess plannedSshAccess(const ClusterPlan &plan);
 
 /// The result of one command of node.sh.
@@ -45,7 +45,10 @@ public:
     void addFormerNode(const KnownNode &node);
     /// Sets a previous installation folder of `node`. node.sh looks there if it cannot find the
     /// node by itself.
-    void setEarlierHome(const QString &node, const QString &home) { m_earlierHomes[node] = home; }
+    void setEarlierHome(const QString &node, const QString &home)
+    {
+        m_earlierFolderByNode[node] = home;
+    }
     /// Returns the node with that ID or display name, which must exist.
     NodePlan node(const QString &name) const { return m_nodes.value(name); }
 
@@ -55,10 +58,11 @@ public:
     /// Returns the state of each of `nodes` for a deployment. A restart that is under way on a host
     /// finishes first.
     QList<NodeState> inspect(const QStringList &nodes);
-    /// Waits until all of `nodes` have joined the node `witness` or the timeout has passed, and
-    /// returns the state of `witness`.
+    /// Waits until the log of the running node `witness` shows that all of `nodes` have joined the
+    /// cluster, or until the timeout. Returns the state of `witness`.
     NodeState waitUntilJoined(const QString &witness, const QStringList &nodes);
-    /// Returns a snapshot of each node. It includes digests of the passwords if `salt` is set.
+    /// Fetches a snapshot (a copy of the configuration files) from each node. Passwords are masked
+    /// unless `withSecrets` is true. If `salt` is set, salted password hashes are included.
     QList<NodeOutput> takeSnapshots(const QStringList &nodes, const QByteArray &salt,
                                     bool withSecrets = false);
     /// Runs the commands in parallel. The options of commonArguments() are added.
@@ -66,11 +70,14 @@ public:
     /// Runs the commands like run(), but ignores a request to cancel.
     QList<NodeOutput> runUncancellable(const QList<NodeCommandLine> &commands);
 
-    /// Returns the options that every command for `name` needs, and the installation folder.
+    /// Returns the arguments that every node.sh command for the node `name` needs. The last one is
+    /// the installation folder.
     QStringList commonArguments(const QString &name) const;
-    /// Returns a node.sh for `name` that installs `changes`.
+    /// Generates the shell script node.sh for the node `name`, with `changes` as the files to
+    /// install.
     QByteArray script(const QString &name, const NodeChanges &changes);
-    /// Returns a node.sh for `name` without the commands `install` and `snapshot`.
+    /// Generates a shorter node.sh script for the node `name`, which lacks the commands `install`
+    /// and `snapshot`.
     QByteArray script(const QString &name);
 
 private:
@@ -85,12 +92,12 @@ private:
     SshSession &m_ssh;
     CancelCheck m_isCancelled;
     NodeScripts m_scripts;
-    FileHashCache m_sums;
+    FileHashCache m_fileHashCache;
     QHash<QString, NodePlan> m_nodes;
-    QHash<QString, QString> m_inventoryNames;
-    QHash<QString, QString> m_earlierHomes;
+    QHash<QString, QString> m_ansibleHostNameByNode;
+    QHash<QString, QString> m_earlierFolderByNode;
     /// The installation folder that the last inspection found, by node ID.
-    QHash<QString, QString> m_currentHomes;
+    QHash<QString, QString> m_currentFolderByNode;
     QHash<QString, NodeChanges> m_emptyChanges;
     QHash<QString, QByteArray> m_scriptCache;
     QHash<QString, RemoteLog> m_logs;

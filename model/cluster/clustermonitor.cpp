@@ -33,7 +33,8 @@ bool areNodesOnThisComputer(const ClusterPlan &plan, const SshAccess &access)
     QSet<QString> folders;
     for (const NodePlan &node : plan.nodes)
         folders.insert(QFileInfo(node.folderOnThisComputer()).canonicalFilePath());
-    // Nodes that share a path are on different hosts, even if this computer is one of them.
+    // The nodes count as local only if each has its own existing folder. Two nodes with the same
+    // path must be on different hosts.
     return access == SshAccess() && !folders.contains(QString()) &&
            folders.size() == plan.nodes.size();
 }

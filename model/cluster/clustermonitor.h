@@ -7,7 +7,8 @@ namespace das {
 
 struct MonitorOptions {
     SshAccess access = {};
-    /// Use areNodesOnThisComputer() to set `settings.areOnThisComputer`.
+    /// The settings for the nodes' hosts. The caller sets `areOnThisComputer` to the result of
+    /// areNodesOnThisComputer().
     HostSettings settings = {};
     SignInQuestions signIn = {};
     CancelCheck isCancelled = [] { return false; };

@@ -11,7 +11,7 @@ namespace {
 
 /// Returns true if the installation folder of `known` was renamed and now belongs to a node of the
 /// plan.
-bool isRenamed(const KnownNode &known, const ClusterPlan &plan, const ClusterState &state)
+bool wasFolderRenamed(const KnownNode &known, const ClusterPlan &plan, const ClusterState &state)
 {
     return std::ranges::any_of(plan.nodes, [&](const NodePlan &node) {
         const NodeState *nodeState = state.find(node.id);
@@ -25,7 +25,7 @@ bool isRenamed(const KnownNode &known, const ClusterPlan &plan, const ClusterSta
 bool isValidInPlan(const KnownNode &known)
 {
     ClusterPlan plan;
-    // Use two nodes, because validation allows a single node to have this computer's address.
+    // Validate a plan with two nodes, because the address rules are more lenient for a single node.
     plan.nodes.resize(2);
     NodePlan &node = plan.nodes.first();
     node.id = known.id;
@@ -48,8 +48,8 @@ void readFileHashes(const QList<PorcelainLine> &lines, NodeState &state)
         state.fileHashes.insert(path, {});
 }
 
-/// Reads the keys of `node.sh status --observe`.
-void readObservations(const QList<PorcelainLine> &lines, NodeState &state)
+/// Copies the additional values that `node.sh status --observe` prints into `state`.
+void readObservedStatusValues(const QList<PorcelainLine> &lines, NodeState &state)
 {
     constexpr int kHexadecimal = 16;
     const auto value = [&lines](QLatin1StringView key) {
@@ -95,7 +95,7 @@ NodeState readNodeState(const QString &node, const QList<PorcelainLine> &lines,
         return porcelainValues(lines, key).value(0);
     };
     NodeState state{.node = node, .observedAt = QDateTime::currentDateTimeUtc()};
-    // The script prints this key last, so the output is incomplete without it.
+    // node.sh prints the key "installed" last. If that key is missing, the output was cut off.
     if (value("installed"_L1).isEmpty()) {
         state.failure = {Text::tr("The status of the node is incomplete"), Text::tr("Try again")};
         return state;
@@ -115,8 +115,8 @@ NodeState readNodeState(const QString &node, const QList<PorcelainLine> &lines,
     state.indexId = value("index_id"_L1);
     if (state.isRunning())
         state.members = porcelainValues(lines, "member"_L1);
-    readObservations(lines, state);
-    state.logHasStart = value("log_has_start"_L1) == "yes"_L1;
+    readObservedStatusValues(lines, state);
+    state.logContainsServerStart = value("log_has_start"_L1) == "yes"_L1;
     return state;
 }
 
@@ -129,12 +129,12 @@ QSet<QString> nodesInClusterWith(const QString &memberId, const ClusterPlan &pla
             node != nullptr && nodeState.isRunning())
             runningNodeByEndpoint.insert(node->endpoint(), node->id);
     }
-    QHash<QString, QStringList> neighbours;
+    QHash<QString, QStringList> linkedNodesByNode;
     for (const NodeState &nodeState : state.nodes) {
         for (const QString &endpoint : nodeState.members) {
             if (const QString other = runningNodeByEndpoint.value(endpoint); !other.isEmpty()) {
-                neighbours[nodeState.node].append(other);
-                neighbours[other].append(nodeState.node);
+                linkedNodesByNode[nodeState.node].append(other);
+                linkedNodesByNode[other].append(nodeState.node);
             }
         }
     }
@@ -142,24 +142,24 @@ QSet<QString> nodesInClusterWith(const QString &memberId, const ClusterPlan &pla
     for (QStringList unvisited{memberId}; !unvisited.isEmpty();) {
         const QString node = unvisited.takeLast();
         members.insert(node);
-        unvisited += neighbours.take(node);
+        unvisited += linkedNodesByNode.take(node);
     }
     return members;
 }
 
 QList<KnownNode> nodesMissingFromPlan(const ClusterPlan &plan, const ClusterState &state)
 {
-    QSet<QString> seenPlaces;
+    QSet<QString> seenAddressesAndFolders;
     for (const NodePlan &node : plan.nodes)
-        seenPlaces.insert(node.ip + u'\t' + node.home);
+        seenAddressesAndFolders.insert(node.ip + u'\t' + node.home);
     QList<KnownNode> missing;
     for (const NodeState &nodeState : state.nodes) {
         for (const KnownNode &known : nodeState.history.nodes) {
             const QString place = known.address + u'\t' + known.home;
-            if (seenPlaces.contains(place))
+            if (seenAddressesAndFolders.contains(place))
                 continue;
-            seenPlaces.insert(place);
-            if (isValidInPlan(known) && !isRenamed(known, plan, state))
+            seenAddressesAndFolders.insert(place);
+            if (isValidInPlan(known) && !wasFolderRenamed(known, plan, state))
                 missing.append(known);
         }
     }

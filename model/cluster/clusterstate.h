@@ -45,8 +45,8 @@ struct NodeState {
     /// Set if the node could not be inspected. All following members are then unknown.
     std::optional<NodeFailure> failure = {};
     bool isInstalled = false; ///< True if the product is unpacked in the installation folder.
-    /// The folder that the node is in, if that is not its `home` in the plan. A deployment then
-    /// moves it. All other members describe this folder.
+    /// The node's current installation folder, if it differs from the one in the plan. The next
+    /// deployment then moves the node. All other members describe the current folder.
     QString currentHome = {};
     bool needsPack = false; ///< True if the product is not unpacked in the `home` of the plan.
     /// An ID of the running server process, or empty if the server is stopped.
@@ -64,9 +64,10 @@ struct NodeState {
     /// The "address:port" of the members that joined the running server and have not left. A server
     /// logs only members that join after it (facts: logs, members).
     QStringList members = {};
-    bool logHasStart = false; ///< False if the log no longer reaches back to the server's start.
-    /// The facts of the last run in the node's log, or the reason why there is no log. That run may
-    /// be an earlier one than `server`.
+    bool logContainsServerStart =
+        false; ///< False if the log no longer reaches back to the server's start.
+    /// What the node's log says about the last server run, or the reason why there is no log. That
+    /// run may belong to an earlier process than the one that is running now.
     Result<LogFacts> log = LogFacts();
     qint64 logAge = 0;        ///< The seconds since the log was last written.
     qint64 serverAge = 0;     ///< The seconds since the running process has started.
@@ -77,7 +78,8 @@ struct NodeState {
     /// The certificate of the key that carbon.xml names, if its keystore is a readable JKS file.
     std::optional<ServerCertificate> certificate = {};
     QList<EndedExecutor> endedExecutors = {};
-    /// The node's configuration, if it was requested. Passwords appear only if the user gave them.
+    /// A copy of the node's configuration files, if one was requested. Its passwords are normally
+    /// masked.
     std::optional<Snapshot> snapshot = {};
 
     bool isRunning() const { return !server.isEmpty(); }
@@ -102,8 +104,8 @@ NodeState readNodeState(const QString &node, const QList<PorcelainLine> &lines,
 QSet<QString> nodesInClusterWith(const QString &memberId, const ClusterPlan &plan,
                                  const ClusterState &state);
 
-/// Returns the nodes that a history lists and that the plan no longer has at the same place. The
-/// owner of a folder can edit its history, so nodes that would not be valid in a plan are left out.
+/// Returns the nodes that earlier deployments recorded, but that the plan no longer has at the same
+/// address and folder. Invalid entries are skipped, because the records on a host can be edited.
 QList<KnownNode> nodesMissingFromPlan(const ClusterPlan &plan, const ClusterState &state);
 
 } // namespace das

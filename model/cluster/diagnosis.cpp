@@ -13,7 +13,7 @@ namespace {
 /// The tolerance for comparing ages, because the times of files and log lines are rounded to
 /// seconds.
 constexpr qint64 kAgeToleranceSeconds = 5;
-/// A new process writes its first line within this time (facts: logs, start).
+/// A starting server writes its first log line within this time (facts: logs, start).
 constexpr qint64 kMaxFirstLogLineSeconds = 600;
 
 bool isObserved(const NodeState &state)
@@ -28,16 +28,18 @@ bool mayNotHaveLoggedYet(const NodeState &state)
            state.openPorts.value_or(QList<int>()).isEmpty();
 }
 
-/// Returns true if the last run in the log is not that of the running process.
+/// Returns true if the end of the log was written by an earlier server process, not by the running
+/// one.
 bool isLogOfEarlierRun(const NodeState &state, const LogFacts &log)
 {
     const qint64 maxAgeOfCurrentRun = state.serverAge + kAgeToleranceSeconds;
     if (!log.first.isKnown() || state.logAge > maxAgeOfCurrentRun)
         return true;
-    // A new process can log a few lines before the one that begins its run.
-    const qint64 runAge =
+    // Compute the seconds since the last server run in the log began. A recently written log is not
+    // proof of a new run, because a new process logs a few lines before its startup message.
+    const qint64 secondsSinceLoggedStart =
         state.logAge + secondsOfLogTime(log.last.time) - secondsOfLogTime(log.first.time);
-    return runAge > maxAgeOfCurrentRun && mayNotHaveLoggedYet(state);
+    return secondsSinceLoggedStart > maxAgeOfCurrentRun && mayNotHaveLoggedYet(state);
 }
 
 /// Returns the log facts of the node. If the server runs, facts from an earlier process are

@@ -8,8 +8,9 @@ namespace das {
 
 namespace {
 
-/// Returns the one mark that summarizes `marks`. Mark::Passed has the lowest priority.
-Mark combinedMark(const QList<Mark> &marks)
+/// Returns the most important of the status icons `marks`. An error ranks highest, and Mark::Passed
+/// lowest.
+Mark mostImportantStatusMark(const QList<Mark> &marks)
 {
     for (const Mark mark : {Mark::Error, Mark::Busy, Mark::Unknown, Mark::Warning, Mark::Passed}) {
         if (marks.contains(mark))
@@ -18,7 +19,7 @@ Mark combinedMark(const QList<Mark> &marks)
     return Mark::None;
 }
 
-QList<Badge> dutyBadges(const NodeDiagnosis &node)
+QList<Badge> activeOrStandbyBadges(const NodeDiagnosis &node)
 {
     QList<Badge> badges;
     if (node.receiverDuty == Duty::Active)
@@ -42,22 +43,23 @@ ElementState runningCardState(const NodeDiagnosis &node)
         state = {Mark::Error, Text::tr("Running, %n errors", nullptr, errors)};
     else if (const int warnings = count(Severity::Warning); warnings > 0)
         state = {Mark::Warning, Text::tr("Running, %n warnings", nullptr, warnings)};
-    state.badges = dutyBadges(node);
+    state.badges = activeOrStandbyBadges(node);
     return state;
 }
 
-Mark combinedHopMark(const QList<EventHop> &hops, HopKind kind)
+Mark statusMarkForEventStep(const QList<EventHop> &hops, HopKind kind)
 {
     QList<Mark> marks;
     for (const EventHop &hop : hops) {
-        // The arrow for sending also shows the sign-in, unless that has passed: no event was sent
-        // yet.
+        // The diagram has no arrow for the sign-in, so a running or failed sign-in is shown on the
+        // arrow for sending. A passed sign-in is not shown, because it does not mean that an event
+        // was sent.
         const bool isUnfinishedSignIn = hop.kind == HopKind::SignIn && kind == HopKind::Send &&
                                         hop.outcome != HopOutcome::Passed;
         if (hop.kind == kind || isUnfinishedSignIn)
             marks.append(markForHopOutcome(hop.outcome));
     }
-    return combinedMark(marks);
+    return mostImportantStatusMark(marks);
 }
 
 } // namespace
@@ -92,7 +94,7 @@ Mark overallClusterMark(const ClusterDiagnosis &diagnosis)
     QList<Mark> marks;
     for (const NodeDiagnosis &node : diagnosis.nodes)
         marks.append(nodeCardState(node).mark);
-    return marks.isEmpty() ? Mark::Unknown : combinedMark(marks);
+    return marks.isEmpty() ? Mark::Unknown : mostImportantStatusMark(marks);
 }
 
 Mark markForHopOutcome(HopOutcome outcome)
@@ -120,9 +122,9 @@ TopologyState observedTopologyState(const ClusterPlan &plan, const ClusterDiagno
         const NodeDiagnosis *node = diagnosis.find(plan.nodes[i].id);
         state.elements[boxIds[i]] = nodeCardState(node == nullptr ? NodeDiagnosis() : *node);
     }
-    state.elements[kPublishFlow].mark = combinedHopMark(hops, HopKind::Send);
-    state.elements[kStoreFlow].mark = combinedHopMark(hops, HopKind::Store);
-    state.elements[kIndexFlow].mark = combinedHopMark(hops, HopKind::Index);
+    state.elements[kPublishFlow].mark = statusMarkForEventStep(hops, HopKind::Send);
+    state.elements[kStoreFlow].mark = statusMarkForEventStep(hops, HopKind::Store);
+    state.elements[kIndexFlow].mark = statusMarkForEventStep(hops, HopKind::Index);
     if (state.element(kStoreFlow).mark == Mark::Passed)
         state.elements[eventStoreBox(plan)] = {Mark::Passed, Text::tr("Test event stored")};
     return state;

@@ -9,17 +9,18 @@
 
 namespace das {
 
-/// Returns the state of a node's card. Only a working node without warnings has Mark::Passed.
+/// Returns how a node's box is shown in the topology diagram. Only a working node without warnings
+/// gets the status icon Mark::Passed.
 ElementState nodeCardState(const NodeDiagnosis &node);
 
-/// Returns the mark of the whole cluster. It is Mark::Passed only if every node has that mark.
+/// Returns the status icon for the whole cluster. It is Mark::Passed only if every node has passed.
 Mark overallClusterMark(const ClusterDiagnosis &diagnosis);
 
 Mark markForHopOutcome(HopOutcome outcome);
 
-/// Returns the state of the drawing for a running cluster. A node that is missing from `diagnosis`
-/// is marked as unknown. Services have no mark, because a diagnosis does not contact them. The test
-/// event's `hops` mark the arrows.
+/// Returns the status icons of the topology diagram for a running cluster. A node that is missing
+/// from `diagnosis` is shown as unknown. External services get no icon, because a diagnosis does
+/// not contact them. The arrows show the results of `hops`, the steps of a test event.
 TopologyState observedTopologyState(const ClusterPlan &plan, const ClusterDiagnosis &diagnosis,
                                     const QList<EventHop> &hops);
 

@@ -9,7 +9,7 @@ namespace das {
 
 namespace {
 
-QString failedHopSummary(const EventHop &hop)
+QString describeFailedEventStep(const EventHop &hop)
 {
     if (hop.outcome == HopOutcome::NotReadBack)
         return Text::tr("The test event could not be read back at the step \"%1\" on %2")
@@ -82,23 +82,25 @@ QString hopTitle(HopKind kind)
 
 TestEventResult summarizeTestEvent(const QList<EventHop> &hops, bool wasCancelled)
 {
-    // A failure explains the steps that were skipped because of it.
+    // Summarize by the first failed step if there is one, because it is the cause of any skipped
+    // steps.
     for (const HopOutcome outcome : {HopOutcome::Failed, HopOutcome::NotReadBack}) {
         if (const auto hop = std::ranges::find(hops, outcome, &EventHop::outcome);
             hop != hops.end())
-            return {hops, false, failedHopSummary(*hop)};
+            return {hops, false, describeFailedEventStep(*hop)};
     }
     if (wasCancelled)
         return {hops, false, Text::tr("The test was cancelled")};
     if (const auto hop = std::ranges::find(hops, HopOutcome::Skipped, &EventHop::outcome);
         hop != hops.end())
-        return {hops, false, failedHopSummary(*hop)};
+        return {hops, false, describeFailedEventStep(*hop)};
     if (hops.isEmpty())
         return {hops, false, Text::tr("No test event was sent, because no node is a receiver")};
-    const bool wasSearched = std::ranges::find(hops, HopKind::Index, &EventHop::kind) != hops.end();
+    const bool wasIndexSearched =
+        std::ranges::find(hops, HopKind::Index, &EventHop::kind) != hops.end();
     return {hops, true,
-            wasSearched ? Text::tr("The test event of each receiver was stored and indexed")
-                        : Text::tr("The test event of each receiver was stored")};
+            wasIndexSearched ? Text::tr("The test event of each receiver was stored and indexed")
+                             : Text::tr("The test event of each receiver was stored")};
 }
 
 } // namespace das

@@ -42,7 +42,7 @@ struct EventHop {
     QString remedy = {}; ///< Advice for the user. It is empty if the step has passed.
 };
 
-/// Returns the untranslated names for JSON, such as "sign-in" and "not-read-back".
+/// Returns the untranslated name of a test event step for the JSON output, such as "sign-in".
 QString hopKindName(HopKind kind);
 QString hopOutcomeName(HopOutcome outcome);
 /// Returns the translated name of a step, such as "Sign in".

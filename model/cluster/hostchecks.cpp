@@ -20,24 +20,24 @@ bool isEssentialPort(const EffectivePort &port, const ClusterPlan &plan)
            (port.id == "hazelcast"_L1 && !isStandalone(plan));
 }
 
-/// Reports essential ports on which the server does not listen. A node that was set up by hand can
-/// use other ports than the plan computes. The log of its start names them; without that log, a
-/// closed port is only a warning.
+/// Reports essential ports on which the server does not listen. The issue is an error if the log
+/// shows the server's start, or if all ports are closed. Otherwise it is a warning, because a node
+/// that was set up by hand may use other ports than the plan.
 void checkOpenPorts(const QList<EffectivePort> &ports, const QList<int> &openPorts,
                     const LogFacts &log, QList<Issue> &issues)
 {
-    QStringList closed;
+    QStringList closedPorts;
     for (const EffectivePort &port : ports) {
         if (const int number = log.ports.value(port.id, port.number); !openPorts.contains(number))
-            closed.append(u"%1 (%2)"_s.arg(QString::number(number), port.description));
+            closedPorts.append(u"%1 (%2)"_s.arg(QString::number(number), port.description));
     }
-    if (closed.isEmpty())
+    if (closedPorts.isEmpty())
         return;
-    const bool isCertain = log.run.isKnown() || closed.size() == ports.size();
+    const bool arePortsCertainlyClosed = log.run.isKnown() || closedPorts.size() == ports.size();
     issues.append({.id = u"port.closed"_s,
-                   .severity = isCertain ? Severity::Error : Severity::Warning,
+                   .severity = arePortsCertainlyClosed ? Severity::Error : Severity::Warning,
                    .message = Text::tr("The server runs, but does not listen on these ports: %1")
-                                  .arg(closed.join(u", "_s)),
+                                  .arg(closedPorts.join(u", "_s)),
                    .fix = {Text::tr("Find errors in the log, then restart the server")}});
 }
 

@@ -29,7 +29,7 @@ HostSettings parseHostSettings(const YAML::Node &values)
     for (const std::string &version :
          settingOr(values, "das_java_versions", std::vector<std::string>()))
         settings.javaVersions.append(QString::fromStdString(version));
-    settings.checksHosts = settingOr(values, "das_check_hosts", settings.checksHosts);
+    settings.isHostCheckEnabled = settingOr(values, "das_check_hosts", settings.isHostCheckEnabled);
     settings.installsService = settingOr(values, "das_service", settings.installsService);
     settings.freeMegabytes = settingOr(values, "das_free_megabytes", settings.freeMegabytes);
     settings.hostsFile = QString::fromStdString(

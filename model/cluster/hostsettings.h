@@ -14,7 +14,7 @@ struct HostSettings {
     /// The accepted Java versions. If the list is empty, those that the product supports are
     /// accepted.
     QStringList javaVersions = {};
-    bool checksHosts = true;
+    bool isHostCheckEnabled = true;
     bool installsService = true;
     /// True to inspect the folders on this computer, without SSH. No settings file sets this.
     bool areOnThisComputer = false;

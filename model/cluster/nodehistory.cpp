@@ -50,7 +50,7 @@ QList<Record> entriesOfThisNode(const QList<Record> &entries, NodeIdentity ident
     return matchingEntries;
 }
 
-void addEntry(const Record &entry, NodeHistory &history)
+void addHistoryEntry(const Record &entry, NodeHistory &history)
 {
     if (!history.identities.contains(recordIdentity(entry)))
         history.identities.append(recordIdentity(entry));
@@ -80,41 +80,42 @@ QString legacyNodeRecord(const QJsonValue &node)
         .toRecord();
 }
 
-QString legacyIdentity(const QJsonObject &legacy)
+QString legacyIdentity(const QJsonObject &legacyClusterJson)
 {
-    const QJsonValue thisNode = legacy["own"_L1];
+    const QJsonValue thisNode = legacyClusterJson["own"_L1];
     return thisNode["domain"_L1].toString() + u'\t' + thisNode["address"_L1].toString() + u'\t' +
            thisNode["home"_L1].toString();
 }
 
 /// Converts the cluster.json of version 1.0 to an entry of the history file.
-Record legacyEntry(const QJsonObject &legacy)
+Record legacyEntry(const QJsonObject &legacyClusterJson)
 {
-    Record entry{{u"own"_s, legacyIdentity(legacy)}};
-    for (const QJsonValue node : legacy["left"_L1].toArray())
+    Record entry{{u"own"_s, legacyIdentity(legacyClusterJson)}};
+    for (const QJsonValue node : legacyClusterJson["left"_L1].toArray())
         entry.append({u"removed"_s, legacyNodeRecord(node)});
-    for (const QJsonValue node : legacy["nodes"_L1].toArray())
+    for (const QJsonValue node : legacyClusterJson["nodes"_L1].toArray())
         entry.append({u"node"_s, legacyNodeRecord(node)});
-    const QJsonObject ids = legacy["ids"_L1].toObject();
+    const QJsonObject ids = legacyClusterJson["ids"_L1].toObject();
     for (auto id = ids.begin(); id != ids.end(); ++id)
         entry.append({u"index"_s, id.key() + u'\t' + id.value().toString()});
-    if (!legacy["open"_L1].toBool())
-        entry.append({u"finished"_s, legacy["rollout"_L1].toString()});
+    if (!legacyClusterJson["open"_L1].toBool())
+        entry.append({u"finished"_s, legacyClusterJson["rollout"_L1].toString()});
     return entry;
 }
 
-/// Returns the deployment record for a backup of version 1.0. Its cluster.json lists the
-/// deployments, each with the last backup and the start command from before it.
-Record legacyBackupRecord(const QJsonObject &legacy, const QString &backupName)
+/// Builds the deployment record for a backup that DAS Setup 1.0 made. `legacyClusterJson` is that
+/// version's cluster.json, which lists the deployments. Returns an empty record if none of them
+/// made the backup.
+Record legacyBackupRecord(const QJsonObject &legacyClusterJson, const QString &backupName)
 {
-    QJsonArray deployments = legacy["earlier"_L1].toArray();
-    deployments.append(legacy);
-    QString startCommand = legacy["start"_L1].toString();
+    QJsonArray deployments = legacyClusterJson["earlier"_L1].toArray();
+    deployments.append(legacyClusterJson);
+    QString startCommand = legacyClusterJson["start"_L1].toString();
     for (qsizetype i = deployments.size() - 1; i >= 0; --i) {
         const QJsonValue deployment = deployments.at(i);
         const QJsonValue before = deployment["was"_L1];
         if (deployment["before"_L1].isString() && backupName > deployment["before"_L1].toString())
-            return {{u"own"_s, legacyIdentity(legacy)},
+            return {{u"own"_s, legacyIdentity(legacyClusterJson)},
                     {u"id"_s, deployment["rollout"_L1].toString()},
                     {u"start"_s, startCommand},
                     {u"server"_s, before["ran"_L1].toBool() ? u"unknown"_s : QString()}};
@@ -165,10 +166,10 @@ void addBackup(const ReportedBackup &reported, const Record &record, const NodeI
     backup.previousServer = recordValue(record, "server"_L1);
     backup.previousHome = recordValue(record, "from"_L1);
     backup.needsRestart = recordValue(record, "restart"_L1) != "no"_L1;
-    const bool hasWriter = !recordValue(record, "own"_L1).isEmpty();
-    backup.isForeign = hasWriter && !recordIdentity(record).isSameNodeAs(identity) &&
+    const bool recordNamesItsNode = !recordValue(record, "own"_L1).isEmpty();
+    backup.isForeign = recordNamesItsNode && !recordIdentity(record).isSameNodeAs(identity) &&
                        !history.identities.contains(recordIdentity(record));
-    history.isDamaged = history.isDamaged || (reported.hasRecord && !hasWriter);
+    history.isDamaged = history.isDamaged || (reported.hasRecord && !recordNamesItsNode);
     history.backups.append(backup);
 }
 
@@ -214,10 +215,11 @@ QStringList porcelainValues(const QList<PorcelainLine> &lines, QLatin1StringView
 NodeHistory readNodeHistory(const QList<PorcelainLine> &lines, const NodeIdentity &identity)
 {
     const QStringList legacyLines = porcelainValues(lines, "legacy_history"_L1);
-    const QJsonObject legacy = QJsonDocument::fromJson(legacyLines.join(u'\n').toUtf8()).object();
+    const QJsonObject legacyClusterJson =
+        QJsonDocument::fromJson(legacyLines.join(u'\n').toUtf8()).object();
     QList<Record> entries;
-    if (legacy.contains("own"_L1))
-        entries.append(legacyEntry(legacy));
+    if (legacyClusterJson.contains("own"_L1))
+        entries.append(legacyEntry(legacyClusterJson));
     for (const QString &text : porcelainValues(lines, "history"_L1)) {
         const PorcelainLine line = splitKeyValue(text);
         if (line.key == "own"_L1)
@@ -227,13 +229,13 @@ NodeHistory readNodeHistory(const QList<PorcelainLine> &lines, const NodeIdentit
     }
     NodeHistory history;
     for (const Record &entry : entriesOfThisNode(entries, identity))
-        addEntry(entry, history);
+        addHistoryEntry(entry, history);
     for (const ReportedBackup &reported : reportedBackups(lines)) {
         addBackup(reported,
                   reported.hasRecord ? reported.record
-                                     : legacyBackupRecord(legacy, reported.backup.name),
+                                     : legacyBackupRecord(legacyClusterJson, reported.backup.name),
                   identity, history);
-        if (!reported.hasRecord && !legacyLines.isEmpty() && legacy.isEmpty())
+        if (!reported.hasRecord && !legacyLines.isEmpty() && legacyClusterJson.isEmpty())
             history.isDamaged = true;
     }
     history.lastBackupChangesPassword =

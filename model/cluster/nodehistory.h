@@ -48,7 +48,8 @@ struct AppliedBackup {
     QString deployment = {};
     /// The command that starts the server with these files, or empty if it is unknown.
     QString startCommand = {};
-    /// The NodeState::server that was running with the previous files. Empty if none was.
+    /// The ID of the server process that ran with the previous files. Empty if the server was
+    /// stopped.
     QString previousServer = {};
     bool needsRestart = true; ///< True if `previousServer` must restart to use these files.
     bool isInterrupted = false;

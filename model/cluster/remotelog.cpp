@@ -7,7 +7,7 @@ namespace das {
 QStringList RemoteLog::nextArguments() const
 {
     static const QString texts = factSearchTexts().join(u'\n');
-    return {u"--observe"_s, m_cursor, u"--log-texts"_s, texts};
+    return {u"--observe"_s, m_logReadPosition, u"--log-texts"_s, texts};
 }
 
 /// Feeds one line of grep's output to the log. grep prints "NUMBER:LINE" for a match, "NUMBER-LINE"
@@ -29,11 +29,11 @@ void RemoteLog::read(const QList<PorcelainLine> &lines)
     if (porcelainValues(lines, "log_continues"_L1).value(0) != "yes"_L1)
         *this = {};
     qint64 linesBeforePart = m_log.lineCount();
-    bool isLineOpen = false;
+    bool isLineBreakPending = false;
     for (const auto &[key, value] : lines) {
         if (key == "log_text"_L1) {
             // The last line of a file gets no line break, because it may be incomplete.
-            m_log.feed((isLineOpen ? "\n" : "") + value.toUtf8());
+            m_log.feed((isLineBreakPending ? "\n" : "") + value.toUtf8());
         } else if (key == "log_fact"_L1) {
             feedNumberedLine(value, linesBeforePart);
         } else if (key == "log_skipped"_L1) {
@@ -42,9 +42,9 @@ void RemoteLog::read(const QList<PorcelainLine> &lines)
             m_log.beginFile(value);
             linesBeforePart = 0;
         } else if (key == "log_cursor"_L1) {
-            m_cursor = value;
+            m_logReadPosition = value;
         }
-        isLineOpen = key == "log_text"_L1;
+        isLineBreakPending = key == "log_text"_L1;
     }
 }
 

@@ -20,7 +20,7 @@ private:
     void feedNumberedLine(const QString &text, qint64 linesBefore);
 
     NodeLog m_log;
-    QString m_cursor = u"-"_s;
+    QString m_logReadPosition = u"-"_s;
 };
 
 } // namespace das

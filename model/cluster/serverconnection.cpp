@@ -50,10 +50,10 @@ NodeResult<> ServerConnection::open()
             Text::tr("%1 refuses the connection").arg(endpoint()),
             Text::tr("Check that the server has finished starting, that its port offset is the one "
                      "in the plan, and that no firewall rejects the port")});
-    const bool isSilent = m_socket.state() != QAbstractSocket::UnconnectedState;
+    const bool isSocketStillOpen = m_socket.state() != QAbstractSocket::UnconnectedState;
     return tl::unexpected(NodeFailure{
         Text::tr("This computer cannot connect to %1: %2")
-            .arg(endpoint(), isSilent ? Text::tr("no response") : m_socket.errorString()),
+            .arg(endpoint(), isSocketStillOpen ? Text::tr("no response") : m_socket.errorString()),
         Text::tr("Open port %1 for this computer in the firewall, or send the test event from a "
                  "computer in the network of the nodes. The event does not use the SSH jump host")
             .arg(m_port)});
@@ -68,7 +68,7 @@ NodeResult<> ServerConnection::openEncrypted()
     if (waitUntil([this] { return m_socket.isEncrypted(); }))
         return checkCertificate();
     if (m_socket.state() != QAbstractSocket::UnconnectedState)
-        return tl::unexpected(missingResponse());
+        return tl::unexpected(noResponseFailure());
     return tl::unexpected(NodeFailure{
         Text::tr("The TLS handshake with %1 has failed: %2")
             .arg(endpoint(), m_socket.errorString()),
@@ -112,7 +112,7 @@ NodeResult<QByteArray> ServerConnection::read(qint64 size)
     if (size < 0 || size > kMaxResponseBytes)
         return tl::unexpected(unexpectedResponse());
     if (!waitUntil([&] { return m_socket.bytesAvailable() >= size; }))
-        return tl::unexpected(missingResponse());
+        return tl::unexpected(noResponseFailure());
     return m_socket.read(size);
 }
 
@@ -121,7 +121,7 @@ NodeResult<QByteArray> ServerConnection::readToEnd()
     if (waitUntil([this] { return m_socket.bytesAvailable() >= kMaxResponseBytes; }))
         return tl::unexpected(unexpectedResponse());
     if (m_socket.state() != QAbstractSocket::UnconnectedState || m_socket.bytesAvailable() == 0)
-        return tl::unexpected(missingResponse());
+        return tl::unexpected(noResponseFailure());
     return m_socket.readAll();
 }
 
@@ -136,7 +136,7 @@ NodeFailure ServerConnection::unexpectedResponse() const
             Text::tr("Check the node's port offset, and which program listens on this port")};
 }
 
-NodeFailure ServerConnection::missingResponse() const
+NodeFailure ServerConnection::noResponseFailure() const
 {
     return {m_socket.state() == QAbstractSocket::UnconnectedState
                 ? Text::tr("%1 has closed the connection without a response").arg(endpoint())

@@ -56,7 +56,7 @@ private:
     /// passes or the user cancels first.
     bool waitUntil(const std::function<bool()> &isDone);
     NodeResult<> checkCertificate() const;
-    NodeFailure missingResponse() const;
+    NodeFailure noResponseFailure() const;
 
     ServerIdentity m_server;
     int m_port;

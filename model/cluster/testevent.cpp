@@ -32,9 +32,9 @@ private:
     QStringList signInAtReceivers();
     void readAdministratorName(const QString &node);
     NodeResult<bool> signIn(const QString &receiver);
-    NodeFailure accessDenied() const;
+    NodeFailure accessDeniedFailure() const;
 
-    void followEvent(const QString &receiver);
+    void sendAndTraceEvent(const QString &receiver);
     bool waitForStore(const EventHop &hop, const QString &token);
     void waitForIndex(const EventHop &hop, const QString &token);
     NodeResult<bool> waitForArrival(std::chrono::seconds timeout,
@@ -53,13 +53,13 @@ private:
 
 TestEventResult TestEventRun::run()
 {
-    const QStringList signedIn = signInAtReceivers();
+    const QStringList signedInReceivers = signInAtReceivers();
     TestStream stream(m_monitor, runningNodesWith(Role::Receiver), m_options, m_log);
-    if (!signedIn.isEmpty() && !m_log.isCancelled() && stream.mayDeploy()) {
+    if (!signedInReceivers.isEmpty() && !m_log.isCancelled() && stream.mayDeploy()) {
         const bool isDeployed = stream.deploy();
-        for (const QString &receiver : signedIn) {
+        for (const QString &receiver : signedInReceivers) {
             if (isDeployed && !m_log.isCancelled())
-                followEvent(receiver);
+                sendAndTraceEvent(receiver);
         }
         stream.cleanUp();
     }
@@ -72,7 +72,7 @@ QStringList TestEventRun::signInAtReceivers()
     const QStringList running = runningNodesWith(Role::Receiver);
     if (!running.isEmpty())
         readAdministratorName(running.first());
-    QStringList signedIn;
+    QStringList signedInReceivers;
     for (const NodePlan &receiver : m_plan.nodesWith(Role::Receiver)) {
         const EventHop hop{HopKind::SignIn, receiver.id, receiver.id};
         const NodeState *state = m_monitor.state().find(receiver.id);
@@ -84,19 +84,20 @@ QStringList TestEventRun::signInAtReceivers()
         } else if (!state->isRunning()) {
             m_log.end(hop, HopOutcome::Failed,
                       {Text::tr("The server is stopped"), Text::tr("Start it")});
-        } else if (const NodeResult<bool> isAccepted = signIn(receiver.id); !isAccepted) {
-            m_log.end(hop, HopOutcome::Failed, isAccepted.error());
-        } else if (*isAccepted) {
+        } else if (const NodeResult<bool> isPasswordAccepted = signIn(receiver.id);
+                   !isPasswordAccepted) {
+            m_log.end(hop, HopOutcome::Failed, isPasswordAccepted.error());
+        } else if (*isPasswordAccepted) {
             m_log.pass(hop, Text::tr("Signed in as %1").arg(m_credentials.user));
-            signedIn.append(receiver.id);
+            signedInReceivers.append(receiver.id);
         } else {
-            m_log.end(hop, HopOutcome::Failed, accessDenied());
+            m_log.end(hop, HopOutcome::Failed, accessDeniedFailure());
             break; // Further attempts could lock the user out.
         }
         if (m_log.isCancelled())
             break;
     }
-    return signedIn;
+    return signedInReceivers;
 }
 
 /// Reads the administrator's user name from the user-mgt.xml of `node`. The default name is kept if
@@ -116,9 +117,10 @@ NodeResult<bool> TestEventRun::signIn(const QString &receiver)
 {
     m_log.begin({HopKind::SignIn, receiver, receiver},
                 Text::tr("Signing in as %1").arg(m_credentials.user));
-    NodeResult<bool> isAccepted = clientFor(receiver).canSignIn();
-    if (!isAccepted || *isAccepted || !m_usesDefaultPassword || !m_options.askPassword)
-        return isAccepted;
+    NodeResult<bool> isPasswordAccepted = clientFor(receiver).canSignIn();
+    if (!isPasswordAccepted || *isPasswordAccepted || !m_usesDefaultPassword ||
+        !m_options.askPassword)
+        return isPasswordAccepted;
     const QString password = m_options.askPassword(m_credentials.user).value_or(QString());
     if (password.isEmpty())
         return false;
@@ -128,7 +130,7 @@ NodeResult<bool> TestEventRun::signIn(const QString &receiver)
     return clientFor(receiver).canSignIn();
 }
 
-NodeFailure TestEventRun::accessDenied() const
+NodeFailure TestEventRun::accessDeniedFailure() const
 {
     if (m_usesDefaultPassword)
         return {Text::tr("Access denied for %1 with the default password").arg(m_credentials.user),
@@ -140,7 +142,7 @@ NodeFailure TestEventRun::accessDenied() const
                 .arg(kAdminPasswordName)};
 }
 
-void TestEventRun::followEvent(const QString &receiver)
+void TestEventRun::sendAndTraceEvent(const QString &receiver)
 {
     const QString token = QUuid::createUuid().toString(QUuid::Id128);
     const EventHop hop{HopKind::Send, receiver, receiver};
@@ -188,20 +190,21 @@ void TestEventRun::waitForIndex(const EventHop &hop, const QString &token)
             return state != nullptr && !state->failure && !state->isRunning();
         });
     const EventClient client = clientFor(hop.node);
-    const NodeResult<bool> isFound =
+    const NodeResult<bool> isEventFound =
         waitForArrival(areAllStopped ? std::chrono::seconds(0) : m_options.arrivalTimeout,
                        [&] { return client.isIndexed(token); });
-    const QString startIndexers = Text::tr("Start the indexers. All of them are stopped");
-    if (!isFound)
+    const QString startIndexersAdvice = Text::tr("Start the indexers. All of them are stopped");
+    if (!isEventFound)
         m_log.end(hop, HopOutcome::NotReadBack,
-                  {isFound.error().cause, areAllStopped ? startIndexers : isFound.error().remedy});
-    else if (*isFound)
+                  {isEventFound.error().cause,
+                   areAllStopped ? startIndexersAdvice : isEventFound.error().remedy});
+    else if (*isEventFound)
         m_log.pass(hop, Text::tr("A search finds the event of %1").arg(hop.receiver));
     else
         m_log.end(
             hop, HopOutcome::Failed,
             {Text::tr("The event of %1 is stored, but a search does not find it").arg(hop.receiver),
-             areAllStopped ? startIndexers
+             areAllStopped ? startIndexersAdvice
                            : Text::tr("Restart an indexer that has dropped out of its group. If "
                                       "the indexers have a backlog, test again later")});
 }

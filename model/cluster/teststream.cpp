@@ -132,11 +132,11 @@ bool TestStream::waitForStream()
     });
     for (const QString &node : std::as_const(waiting))
         m_log.end({HopKind::DeployStream, node}, HopOutcome::Failed,
-                  streamNotDeployed(node, lastStates.value(node)));
+                  streamNotDeployedFailure(node, lastStates.value(node)));
     return deployedCount == m_receivers.size();
 }
 
-NodeFailure TestStream::streamNotDeployed(const QString &receiver, const State &state) const
+NodeFailure TestStream::streamNotDeployedFailure(const QString &receiver, const State &state) const
 {
     const QString cause = Text::tr("The log does not show within %1 s that the test stream is "
                                    "deployed")
@@ -172,7 +172,9 @@ void TestStream::cleanUp()
 /// (facts: clients, test stream). After the user has cancelled, it does not wait for the servers.
 QList<NodeOutput> TestStream::removeFiles()
 {
-    QStringList running; // Subversion also brings the files to the nodes that are not receivers.
+    // Wait for all running nodes, not only the receivers, because Subversion copies the files of
+    // the test stream to every node.
+    QStringList running;
     for (const NodeState &state : m_monitor.state().nodes) {
         if (state.isRunning())
             running.append(state.node);

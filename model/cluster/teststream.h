@@ -33,7 +33,7 @@ private:
     QList<NodeOutput> removeFiles();
     void removeEarlierStream();
     bool waitForStream();
-    NodeFailure streamNotDeployed(const QString &receiver, const State &state) const;
+    NodeFailure streamNotDeployedFailure(const QString &receiver, const State &state) const;
 
     ClusterMonitor &m_monitor;
     const TestEventOptions &m_options;

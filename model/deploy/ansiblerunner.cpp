@@ -25,11 +25,11 @@ namespace {
 
 constexpr int kPollIntervalMs = 200;
 constexpr int kExitTimeoutMs = 5000;
-/// The number of waves that one process can run. ansible-playbook needs all its playbooks when it
-/// starts, so it is restarted after this number.
+/// The number of waves (batches of parallel steps) that one ansible-playbook process can run. The
+/// process needs all its playbooks when it starts, so it is restarted after this number.
 constexpr qsizetype kWavesPerProcess = 32;
 /// das_progress.py prints this line when a wave has ended and the process waits for the next one.
-constexpr QByteArrayView kReadyLine = "ready\n";
+constexpr QByteArrayView kAnsibleReadyLine = "ready\n";
 
 QString stepHostName(qsizetype index)
 {
@@ -157,7 +157,8 @@ AnsibleRunner::~AnsibleRunner()
 Result<QList<NodeOutput>> AnsibleRunner::run(const QList<AnsibleStep> &steps,
                                              const CancelCheck &mustAbort)
 {
-    // The files of a wave contain passwords, so they exist only while it runs.
+    // The input files for Ansible contain passwords, so they are deleted as soon as these steps
+    // end.
     QDir waveFolder(m_folder + u"/wave"_s);
     const auto removeWaveFiles = qScopeGuard([&waveFolder] { waveFolder.removeRecursively(); });
     const Result<> started =
@@ -166,7 +167,7 @@ Result<QList<NodeOutput>> AnsibleRunner::run(const QList<AnsibleStep> &steps,
         return tl::unexpected(started.error());
     QByteArray output;
     bool isAborted = false;
-    while (m_process.state() != QProcess::NotRunning && !output.endsWith(kReadyLine)) {
+    while (m_process.state() != QProcess::NotRunning && !output.endsWith(kAnsibleReadyLine)) {
         if (!m_process.waitForReadyRead(kPollIntervalMs) && mustAbort()) {
             isAborted = true;
             killProcess();
@@ -190,7 +191,8 @@ Result<QList<NodeOutput>> AnsibleRunner::run(const QList<AnsibleStep> &steps,
 
 Result<> AnsibleRunner::startWave()
 {
-    // Without an event loop, only waiting notices that the process has ended since the last wave.
+    // Check whether ansible-playbook has exited in the meantime. Without an event loop, QProcess
+    // notices that only in waitForFinished().
     if (m_process.state() == QProcess::NotRunning || m_process.waitForFinished(0))
         return writeAnsibleEngine(m_folder)
             .and_then(findAnsible)

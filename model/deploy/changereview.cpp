@@ -37,7 +37,8 @@ QList<FileChange> fileChangesSince(const QList<FileChange> &deployed, QList<File
             file->before = earlier.after;
             file->isNew = false;
             file->changes = editsSince(earlier.changes, file->changes);
-            // Jars that a deployment has added are never removed.
+            // A file that the plan no longer changes is reverted, unless it is a jar that a
+            // deployment added.
         } else if (!earlier.isNew || !earlier.path.endsWith(".jar"_L1)) {
             planned.append({earlier.path,
                             earlier.after,

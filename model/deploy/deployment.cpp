@@ -26,27 +26,27 @@ constexpr qint64 kBytesPerMegabyte = qint64(1024) * 1024;
 /// installation folder for a node, the node is also searched for in that folder.
 void inspectWithEarlierHomes(DeploymentRun &run)
 {
-    const auto registerEarlierHome = [&run](const KnownNode &known) {
+    const auto registerEarlierFolder = [&run](const KnownNode &known) {
         const NodePlan *node = run.work.plan.node(known.id);
-        const bool hasOtherHome =
+        const bool hasOtherInstallationFolder =
             node != nullptr && node->ip == known.address && node->home != known.home;
-        if (hasOtherHome)
+        if (hasOtherInstallationFolder)
             run.inspector.setEarlierHome(known.id, known.home);
-        return hasOtherHome;
+        return hasOtherInstallationFolder;
     };
     const QList<DeploymentRecord> records = deploymentRecords(run.work.plan);
     for (auto record = records.crbegin(); record != records.crend(); ++record) {
         for (const NodePlan &node : record->plan.nodes)
-            registerEarlierHome({node.id, node.ip, node.home});
+            registerEarlierFolder({node.id, node.ip, node.home});
     }
     run.inspect(run.nodeIds());
-    QStringList notFound;
+    QStringList nodesNotFound;
     for (const KnownNode &known : nodesMissingFromPlan(run.work.plan, run.state)) {
-        if (run.state.find(known.id) != nullptr && registerEarlierHome(known))
-            notFound.append(known.id);
+        if (run.state.find(known.id) != nullptr && registerEarlierFolder(known))
+            nodesNotFound.append(known.id);
     }
-    if (!notFound.isEmpty() && run.canContinue())
-        run.inspect(notFound);
+    if (!nodesNotFound.isEmpty() && run.canContinue())
+        run.inspect(nodesNotFound);
 }
 
 Result<> inspectNodes(DeploymentRun &run)
@@ -75,7 +75,7 @@ Result<> inspectNodes(DeploymentRun &run)
     return {};
 }
 
-/// Stores a snapshot of each of `nodes` in the state of the run.
+/// Fetches a copy of the configuration files from each of `nodes`, and stores it in `run.state`.
 Result<> takeSnapshots(DeploymentRun &run, const QStringList &nodes, bool withSecrets = false)
 {
     const QByteArray salt = QUuid::createUuid().toByteArray(QUuid::Id128);
@@ -96,9 +96,9 @@ Result<> takeSnapshots(DeploymentRun &run, const QStringList &nodes, bool withSe
 }
 
 /// Returns the nodes whose passwords and keystores a new node copies. Fails if one is skipped.
-Result<QStringList> templatesOfNewNodes(const DeploymentRun &run, const ClusterPlan &sources)
+Result<QStringList> findNodesToCopySecretsFrom(const DeploymentRun &run, const ClusterPlan &sources)
 {
-    QStringList templates;
+    QStringList nodesToCopyFrom;
     for (const NodePlan &node : sources.nodes) {
         if (!node.snapshot.isEmpty() || node.templateNodeId.isEmpty() ||
             run.options.skippedNodes.contains(node.id))
@@ -106,10 +106,10 @@ Result<QStringList> templatesOfNewNodes(const DeploymentRun &run, const ClusterP
         if (run.options.skippedNodes.contains(node.templateNodeId))
             return fail(Text::tr("%1 cannot be skipped: a new node takes its settings")
                             .arg(node.templateNodeId));
-        if (!run.work.isPreview && !templates.contains(node.templateNodeId))
-            templates.append(node.templateNodeId);
+        if (!run.work.isPreview && !nodesToCopyFrom.contains(node.templateNodeId))
+            nodesToCopyFrom.append(node.templateNodeId);
     }
-    return templates;
+    return nodesToCopyFrom;
 }
 
 Result<DeploymentInput> findCurrentSources(DeploymentRun &run)
@@ -122,11 +122,12 @@ Result<DeploymentInput> findCurrentSources(DeploymentRun &run)
         .and_then([&run](const QStringList &nodes) { return takeSnapshots(run, nodes); })
         .and_then(currentSources)
         .and_then([&](const DeploymentInput &sources) {
-            return templatesOfNewNodes(run, sources.plan).and_then([&](const QStringList &nodes) {
-                return nodes.isEmpty() || !run.canContinue()
-                           ? Result<DeploymentInput>(sources)
-                           : takeSnapshots(run, nodes, true).and_then(currentSources);
-            });
+            return findNodesToCopySecretsFrom(run, sources.plan)
+                .and_then([&](const QStringList &nodes) {
+                    return nodes.isEmpty() || !run.canContinue()
+                               ? Result<DeploymentInput>(sources)
+                               : takeSnapshots(run, nodes, true).and_then(currentSources);
+                });
         });
 }
 
@@ -184,8 +185,9 @@ NodeCommandLine hostCheckCommand(const DeploymentRun &run, const QString &node)
     if (state.needsPack) // During unpacking, the host briefly holds the product pack twice.
         megabytes += 2 * QFileInfo(run.work.source).size() / kBytesPerMegabyte;
     QStringList arguments{u"check"_s, u"--free-megabytes"_s, QString::number(megabytes)};
-    // A server that is already running only has to be able to start again.
-    if (!run.settings.checksHosts || run.options.skipsHostChecks ||
+    // Skip the host check if it is turned off. A deployment also skips it for a running server,
+    // which only has to be able to restart.
+    if (!run.settings.isHostCheckEnabled || run.options.skipsHostChecks ||
         (state.isRunning() && !run.isCheck()))
         arguments.append(u"--no-host-check"_s);
     return {node, arguments};
@@ -245,7 +247,7 @@ QList<NodeOutput> runWithCurrentTime(DeploymentRun &run, const QList<NodeCommand
 
 Result<> checkHosts(DeploymentRun &run)
 {
-    constexpr int kExitHasChanges = 1;
+    constexpr int kExitCodeHasChanges = 1;
     const QList<NodeCommandLine> checks = hostCheckCommands(run);
     if (checks.isEmpty())
         return {};
@@ -257,7 +259,7 @@ Result<> checkHosts(DeploymentRun &run)
         const std::optional<NodeFailure> &failure = outputs[i].failure;
         if (!isUndoCheck && (failure || run.isCheck()))
             showCheckResults(run.progressOf(node), outputs[i].output);
-        if (failure && (!isUndoCheck || outputs[i].exitCode != kExitHasChanges))
+        if (failure && (!isUndoCheck || outputs[i].exitCode != kExitCodeHasChanges))
             run.fail(node, *failure);
         else if (!isUndoCheck)
             checkPrerequisites(run, run.inspector.node(node), jarsOfPack);
@@ -279,7 +281,7 @@ QString otherLockHolder(const DeploymentRun &run)
 
 /// Returns the receivers for which the schedule has an action of the type `Action`.
 template <typename Action>
-QStringList receiversWith(const DeploymentRun &run)
+QStringList receiversWithAction(const DeploymentRun &run)
 {
     QStringList receivers;
     for (const Wave &wave : run.schedule.waves) {
@@ -296,7 +298,8 @@ QStringList receiversWith(const DeploymentRun &run)
 Result<> offerClosingEventPorts(DeploymentRun &run)
 {
     const std::function<bool()> &confirm = run.options.confirmClosingEventPorts;
-    run.closesEventPorts = !receiversWith<RestartServer>(run).isEmpty() && confirm && confirm();
+    run.closesEventPorts =
+        !receiversWithAction<RestartServer>(run).isEmpty() && confirm && confirm();
     if (!run.closesEventPorts)
         return {};
     QList<NodeCommandLine> checks;
@@ -312,7 +315,8 @@ Result<> offerClosingEventPorts(DeploymentRun &run)
     return {};
 }
 
-/// Says what may be lost while the schedule stops servers (facts: event processing, lost events).
+/// Returns a warning about the events that may be lost while the deployment stops servers
+/// (facts: event processing, lost events).
 QString describeRisks(const DeploymentRun &run)
 {
     if (!run.schedule.stopsServers)
@@ -322,10 +326,10 @@ QString describeRisks(const DeploymentRun &run)
         risks.append(Text::tr("A temporary firewall rule keeps Thrift and binary clients away from "
                               "each restarting receiver. Events can still be lost if a client's "
                               "queue fills up, or if they arrive in another way."));
-    else if (!receiversWith<RestartServer>(run).isEmpty())
+    else if (!receiversWithAction<RestartServer>(run).isEmpty())
         risks.append(Text::tr("While a receiver restarts, the events of up to a minute can be lost "
                               "without an error. Closing the event ports prevents most of that."));
-    else if (!receiversWith<StopServer>(run).isEmpty())
+    else if (!receiversWithAction<StopServer>(run).isEmpty())
         risks.append(Text::tr("Events can be lost until the receivers run again. Stop the clients "
                               "first if every event counts."));
     risks.append(Text::tr("Searches can miss events for a while, and a running Spark script can "
@@ -391,7 +395,7 @@ Result<> checkResumedNodes(DeploymentRun &run)
     QStringList running = run.nodeIds();
     running.removeIf([&run](const QString &node) {
         const NodeState &state = *run.state.find(node);
-        return !state.isRunning() || !state.logHasStart;
+        return !state.isRunning() || !state.logContainsServerStart;
     });
     const QSet<QString> members = nodesInClusterWith(running.value(0), run.work.plan, run.state);
     for (const QString &node : std::as_const(running)) {
@@ -401,7 +405,8 @@ Result<> checkResumedNodes(DeploymentRun &run)
     return {};
 }
 
-/// Inspects and diagnoses the cluster. A deployment that has changed nothing restarts no indexer.
+/// Diagnoses the cluster after a deployment. If the deployment has changed anything, it also
+/// restarts the indexers that have dropped out of their cluster group.
 Result<> diagnoseCluster(DeploymentRun &run)
 {
     if (run.isUndo())
@@ -412,11 +417,11 @@ Result<> diagnoseCluster(DeploymentRun &run)
         run.result.diagnosis = diagnose(*run.work.profile, run.work.plan, run.state);
     };
     inspectAndDiagnose();
-    const auto hasDroppedOut = [](const NodeDiagnosis &node) {
+    const auto isDroppedIndexer = [](const NodeDiagnosis &node) {
         return node.hasIssue(kDroppedIndexerIssue);
     };
     if (run.schedule.waves.isEmpty() ||
-        std::ranges::none_of(run.result.diagnosis.nodes, hasDroppedOut))
+        std::ranges::none_of(run.result.diagnosis.nodes, isDroppedIndexer))
         return {};
     return rejoinDroppedIndexers(run, run.nodeIds()).map(inspectAndDiagnose);
 }
@@ -459,8 +464,9 @@ Result<> recordHistory(DeploymentRun &run)
     return unlockNodes(run, true);
 }
 
-/// Replaces the plan's snapshots, which the deployment has outdated. A failure is only a warning.
-Result<> renewSnapshots(DeploymentRun &run)
+/// Updates the plan's snapshot files (local copies of the nodes' configuration), which are out of
+/// date after a deployment. A failure is only a warning.
+Result<> updateSnapshotFiles(DeploymentRun &run)
 {
     QStringList nodes = run.nodeIds();
     nodes.removeIf([&run](const QString &node) {
@@ -504,7 +510,7 @@ constexpr Phase kChangePhases[]{
     {QT_TRANSLATE_NOOP("das", "Checking the cluster"), diagnoseCluster},
     {QT_TRANSLATE_NOOP("das", "Checking the cluster"), checkCluster},
     {QT_TRANSLATE_NOOP("das", "Recording the deployment"), recordHistory},
-    {QT_TRANSLATE_NOOP("das", "Updating the snapshots"), renewSnapshots},
+    {QT_TRANSLATE_NOOP("das", "Updating the snapshots"), updateSnapshotFiles},
 };
 
 Result<> runPhases(DeploymentRun &run, std::span<const Phase> phases)

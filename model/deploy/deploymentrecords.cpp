@@ -115,10 +115,10 @@ void recordDeployment(const ClusterPlan &plan, DeploymentKind kind,
                       const QList<NodeProgress> &nodes)
 {
     const bool isUndo = kind == DeploymentKind::Undo;
-    const auto isTouched = [](const NodeProgress &node) {
+    const auto isAffectedByRun = [](const NodeProgress &node) {
         return node.hasChangedFiles || hasJoined(node);
     };
-    if (!isUndo && std::ranges::none_of(nodes, isTouched))
+    if (!isUndo && std::ranges::none_of(nodes, isAffectedByRun))
         return; // Nothing has changed.
     QList<DeploymentRecord> records = deploymentRecords(plan);
     QStringList changedNodes;
@@ -127,7 +127,8 @@ void recordDeployment(const ClusterPlan &plan, DeploymentKind kind,
             changedNodes.append(node.node);
         if (!isUndo || node.step != DeploymentStep::Restored)
             continue;
-        // An undo restores the newest deployment of a node.
+        // Remove the restored node from the newest record that lists it, because an undo reverts
+        // the node's latest deployment.
         const auto last = std::ranges::find_if(records, [&node](const DeploymentRecord &record) {
             return record.nodes.contains(node.node);
         });
@@ -140,7 +141,8 @@ void recordDeployment(const ClusterPlan &plan, DeploymentKind kind,
                          recordFolder() + now.toString(u"/yyyyMMdd'T'HHmmsszzz'Z.json'"_s),
                          planKeystoreHash(plan)});
     }
-    // A run that changed no files, such as a resumed start, belongs to the previous deployment.
+    // The newest record stores whether the cluster is running. A run that changed no files adds no
+    // record, so it updates the record of the previous deployment.
     const bool isRunning = !isUndo && std::ranges::all_of(nodes, hasJoined);
     for (DeploymentRecord &record : records) {
         record.isRunning = isRunning && &record == &records.first();

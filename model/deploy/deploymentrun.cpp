@@ -10,7 +10,8 @@ DeploymentRun::DeploymentRun(DeploymentInput clusterWork, const DeploymentOption
       options(runOptions),
       settings(std::move(hostSettings)),
       ssh(std::move(access), signInQuestions()),
-      // Before any node is locked, a request to stop after the step also cancels at once.
+      // While no node is locked, nothing has been changed, so any stop request cancels the
+      // inspection at once. Afterwards, only StopRequest::Now does.
       inspector(work, settings, ssh,
                 [this] {
                     return stopRequest() >=

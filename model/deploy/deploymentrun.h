@@ -58,17 +58,18 @@ private:
     SignInQuestions signInQuestions();
 };
 
-/// Returns the failure of a running node that has not joined `member`.
+/// Returns the error for a running node that is not in the same cluster as the node `member`.
 NodeFailure notInClusterFailure(const QString &member);
 
-/// Restarts each running indexer that has dropped out of its group, one at a time. An indexer that
-/// is still out after two restarts fails, and keeps its files (facts: clustering, analytics
-/// groups). The logs of `witnesses` are evidence too. The function itself fails only if Ansible
-/// cannot be run.
+/// Restarts each running indexer that has dropped out of the indexers' cluster group, one at a time
+/// (facts: clustering, analytics groups). The logs of the nodes `witnesses` are also searched for
+/// such indexers. If two restarts do not help, the node is marked as failed and keeps its files.
+/// The function itself fails only if Ansible cannot be run.
 Result<> rejoinDroppedIndexers(DeploymentRun &run, const QStringList &witnesses);
 
-/// Runs the waves of the schedule, and checks the cluster between them. Stops at the first wave in
-/// which a node fails. The function itself fails only if Ansible cannot be run.
+/// Runs the scheduled waves (batches of parallel steps), and checks the cluster between them. Stops
+/// at the first wave in which a node fails. The function itself fails only if Ansible cannot be
+/// run.
 Result<> runWaves(DeploymentRun &run);
 
 /// Releases the lock on all nodes that can be reached. If `isFinished` is true, their history

@@ -11,16 +11,18 @@ namespace {
 /// Returns the owners of each shard from the newest log. The logs of running servers come first.
 QList<QList<ShardOwner>> newestShardTable(const ClusterState &state)
 {
-    const auto recencyOf = [](const NodeState &node) {
+    const auto logRecencyRank = [](const NodeState &node) {
         return std::pair(node.isRunning(), node.log->shardMapping.time);
     };
-    const NodeState *newest = nullptr;
+    const NodeState *nodeWithNewestLog = nullptr;
     for (const NodeState &node : state.nodes) {
         if (node.log && !node.log->shards.isEmpty() &&
-            (newest == nullptr || recencyOf(node) > recencyOf(*newest)))
-            newest = &node;
+            (nodeWithNewestLog == nullptr ||
+             logRecencyRank(node) > logRecencyRank(*nodeWithNewestLog)))
+            nodeWithNewestLog = &node;
     }
-    return newest == nullptr ? QList<QList<ShardOwner>>() : newest->log->shards;
+    return nodeWithNewestLog == nullptr ? QList<QList<ShardOwner>>()
+                                        : nodeWithNewestLog->log->shards;
 }
 
 bool wasRemoved(const NodePlan &node, const ClusterState &state)
@@ -78,7 +80,7 @@ bool IndexOwners::mustReleaseShards(const QString &node) const
     return m_ownerAddresses.contains(id) && findOtherNodeWithId(id, node).isEmpty();
 }
 
-/// Returns the ID that the history records for a node of that name, or an empty string.
+/// Returns the index node ID that earlier deployments recorded for `node`, or an empty string.
 QString IndexOwners::recordedId(const QString &node) const
 {
     for (const NodeState &other : m_state.nodes) {
@@ -104,7 +106,8 @@ QString IndexOwners::findOtherNodeWithId(const QString &id, const QString &node)
 /// will use after the deployment.
 QStringList IndexOwners::vacantIds(const QList<KnownNode> &leaving) const
 {
-    // An absent owner could be a skipped node whose ID is unknown.
+    // Shards whose owner is not in the cluster count as vacant only if the index IDs of all planned
+    // nodes are known. Otherwise the owner could be a node that this run skips.
     const bool areAllIdsKnown = std::ranges::all_of(m_plan.nodes, [this](const NodePlan &node) {
         return m_state.find(node.id) != nullptr || !recordedId(node.id).isEmpty();
     });

@@ -30,7 +30,8 @@ private:
 
     const ClusterPlan &m_plan;
     const ClusterState &m_state;
-    /// The cluster address of each owner of a shard by its ID. It is empty for an absent owner.
+    /// Maps the index node ID of each shard owner to its cluster address. The address is empty if
+    /// the owner is not in the cluster.
     QMap<QString, QString> m_ownerAddresses;
     QHash<QString, QString> m_inheritedIds; ///< The inherited index node IDs, by node ID.
 };

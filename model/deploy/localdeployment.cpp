@@ -24,8 +24,9 @@ namespace {
 Result<QList<PorcelainLine>> runLocalCommand(const ProductProfile &profile, const ClusterPlan &plan,
                                              const NodePlan &node, const QStringList &arguments)
 {
-    const QList<NodeChanges> predicted = predictStartScriptChanges(profile, plan);
-    const NodeChanges &changes = *std::ranges::find(predicted, node.id, &NodeChanges::nodeId);
+    const QList<NodeChanges> startScriptChanges = predictStartScriptChanges(profile, plan);
+    const NodeChanges &changes =
+        *std::ranges::find(startScriptChanges, node.id, &NodeChanges::nodeId);
     const NodeOutput result =
         runOnThisComputer({.host = {},
                            .script = NodeScripts(profile, plan).shortScriptFor(node, changes),
@@ -84,7 +85,8 @@ QList<BackupSet> listAppliedBackups(const QString &home)
     return backups;
 }
 
-/// Moves the node, and adds the plan to the backup of that move, because its undo needs the plan.
+/// Moves a node to its new installation folder. Saves the plan in the resulting backup, because
+/// undoing the move needs the plan.
 Result<> moveLocalNode(const DeploymentInput &work, const LocalFolder &folder, QStringList &notes)
 {
     const NodePlan &node = *work.plan.node(folder.changes.nodeId);
@@ -155,12 +157,13 @@ Result<> checkNodeHasNotMoved(const QString &home)
 {
     const Result<RecognisedPack> recognised =
         openPack(home).and_then([](const auto &pack) { return recognisePack(*pack, {}); });
-    const QString successor = recognised && recognised->profile != nullptr
-                                  ? findFolderMovedTo(*recognised->profile, home)
-                                  : QString();
-    if (successor.isEmpty())
+    const QString folderMovedTo = recognised && recognised->profile != nullptr
+                                      ? findFolderMovedTo(*recognised->profile, home)
+                                      : QString();
+    if (folderMovedTo.isEmpty())
         return {};
-    return fail(Text::tr("the node has moved to %1; use that folder instead").arg(successor), home);
+    return fail(Text::tr("the node has moved to %1; use that folder instead").arg(folderMovedTo),
+                home);
 }
 
 } // namespace

@@ -24,8 +24,8 @@ struct LocalResult {
     QStringList notes;        ///< Messages for the user, each beginning with its node ID.
 };
 
-/// Returns the move of a node that currentNodeSources() has found in another folder than its
-/// `home`.
+/// Returns the old and the new folder if the node's files are not yet in the installation folder
+/// that the plan names.
 std::optional<FolderMove> localFolderMove(const NodeSource &source, const ClusterPlan &plan);
 
 /// Unpacks the product pack where it is missing, moves nodes one at a time, and then writes the

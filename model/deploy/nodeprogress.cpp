@@ -25,7 +25,9 @@ void NodeProgress::fail(const NodeFailure &failure)
     if (knownError != facts.errors.end()) {
         message = knownError->known->translatedMeaning();
         remedy = knownError->known->translatedFix();
-    } else if (!facts.waitingTasks.isEmpty()) { // The server got past any earlier errors.
+    } else if (!facts.waitingTasks.isEmpty()) {
+        // A server that waits for the task server has survived any earlier errors, so report the
+        // wait instead.
         const Issue waiting = taskServerWaitIssue(facts);
         message = waiting.message;
         remedy = waiting.fix.label;
@@ -52,14 +54,15 @@ QList<NodeProgress> initialProgress(const ClusterPlan &plan)
 
 void applyAnnouncements(QList<NodeProgress> &nodes, const QList<Announcement> &announcements)
 {
-    QList<NodeProgress> announced;
+    QList<NodeProgress> nodesInDeploymentOrder;
     for (const auto &[name, turn, text] : announcements) {
         const qsizetype index = std::ranges::find(nodes, name, &NodeProgress::node) - nodes.begin();
-        announced.append(index < nodes.size() ? nodes.takeAt(index) : NodeProgress{.node = name});
-        announced.last().group = turn;
-        announced.last().plannedAction = text;
+        nodesInDeploymentOrder.append(index < nodes.size() ? nodes.takeAt(index)
+                                                           : NodeProgress{.node = name});
+        nodesInDeploymentOrder.last().group = turn;
+        nodesInDeploymentOrder.last().plannedAction = text;
     }
-    nodes = announced + nodes;
+    nodes = nodesInDeploymentOrder + nodes;
 }
 
 } // namespace das

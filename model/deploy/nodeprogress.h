@@ -46,7 +46,8 @@ struct NodeProgress {
 /// Returns the nodes of `plan` in start order, before anything has happened.
 QList<NodeProgress> initialProgress(const ClusterPlan &plan);
 
-/// Sorts `nodes` into the order of `announcements`, and adds the announced nodes that are missing.
+/// Sorts `nodes` into the deployment order given by `announcements`, the planned action of each
+/// node. Adds an entry for each announced node that `nodes` lacks.
 void applyAnnouncements(QList<NodeProgress> &nodes, const QList<Announcement> &announcements);
 
 } // namespace das

@@ -25,10 +25,10 @@ QHash<QString, FileRevisions> revisionsByPath(const NodeHistory &history)
     QHash<QString, FileRevisions> revisions;
     for (const AppliedBackup &backup : history.backups) {
         for (const BackupFileRecord &file : backup.files) {
-            FileRevisions &known = revisions[file.path];
-            if (known.deployed.isEmpty() || known.deployed.last() != file.before)
-                known = {file.before, {}};
-            known.deployed.append(file.after);
+            FileRevisions &fileRevisions = revisions[file.path];
+            if (fileRevisions.deployed.isEmpty() || fileRevisions.deployed.last() != file.before)
+                fileRevisions = {file.before, {}};
+            fileRevisions.deployed.append(file.after);
         }
     }
     return revisions;
@@ -47,38 +47,40 @@ HashComparison compareHashes(const NodeChanges &bundle, const NodeState &state)
     HashComparison result;
     QHash<QString, FileRevisions> revisions = revisionsByPath(state.history);
     const auto compare = [&](const QString &path, const QString &before, const QString &after,
-                             const FileRevisions &known) {
+                             const FileRevisions &fileRevisions) {
         const QString current = state.fileHashes.value(path, before);
         if (current == after)
             return;
         result.differentPaths.append(path);
-        if (current != before && (!known.deployed.contains(current) || known.original != before))
+        if (current != before &&
+            (!fileRevisions.deployed.contains(current) || fileRevisions.original != before))
             result.hasEditedFiles = true;
     };
     for (const FileChange &file : bundle.files)
         compare(file.path, file.isNew ? QString() : sha256Of(file.before), sha256Of(file.after),
                 revisions.take(file.path));
     // A file that the plan no longer changes gets its original content back. Added jars stay.
-    for (const auto &[path, known] : revisions.asKeyValueRange()) {
-        if (!known.original.isEmpty() || !path.endsWith(".jar"_L1))
-            compare(path, known.original, known.original, known);
+    for (const auto &[path, fileRevisions] : revisions.asKeyValueRange()) {
+        if (!fileRevisions.original.isEmpty() || !path.endsWith(".jar"_L1))
+            compare(path, fileRevisions.original, fileRevisions.original, fileRevisions);
     }
     return result;
 }
 
-bool startsFromNodes(const DeploymentInput &work)
+bool isPlanBasedOnNodeFiles(const DeploymentInput &work)
 {
     return work.source.isEmpty() || std::ranges::any_of(work.plan.nodes, [](const NodePlan &node) {
                return !node.snapshot.isEmpty() || !node.templateNodeId.isEmpty();
            });
 }
 
-/// Returns true if `node` starts from its snapshot rather than from the product pack.
+/// Returns true if the changes for `node` are based on a copy of its current files (its snapshot)
+/// rather than on the original files of the product pack.
 Result<bool> startsFromSnapshot(const NodePlan &node, const NodeState &state,
                                 const DeploymentInput &work,
                                 DeploymentChangeCalculator &packChanges)
 {
-    if (!startsFromNodes(work)) {
+    if (!isPlanBasedOnNodeFiles(work)) {
         if (!state.snapshot)
             return false;
         return packChanges.changesFor({node, work.source}).map([&state](const NodeChanges &bundle) {
@@ -97,8 +99,8 @@ Result<bool> startsFromSnapshot(const NodePlan &node, const NodeState &state,
     return !needsPack;
 }
 
-/// Returns true if `content` has every line of `masked` that contains no placeholder. If not, the
-/// bundle also reverts a setting that the plan no longer mentions.
+/// Returns true if every line of `masked` also occurs in `content`. Lines with a password
+/// placeholder are ignored.
 bool containsUnmaskedLines(const QByteArray &masked, const QByteArray &content)
 {
     const QList<QByteArray> lines = content.split('\n');
@@ -129,7 +131,8 @@ PendingFileChange describeFileChange(const QString &path, const NodeChanges &edi
         return change.editId.endsWith(".url"_L1) || change.editId.endsWith(".user"_L1);
     };
     PendingFileChange file{path};
-    // A server that is not clustered yet has no cluster to leave.
+    // Some edits cut a server off from its running cluster. That cannot happen if the same change
+    // turns clustering on for the first time.
     const bool enablesClustering = std::ranges::find(edited->changes, u"clustering.enable"_s,
                                                      &Change::editId) != edited->changes.end();
     if (countEdits(EditEffect::SplitsCluster) > 0 && !enablesClustering)
@@ -204,13 +207,13 @@ bool PendingChanges::hasEffect(EditEffect effect) const
 Result<QStringList> nodesNeedingSnapshots(const DeploymentInput &work, const ClusterState &state)
 {
     DeploymentChangeCalculator packChanges(work);
-    const bool needsAll = startsFromNodes(work);
+    const bool allNodesNeedSnapshots = isPlanBasedOnNodeFiles(work);
     QStringList ids;
     for (const NodePlan &node : work.plan.nodes) {
         const NodeState *nodeState = state.find(node.id);
         if (nodeState == nullptr || !nodeState->isInstalled)
             continue;
-        if (!needsAll) {
+        if (!allNodesNeedSnapshots) {
             const Result<NodeChanges> bundle = packChanges.changesFor({node, work.source});
             if (!bundle)
                 return tl::unexpected(bundle.error());

@@ -26,9 +26,10 @@ struct PendingChanges {
     bool hasEffect(EditEffect effect) const;
 };
 
-/// Returns the IDs of the nodes whose file hashes are not enough for pendingChanges(): their files
-/// were edited, they run and will change, or the plan does not start from a product pack. Fails if
-/// the changes cannot be computed.
+/// Returns the IDs of the nodes whose configuration files must be downloaded, because their hashes
+/// are not enough for pendingChanges(). That is the case if files were edited by hand, if a running
+/// node will change, or if the plan is not based on a product pack. Fails if the changes cannot be
+/// computed.
 Result<QStringList> nodesNeedingSnapshots(const DeploymentInput &work, const ClusterState &state);
 
 /// Returns `work` with the correct source for each node. A node whose files were edited or imported

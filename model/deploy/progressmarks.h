@@ -5,8 +5,8 @@
 
 namespace das {
 
-/// Returns the state of the drawing during a deployment. A node has Mark::Passed only once it has
-/// joined the cluster.
+/// Returns the status icons of the topology diagram during a deployment. A node is shown as passed
+/// only once it has joined the cluster.
 TopologyState progressTopologyState(const ClusterPlan &plan, const QList<NodeProgress> &nodes);
 
 } // namespace das

@@ -29,21 +29,21 @@ bool tryToLock(const QFile &file)
 
 RunIdentity::RunIdentity()
     : m_id(QUuid::createUuid().toString(QUuid::WithoutBraces)),
-      m_marker(runMarkerPath(m_id))
+      m_markerFile(runMarkerPath(m_id))
 {
     // A failure to create the marker is harmless: the next run then asks before it takes over.
     QDir().mkpath(runMarkerPath({}));
-    if (m_marker.open(QIODevice::WriteOnly, kPrivateFileMode) && !tryToLock(m_marker))
-        m_marker.remove();
+    if (m_markerFile.open(QIODevice::WriteOnly, kPrivateFileMode) && !tryToLock(m_markerFile))
+        m_markerFile.remove();
     m_holder =
-        u"%1@%2, %3"_s.arg(QFileInfo(m_marker).owner(), QSysInfo::machineHostName(),
+        u"%1@%2, %3"_s.arg(QFileInfo(m_markerFile).owner(), QSysInfo::machineHostName(),
                            QDateTime::currentDateTimeUtc().toString(u"yyyy-MM-dd HH:mm 'UTC'"_s));
 }
 
 RunIdentity::~RunIdentity()
 {
     if (!m_holdsLocks)
-        m_marker.remove();
+        m_markerFile.remove();
 }
 
 bool RunIdentity::isFinishedLocalRun(const QString &id)

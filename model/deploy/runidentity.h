@@ -27,7 +27,7 @@ public:
 private:
     QString m_id;
     QString m_holder;
-    QFile m_marker;
+    QFile m_markerFile;
     bool m_holdsLocks = false;
 };
 

@@ -25,20 +25,20 @@ public:
         for (const QList<NodePlan> &group : std::as_const(m_startGroups)) {
             for (const NodePlan &node : group) {
                 if (state.find(node.id) != nullptr)
-                    m_order.append(node.id);
+                    m_nodesInStartOrder.append(node.id);
             }
         }
-        m_running = m_order;
-        m_running.removeIf([this](const QString &node) { return !stateOf(node).isRunning(); });
+        m_runningNodes = m_nodesInStartOrder;
+        m_runningNodes.removeIf([this](const QString &node) { return !stateOf(node).isRunning(); });
     }
 
     /// Returns the inspected nodes of the plan in their start order.
-    const QStringList &order() const { return m_order; }
+    const QStringList &order() const { return m_nodesInStartOrder; }
     const NodeState &stateOf(const QString &node) const { return *m_state.find(node); }
-    bool isAnyRunning() const { return !m_running.isEmpty(); }
+    bool isAnyRunning() const { return !m_runningNodes.isEmpty(); }
     IndexOwners &indexOwners() { return m_indexOwners; }
 
-    /// Returns `nodes`, which are in start order, in the order of their restarts.
+    /// Sorts `nodes` from start order into restart order: reversed, with the active receiver last.
     QStringList restartOrder(QStringList nodes) const
     {
         std::ranges::reverse(nodes);
@@ -51,12 +51,12 @@ public:
 
     void announce(const QStringList &nodes, const QString &text)
     {
-        m_turn += nodes.isEmpty() ? 0 : 1;
+        m_lastAnnouncedPosition += nodes.isEmpty() ? 0 : 1;
         for (const QString &node : nodes)
-            m_schedule.announcements.append({node, m_turn, text});
+            m_schedule.announcements.append({node, m_lastAnnouncedPosition, text});
     }
 
-    void announceWithoutTurn(const QString &node, const QString &text)
+    void announceWithoutRestart(const QString &node, const QString &text)
     {
         m_schedule.announcements.append({node, 0, text});
     }
@@ -90,20 +90,20 @@ public:
                 if (nodes.contains(node.id))
                     starting.append(node.id);
             }
-            if (!starting.isEmpty() && m_running.isEmpty() && nodes.size() > 1)
+            if (!starting.isEmpty() && m_runningNodes.isEmpty() && nodes.size() > 1)
                 m_schedule.waves.append(
                     {{starting.first(),
                       StartServer{true, m_indexOwners.inheritedId(starting.first())}}});
             for (qsizetype i = 0; i < starting.size(); i += kMaxParallelStarts)
                 addWave(starting.mid(i, kMaxParallelStarts), startServer);
-            m_running += starting;
+            m_runningNodes += starting;
         }
     }
 
     void stop(const QStringList &nodes)
     {
         addWave(nodes, [](const QString &) { return StopServer{}; });
-        m_running.removeIf([&nodes](const QString &node) { return nodes.contains(node); });
+        m_runningNodes.removeIf([&nodes](const QString &node) { return nodes.contains(node); });
         m_schedule.stopsServers = true;
     }
 
@@ -112,10 +112,10 @@ public:
         QStringList takeoverNodes;
         bool isOnlyNodeWithRole = false;
         for (const Role role : rolesAsList(m_plan.node(node)->roles)) {
-            const auto other = std::ranges::find_if(m_running, [&](const QString &running) {
+            const auto other = std::ranges::find_if(m_runningNodes, [&](const QString &running) {
                 return running != node && m_plan.node(running)->roles.testFlag(role);
             });
-            if (other == m_running.end())
+            if (other == m_runningNodes.end())
                 isOnlyNodeWithRole = true;
             else if (!takeoverNodes.contains(*other))
                 takeoverNodes.append(*other);
@@ -149,19 +149,21 @@ public:
         m_schedule.stopsServers = m_schedule.stopsServers || !nodes.isEmpty();
     }
 
-    /// Returns the schedule. All nodes are locked before the first one changes, so that two runs
-    /// cannot each change a part of the cluster. A first wave on all nodes does that by itself.
+    /// Returns the finished schedule. It prepends a step that locks all nodes, so that two runs
+    /// cannot each change a part of the cluster. That step is omitted if the first one installs
+    /// files on all nodes, which also locks them.
     Schedule take(bool locksWithoutChanges = false)
     {
         const auto isPlannedNode = [this](const NodeStep &step) {
-            return m_order.contains(step.node);
+            return m_nodesInStartOrder.contains(step.node);
         };
         const Wave first = m_schedule.waves.value(0);
-        const bool coversAll = std::ranges::count_if(first, isPlannedNode) == m_order.size() &&
-                               std::holds_alternative<InstallFiles>(first.value(0).action);
-        if (!coversAll && (!first.isEmpty() || locksWithoutChanges)) {
+        const bool firstWaveLocksAllNodes =
+            std::ranges::count_if(first, isPlannedNode) == m_nodesInStartOrder.size() &&
+            std::holds_alternative<InstallFiles>(first.value(0).action);
+        if (!firstWaveLocksAllNodes && (!first.isEmpty() || locksWithoutChanges)) {
             const QList<Wave> changes = std::exchange(m_schedule.waves, {});
-            addWave(m_order, [](const QString &) { return LockNode{}; });
+            addWave(m_nodesInStartOrder, [](const QString &) { return LockNode{}; });
             m_schedule.waves += changes;
         }
         std::ranges::stable_sort(m_schedule.announcements, {}, &Announcement::turn);
@@ -173,10 +175,10 @@ private:
     const ClusterState &m_state;
     QList<QList<NodePlan>> m_startGroups;
     IndexOwners m_indexOwners;
-    QStringList m_order;
-    QStringList m_running;
+    QStringList m_nodesInStartOrder;
+    QStringList m_runningNodes;
     Schedule m_schedule;
-    int m_turn = 0;
+    int m_lastAnnouncedPosition = 0;
 };
 
 /// Returns the ID of the last deployment whose files are still installed on any node.
@@ -217,14 +219,15 @@ bool isRestartOverdue(const NodeState &state)
 /// Returns a text such as "password (master-datasources.xml, metrics-datasources.xml), carbon.xml".
 QString describeFiles(const PendingChanges &pending, EditEffect effect)
 {
-    QStringList withPassword;
+    QStringList filesWithNewPassword;
     QStringList names;
     for (const PendingFileChange &file : pending.files) {
         if (file.effect == effect)
-            (file.replacesPassword ? withPassword : names).append(file.path.section(u'/', -1));
+            (file.replacesPassword ? filesWithNewPassword : names)
+                .append(file.path.section(u'/', -1));
     }
-    if (!withPassword.isEmpty())
-        names.prepend(Text::tr("password (%1)").arg(withPassword.join(u", "_s)));
+    if (!filesWithNewPassword.isEmpty())
+        names.prepend(Text::tr("password (%1)").arg(filesWithNewPassword.join(u", "_s)));
     return names.join(u", "_s);
 }
 
@@ -297,7 +300,8 @@ void scheduleFullRestart(ScheduleBuilder &builder, const NodesByAction &nodes,
     builder.announce(running, Text::tr("restarts together with all others, because the database "
                                        "password changes"));
     scheduleInstallation(builder, builder.order(), nodes);
-    // A former node has the previous password, so it cannot start to hand its shards back.
+    // A node that was removed from the plan still has the old database password. It therefore
+    // cannot be started once more to hand its index shards over to the other nodes.
     builder.remove(leaving, Text::tr("is no longer in the plan"), false);
     builder.stop(running);
     builder.announce(nodes.starting, Text::tr("starts"));
@@ -312,7 +316,7 @@ void scheduleRollingChange(ScheduleBuilder &builder, const NodesByAction &nodes,
                            QList<KnownNode> leaving, const ClusterPlan &plan)
 {
     const bool stopsAnyNode = !leaving.isEmpty() || !nodes.restarting.isEmpty();
-    QStringList startingLast;
+    QStringList nodesToStartLast;
     for (const QString &node : nodes.starting) {
         const QString indexId = builder.indexOwners().inheritedId(node);
         for (const KnownNode &former : QList(leaving)) {
@@ -324,7 +328,7 @@ void scheduleRollingChange(ScheduleBuilder &builder, const NodesByAction &nodes,
         }
         if (!stopsAnyNode || !builder.isAnyRunning() ||
             (node == plan.deploymentSync.autoCommitNode && !nodes.restarting.isEmpty())) {
-            startingLast.append(node);
+            nodesToStartLast.append(node);
             continue;
         }
         builder.announce({node},
@@ -339,9 +343,9 @@ void scheduleRollingChange(ScheduleBuilder &builder, const NodesByAction &nodes,
     for (const QString &node : builder.restartOrder(nodes.restarting))
         builder.restart(node, restartReason(nodes.pending[node]));
     if (stopsAnyNode || builder.isAnyRunning())
-        builder.announce(startingLast, Text::tr("starts"));
-    scheduleInstallation(builder, nodes.updating + startingLast, nodes);
-    builder.start(startingLast);
+        builder.announce(nodesToStartLast, Text::tr("starts"));
+    scheduleInstallation(builder, nodes.updating + nodesToStartLast, nodes);
+    builder.start(nodesToStartLast);
 }
 
 void announceRunningNodes(ScheduleBuilder &builder, const NodesByAction &nodes)
@@ -350,15 +354,15 @@ void announceRunningNodes(ScheduleBuilder &builder, const NodesByAction &nodes)
         if (nodes.starting.contains(node) || nodes.restarting.contains(node))
             continue;
         const QString files = describeFiles(nodes.pending[node], EditEffect::NextStart);
-        builder.announceWithoutTurn(
+        builder.announceWithoutRestart(
             node, files.isEmpty()
                       ? Text::tr("keeps running unchanged")
                       : Text::tr("keeps running, and reads %1 at its next start").arg(files));
     }
 }
 
-/// Says which stopped nodes move before they start. Fails if a running node would have to move
-/// while all servers restart together, because its folder would then not be prepared beforehand.
+/// Tells the user which stopped nodes move to a new installation folder. Fails if a running node
+/// would have to move while all servers restart together for a new database password.
 Result<> announceMoves(ScheduleBuilder &builder, const NodesByAction &nodes, bool restartsTogether)
 {
     for (const QString &node : builder.order()) {
@@ -388,8 +392,8 @@ void announceAdminPasswordChange(Schedule &schedule, const QList<PendingChanges>
     }
 }
 
-/// Returns the former nodes that must stop, and announces why the other former nodes are not
-/// touched.
+/// Returns those of the nodes removed from the plan that must be stopped. For each of the others,
+/// it tells the user why the node is left alone.
 QList<KnownNode> findLeavingNodes(ScheduleBuilder &builder, const QList<KnownNode> &formerNodes,
                                   const ClusterState &state)
 {
@@ -397,12 +401,12 @@ QList<KnownNode> findLeavingNodes(ScheduleBuilder &builder, const QList<KnownNod
     for (const KnownNode &node : formerNodes) {
         const NodeState *nodeState = state.find(node.displayName());
         if (nodeState == nullptr || nodeState->failure)
-            builder.announceWithoutTurn(
+            builder.announceWithoutRestart(
                 node.displayName(),
                 Text::tr("is no longer in the plan, but cannot be reached. If its server still "
                          "runs, stop it there"));
         else if (nodeState->history.identities.isEmpty())
-            builder.announceWithoutTurn(
+            builder.announceWithoutRestart(
                 node.displayName(), Text::tr("is not part of this cluster, and stays as it is"));
         else
             leaving.append(node);
@@ -410,8 +414,9 @@ QList<KnownNode> findLeavingNodes(ScheduleBuilder &builder, const QList<KnownNod
     return leaving;
 }
 
-/// Returns true if a history lacks its own node, or if a run has left its lock behind.
-bool needsRecording(const ClusterPlan &plan, const ClusterState &state)
+/// Returns true if the records on a node need an update: the node is missing from its own
+/// deployment history, or an earlier run has left its lock there.
+bool needsHistoryUpdate(const ClusterPlan &plan, const ClusterState &state)
 {
     return std::ranges::any_of(plan.nodes, [&state](const NodePlan &node) {
         const NodeState *nodeState = state.find(node.id);
@@ -427,7 +432,7 @@ QHash<QString, QList<AppliedBackup>> backupsToRestore(const ClusterState &state)
 {
     const QString deployment = lastAppliedDeployment(state);
     QHash<QString, QList<AppliedBackup>> deploymentBackups;
-    QHash<QString, QList<AppliedBackup>> madeByHand;
+    QHash<QString, QList<AppliedBackup>> manualBackupsByNode;
     for (const NodeState &node : state.nodes) {
         const QList<AppliedBackup> &backups = node.history.backups;
         if (backups.isEmpty() || backups.last().isForeign)
@@ -436,11 +441,11 @@ QHash<QString, QList<AppliedBackup>> backupsToRestore(const ClusterState &state)
         const bool hasDeployment = !deployment.isEmpty() && first != backups.end();
         if (backups.last().deployment.isEmpty() &&
             (hasDeployment || backups.last().name > deployment))
-            madeByHand.insert(node.node, {backups.last()});
+            manualBackupsByNode.insert(node.node, {backups.last()});
         else if (hasDeployment)
             deploymentBackups.insert(node.node, {first, backups.end()});
     }
-    return madeByHand.isEmpty() ? deploymentBackups : madeByHand;
+    return manualBackupsByNode.isEmpty() ? deploymentBackups : manualBackupsByNode;
 }
 
 void announceRemovedNodes(ScheduleBuilder &builder, const ClusterState &state)
@@ -453,16 +458,17 @@ void announceRemovedNodes(ScheduleBuilder &builder, const ClusterState &state)
     }
     names.removeDuplicates();
     for (const QString &name : deployment.isEmpty() ? QStringList() : names)
-        builder.announceWithoutTurn(
+        builder.announceWithoutRestart(
             name, Text::tr("was removed by the last deployment and stays stopped: deploy a plan "
                            "that contains it to add it again"));
 }
 
 /// The nodes of the plan, sorted by what an undo does to them. Each list is in start order.
-struct UndoneNodes {
+struct NodesByUndoAction {
     QHash<QString, QString> restoreTo;
     QStringList stopping = {};
-    /// The stopping nodes that the deployment has added to the indexers of a running cluster.
+    /// The indexers that the undone deployment added. They own index shards, which they must hand
+    /// back to the other indexers before they stop.
     QStringList stoppingIndexers = {};
     QStringList restarting = {};
     QStringList restoring = {}; ///< These nodes get their previous files, and keep running.
@@ -470,14 +476,14 @@ struct UndoneNodes {
     QMap<QString, QString> previousHomes = {}; ///< The folders to which moved nodes return.
 };
 
-UndoneNodes sortForUndo(ScheduleBuilder &builder, const ClusterState &state)
+NodesByUndoAction groupNodesForUndo(ScheduleBuilder &builder, const ClusterState &state)
 {
     const QHash<QString, QList<AppliedBackup>> restored = backupsToRestore(state);
-    UndoneNodes nodes;
+    NodesByUndoAction nodes;
     for (const QString &node : builder.order()) {
         const QList<AppliedBackup> backups = restored.value(node);
         if (backups.isEmpty()) {
-            builder.announceWithoutTurn(node, Text::tr("does not change"));
+            builder.announceWithoutRestart(node, Text::tr("does not change"));
             continue;
         }
         const NodeState &nodeState = builder.stateOf(node);
@@ -501,7 +507,7 @@ UndoneNodes sortForUndo(ScheduleBuilder &builder, const ClusterState &state)
                 nodes.restoresPassword || nodeState.history.lastBackupChangesPassword;
         } else {
             nodes.restoring.append(node);
-            builder.announceWithoutTurn(node, Text::tr("keeps running with its previous files"));
+            builder.announceWithoutRestart(node, Text::tr("keeps running with its previous files"));
         }
     }
     if (nodes.stopping.size() == builder.order().size())
@@ -544,13 +550,13 @@ Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
             announceMoves(builder, *nodes, input.testsPasswords && nodes->replacesPassword);
         !announced)
         return tl::unexpected(announced.error());
-    Schedule scheduleIdentity;
-    assignDeploymentId(scheduleIdentity, state);
-    Schedule result = builder.take(scheduleIdentity.resumesDeployment ||
-                                   !input.formerNodes.isEmpty() || needsRecording(plan, state));
+    Schedule scheduleWithDeploymentId;
+    assignDeploymentId(scheduleWithDeploymentId, state);
+    Schedule result = builder.take(scheduleWithDeploymentId.resumesDeployment ||
+                                   !input.formerNodes.isEmpty() || needsHistoryUpdate(plan, state));
     announceAdminPasswordChange(result, input.pending);
-    result.deployment = scheduleIdentity.deployment;
-    result.resumesDeployment = scheduleIdentity.resumesDeployment;
+    result.deployment = scheduleWithDeploymentId.deployment;
+    result.resumesDeployment = scheduleWithDeploymentId.resumesDeployment;
     result.removedNodes = input.formerNodes;
     return result;
 }
@@ -558,7 +564,7 @@ Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
 Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool mayRestartTogether)
 {
     ScheduleBuilder builder(plan, state);
-    const UndoneNodes nodes = sortForUndo(builder, state);
+    const NodesByUndoAction nodes = groupNodesForUndo(builder, state);
     announceRemovedNodes(builder, state);
     const auto restoreFiles = [&nodes](const QString &node) {
         return RestoreFiles{nodes.restoreTo[node]};

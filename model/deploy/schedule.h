@@ -33,25 +33,29 @@ struct RestartServer {
 /// Restarts an indexer that has dropped out of its group, without changing its files. No schedule
 /// contains this action; a deployment adds it when the diagnosis shows the need.
 struct RejoinIndexer {};
-/// Restores the backups after `restoreTo`, and leaves the server as it is.
+/// An action that undoes all file changes made after the backup `restoreTo`. It neither stops nor
+/// restarts the server.
 struct RestoreFiles {
     QString restoreTo;
 };
-/// Stops the server, restores the backups after `restoreTo`, and removes the service.
+/// An action that stops the server, undoes all file changes made after the backup `restoreTo`, and
+/// removes the system service.
 struct RemoveNode {
     QString restoreTo;
     bool keepsFolder = false; ///< False to remove a folder that a deployment has unpacked.
     /// True to start the server once more first, so that it hands its index shards to the others.
     bool releasesShards = false;
 };
-/// Makes the clients of a standby receiver wait until it has taken over. No schedule contains this
-/// action; a deployment that may close the event ports runs it while the other receiver restarts.
+/// An action that makes the clients of a standby receiver wait until it has become active. It is
+/// not scheduled in advance: if the user allows closing the event ports, the deployment runs it
+/// while the other receiver restarts.
 struct AwaitTakeover {};
 
 using NodeAction = std::variant<LockNode, InstallFiles, StartServer, StopServer, RestartServer,
                                 RejoinIndexer, RestoreFiles, RemoveNode, AwaitTakeover>;
 
-/// Returns the last backup that stays if `action` restores files, and otherwise an empty string.
+/// Returns the `restoreTo` member of `action`, which names the newest backup that is not undone.
+/// Returns an empty string if the action restores no files.
 QString restoreTargetBackup(const NodeAction &action);
 
 struct NodeStep {
@@ -72,7 +76,8 @@ struct Announcement {
 
 struct Schedule {
     QList<Wave> waves = {}; ///< The waves in order. The list is empty if there is nothing to do.
-    /// Sorted by turn. Empty for a first deployment, in which all nodes simply start in order.
+    /// The planned action of each node for display, in deployment order. Empty for a first
+    /// deployment, in which all nodes simply start in order.
     QList<Announcement> announcements = {};
     QList<KnownNode> removedNodes = {}; ///< The nodes that the history will no longer list.
     QString deployment = {};            ///< The ID of the deployment. Empty for an undo.

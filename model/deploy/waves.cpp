@@ -18,7 +18,7 @@ struct ActionDetails {
     bool startsServer = false;
 };
 
-struct DescribeAction {
+struct ActionDetailsVisitor {
     ActionDetails operator()(const LockNode & /*action*/) const
     {
         return {{u"lock"_s}, Text::tr("Checking...")};
@@ -91,7 +91,7 @@ struct DescribeAction {
 
 ActionDetails actionDetails(const NodeStep &step)
 {
-    return std::visit(DescribeAction(), step.action);
+    return std::visit(ActionDetailsVisitor(), step.action);
 }
 
 QStringList nodesOfWave(const Wave &wave)
@@ -108,13 +108,15 @@ QStringList lockArguments(DeploymentRun &run, const QString &node)
 {
     if (run.work.plan.node(node) == nullptr)
         return {};
-    const NodeState &reviewed = *run.reviewedState.find(node);
-    QStringList arguments{u"--run"_s, run.identity.id(), u"--seen-backup"_s, reviewed.newestBackup};
-    // A node without an installation folder can only be locked by the step that creates it.
+    const NodeState &stateAtReview = *run.reviewedState.find(node);
+    QStringList arguments{u"--run"_s, run.identity.id(), u"--seen-backup"_s,
+                          stateAtReview.newestBackup};
+    // Acquire the lock with the first step on a node. Also acquire it while the installation folder
+    // is missing, because the node can only be locked once that folder exists.
     if (!run.lockedNodes.contains(node) || !run.state.find(node)->isInstalled) {
         arguments += {u"--acquire"_s, u"--by"_s, run.identity.holder()};
-        if (reviewed.lock)
-            arguments += {u"--take-over"_s, reviewed.lock->runId};
+        if (stateAtReview.lock)
+            arguments += {u"--take-over"_s, stateAtReview.lock->runId};
     }
     if (!run.lockedNodes.contains(node)) {
         run.lockedNodes.append(node);
@@ -135,7 +137,7 @@ QString previousStartCommand(const NodeState &state, const QStringList &argument
 
 AnsibleStep createAnsibleStep(DeploymentRun &run, const QString &node, const ActionDetails &details)
 {
-    const NodeState &reviewed = *run.reviewedState.find(node);
+    const NodeState &stateAtReview = *run.reviewedState.find(node);
     AnsibleStep step{run.inspector.node(node).ip, {}, details.arguments};
     step.arguments += lockArguments(run, node);
     step.arguments += {u"--job"_s,
@@ -143,7 +145,7 @@ AnsibleStep createAnsibleStep(DeploymentRun &run, const QString &node, const Act
                        u"--deployment"_s,
                        run.schedule.deployment,
                        u"--previous-start"_s,
-                       previousStartCommand(reviewed, details.arguments)};
+                       previousStartCommand(stateAtReview, details.arguments)};
     step.arguments += run.inspector.commonArguments(node);
     if (!details.installsFiles) {
         step.bundle = {{kNodeScriptPath, run.inspector.script(node)}};
@@ -152,7 +154,7 @@ AnsibleStep createAnsibleStep(DeploymentRun &run, const QString &node, const Act
     const NodeChanges &changes = run.pending[node].bundle;
     step.bundle = installedFilesOf(changes);
     step.bundle.append({kNodeScriptPath, run.inspector.script(node, changes)});
-    if (reviewed.needsPack)
+    if (stateAtReview.needsPack)
         step.pack = run.work.source;
     return step;
 }
@@ -266,24 +268,25 @@ void recordOutput(DeploymentRun &run, const NodeStep &step, const NodeOutput &ou
     run.state.update(state);
 }
 
-/// Restores the nodes of an installation that has failed on another node.
+/// Rolls back the nodes on which `wave` has changed files, after the installation has failed on one
+/// of its nodes.
 Result<> revertInstallation(DeploymentRun &run, const Wave &wave, const QList<NodeOutput> &outputs)
 {
-    Wave reverting;
+    Wave rollbackSteps;
     for (qsizetype i = 0; i < wave.size(); ++i) {
         const QString &node = wave[i].node;
         const NodeState &before = *run.reviewedState.find(node);
         const QString restoreTo = before.history.lastBackupName();
         if (!porcelainValues(parsePorcelain(outputs[i].output), "changed"_L1).isEmpty())
-            reverting.append({node, before.isRunning() ? NodeAction(RestoreFiles{restoreTo})
-                                                       : NodeAction(RemoveNode{restoreTo})});
+            rollbackSteps.append({node, before.isRunning() ? NodeAction(RestoreFiles{restoreTo})
+                                                           : NodeAction(RemoveNode{restoreTo})});
     }
-    if (reverting.isEmpty() || run.stopRequest() == StopRequest::Now)
+    if (rollbackSteps.isEmpty() || run.stopRequest() == StopRequest::Now)
         return {};
-    return performWave(run, reverting).map([&](const QList<NodeOutput> &results) {
-        for (qsizetype i = 0; i < reverting.size(); ++i) {
-            recordOutput(run, reverting[i], results[i]);
-            run.progressOf(reverting[i].node).hasChangedFiles = results[i].failure.has_value();
+    return performWave(run, rollbackSteps).map([&](const QList<NodeOutput> &results) {
+        for (qsizetype i = 0; i < rollbackSteps.size(); ++i) {
+            recordOutput(run, rollbackSteps[i], results[i]);
+            run.progressOf(rollbackSteps[i].node).hasChangedFiles = results[i].failure.has_value();
         }
     });
 }
@@ -307,8 +310,9 @@ bool areTakeoverNodesRunning(DeploymentRun &run, const NodeStep &step)
     return run.canContinue();
 }
 
-/// Returns the node whose log shows who joins: one that was running before `started`, if possible.
-QString findWitness(const DeploymentRun &run, const QStringList &started)
+/// Chooses the node whose log is watched to see the nodes `started` join the cluster. A node that
+/// was already running is preferred.
+QString chooseNodeToWatchJoins(const DeploymentRun &run, const QStringList &started)
 {
     for (const NodeProgress &node : initialProgress(run.work.plan)) {
         const NodeState *state = run.state.find(node.node);
@@ -321,12 +325,12 @@ QString findWitness(const DeploymentRun &run, const QStringList &started)
 /// Waits until `started` have joined the cluster. Returns the nodes that have not.
 QStringList waitUntilJoined(DeploymentRun &run, const QStringList &started, const QString &witness)
 {
-    QStringList awaited = started;
-    awaited.removeAll(witness);
-    if (awaited.isEmpty())
+    QStringList nodesToWaitFor = started;
+    nodesToWaitFor.removeAll(witness);
+    if (nodesToWaitFor.isEmpty())
         return {};
-    run.showActivity(awaited, Text::tr("joins the cluster"));
-    const NodeState observed = run.inspector.waitUntilJoined(witness, awaited);
+    run.showActivity(nodesToWaitFor, Text::tr("joins the cluster"));
+    const NodeState observed = run.inspector.waitUntilJoined(witness, nodesToWaitFor);
     if (observed.failure) {
         run.fail(witness, *observed.failure);
         return {};
@@ -336,21 +340,23 @@ QStringList waitUntilJoined(DeploymentRun &run, const QStringList &started, cons
         run.fail(witness, {Text::tr("Its server has ended while other nodes were joining")});
         return {};
     }
-    awaited.removeIf([&](const QString &node) {
+    nodesToWaitFor.removeIf([&](const QString &node) {
         return observed.members.contains(run.inspector.node(node).endpoint());
     });
-    run.inspect(awaited); // If the witness joined after these nodes, only their own logs show it.
-    awaited.removeIf([&](const QString &node) {
+    // Also read the logs of the new nodes. A server logs only the members that join after it, so
+    // the watched log may not mention them.
+    run.inspect(nodesToWaitFor);
+    nodesToWaitFor.removeIf([&](const QString &node) {
         const NodeState &state = *run.state.find(node);
         return state.failure || state.members.contains(run.inspector.node(witness).endpoint());
     });
-    return awaited;
+    return nodesToWaitFor;
 }
 
 Result<> checkJoined(DeploymentRun &run, const Wave &wave)
 {
     const QStringList started = nodesOfWave(wave);
-    const QString witness = findWitness(run, started);
+    const QString witness = chooseNodeToWatchJoins(run, started);
     const QStringList unjoinedNodes = waitUntilJoined(run, started, witness);
     const bool isObserved = run.result.outcome != DeploymentResult::Outcome::Failed;
     for (const QString &node : started) {
@@ -460,13 +466,13 @@ Result<> runWaves(DeploymentRun &run)
     for (const Wave &wave : std::as_const(run.schedule.waves)) {
         if (!run.canContinue())
             break;
-        const Result<> performed = runWave(run, wave).and_then([&] {
+        const Result<> restartResult = runWave(run, wave).and_then([&] {
             return std::holds_alternative<RestartServer>(wave.first().action)
                        ? rejoinDroppedIndexers(run, nodesOfWave(wave))
                        : Result<>();
         });
-        if (!performed)
-            return tl::unexpected(performed.error());
+        if (!restartResult)
+            return tl::unexpected(restartResult.error());
     }
     return {};
 }
