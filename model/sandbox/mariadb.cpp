@@ -29,15 +29,15 @@ Result<> createMariaDbData(const QString &dataFolder, const QStringList &options
 {
     if (QFile::exists(dataFolder))
         return {};
-    const QTemporaryDir staging(dataFolder);
-    if (!staging.isValid())
-        return fail(staging.errorString(), dataFolder);
+    const QTemporaryDir stagingFolder(dataFolder);
+    if (!stagingFolder.isValid())
+        return fail(stagingFolder.errorString(), dataFolder);
     // With --force, the installation works even if the local host name does not resolve.
-    const QStringList arguments = commonMariaDbOptions(staging.path()) +
+    const QStringList arguments = commonMariaDbOptions(stagingFolder.path()) +
                                   QStringList{u"--force"_s, u"--skip-test-db"_s} + options;
     return runToCompletion(u"mariadb-install-db"_s, arguments, isCancelled)
         .and_then([&]() -> Result<> {
-            if (!QDir().rename(staging.path(), dataFolder))
+            if (!QDir().rename(stagingFolder.path(), dataFolder))
                 return fail(Text::tr("cannot be created"), dataFolder);
             return {};
         });

@@ -100,8 +100,8 @@ Result<> Sandbox::lockFolder()
 {
     const QDir folder(m_options.folder);
     const QString marker = serversFolder() + u"/das-setup-sandbox"_s;
-    const auto anyEntry = QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot;
-    if (!folder.isEmpty(anyEntry) && !QFile::exists(marker))
+    const auto allEntriesFilter = QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot;
+    if (!folder.isEmpty(allEntriesFilter) && !QFile::exists(marker))
         return fail(Text::tr("is not empty; choose a new folder for the sandbox"), folder.path());
     if (!QDir().mkpath(marker) ||
         !QFile::setPermissions(serversFolder(), kPrivateFileMode | QFileDevice::ExeOwner))
@@ -176,7 +176,8 @@ Result<> Sandbox::addJars()
 
 Result<> Sandbox::writePlanAndSecrets()
 {
-    // The installation folders contain the passwords of the previous start, so they are kept.
+    // Reuse the passwords from the sandbox's previous start, because the nodes' configuration files
+    // already contain them.
     QJsonObject secrets =
         QJsonDocument::fromJson(readFile(secretsFile()).value_or(QByteArray())).object();
     QStringList names{kDatabasePasswordName, kSvnPasswordName};
@@ -191,7 +192,8 @@ Result<> Sandbox::writePlanAndSecrets()
         .and_then(
             [this] { return writeFile(m_work.planFile, planToJson(m_work.plan), kPublicFileMode); })
         .and_then([this]() -> Result<> {
-            // Commands without --secrets, and the window, look for this password beside the plan.
+            // Also save the administrator's password beside the plan, where the wizard and commands
+            // without --secrets look for it.
             const auto password = m_work.secrets.constFind(kAdminPasswordName);
             if (password == m_work.secrets.cend())
                 return {};
@@ -214,7 +216,8 @@ Result<> Sandbox::createDatabases()
     if (m_packContainsServer)
         return prepareDatabases(m_work, m_options.isCancelled).map([](const PreparedDatabases &) {
         });
-    // A pack without a server has no scripts for the tables.
+    // Create only empty databases, because a pack without a server, such as the sample pack, has no
+    // SQL scripts for the tables.
     return createMissingDatabases({m_work.plan, m_work.profile, m_work.secrets},
                                   std::chrono::minutes(1), m_options.isCancelled)
         .map([](const QStringList &) {});

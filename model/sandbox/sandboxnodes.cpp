@@ -10,8 +10,8 @@ namespace das {
 
 namespace {
 
-/// Waits for the end of its input, and then runs the node.sh files that its arguments name. A start
-/// that is under way holds up "node.sh stop", so the script first ends the job of that start.
+/// A shell script that stops the sandbox's nodes when its standard input closes. It first ends any
+/// server start that is in progress, because that would block "node.sh stop".
 const QString kWatchdogScript = uR"(
 read -r _
 while [ $# -gt 0 ]; do
@@ -34,14 +34,14 @@ Result<> SandboxNodes::watch(const DeploymentInput &work, const QString &scriptF
 {
     m_scriptFolder = scriptFolder;
     const NodeScripts scripts(*work.profile, work.plan);
-    FileHashCache sums;
+    FileHashCache fileHashCache;
     QStringList arguments{u"-c"_s, kWatchdogScript, u"das-setup-sandbox"_s};
     for (const NodePlan &node : work.plan.nodes) {
-        if (const Result<> written =
-                writeFile(scriptOf(node), scripts.scriptFor(node, {}, sums), kPrivateFileMode);
+        if (const Result<> written = writeFile(
+                nodeScriptPath(node), scripts.scriptFor(node, {}, fileHashCache), kPrivateFileMode);
             !written)
             return written;
-        arguments += {scriptOf(node), node.home};
+        arguments += {nodeScriptPath(node), node.home};
     }
     m_watchdog.setProcessChannelMode(QProcess::MergedChannels);
     m_watchdog.setStandardOutputFile(scriptFolder + u"/stop.log"_s);
@@ -55,14 +55,14 @@ Result<> SandboxNodes::watch(const DeploymentInput &work, const QString &scriptF
 
 Result<> SandboxNodes::start(const NodePlan &node, const CancelCheck &isCancelled) const
 {
-    const QString script = scriptOf(node);
+    const QString script = nodeScriptPath(node);
     return runToCompletion(u"sh"_s, {script, u"check"_s, u"--no-host-check"_s}, isCancelled)
         .and_then([&] {
             return runToCompletion(u"sh"_s, {script, u"start"_s}, isCancelled);
         });
 }
 
-QString SandboxNodes::scriptOf(const NodePlan &node) const
+QString SandboxNodes::nodeScriptPath(const NodePlan &node) const
 {
     return u"%1/%2.sh"_s.arg(m_scriptFolder, node.id);
 }

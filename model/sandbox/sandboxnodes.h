@@ -25,7 +25,7 @@ public:
     Result<> start(const NodePlan &node, const CancelCheck &isCancelled) const;
 
 private:
-    QString scriptOf(const NodePlan &node) const;
+    QString nodeScriptPath(const NodePlan &node) const;
 
     QString m_scriptFolder;
     QProcess m_watchdog;

@@ -83,11 +83,11 @@ bool isSandboxPlan(const ClusterPlan &plan, const QString &folder)
 
 void useFreePorts(ClusterPlan &plan, const ProductProfile &profile)
 {
-    QTcpServer databasePort;
-    plan.connection().port = keepOrFindPort(plan.connection().port, databasePort);
-    QTcpServer svnPort;
+    QTcpServer databasePortReservation;
+    plan.connection().port = keepOrFindPort(plan.connection().port, databasePortReservation);
+    QTcpServer svnPortReservation;
     QUrl svnUrl(plan.deploymentSync.url);
-    svnUrl.setPort(keepOrFindPort(svnUrl.port(), svnPort));
+    svnUrl.setPort(keepOrFindPort(svnUrl.port(), svnPortReservation));
     plan.deploymentSync.url = svnUrl.toString();
     QSet<int> planned;
     for (NodePlan &node : plan.nodes)

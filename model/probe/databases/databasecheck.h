@@ -55,8 +55,8 @@ tl::unexpected<Error> failWithFault(const ProbeFault &fault);
 struct TlsMode {
     enum class Policy : quint8 {
         NeverEncrypt,
-        EncryptIfOffered, ///< Encrypts if the server supports TLS. Applies if the JDBC URL has no
-                          ///< TLS parameter.
+        /// Encrypts if the server supports TLS. Applies if the JDBC URL has no TLS parameter.
+        EncryptIfOffered,
         AlwaysEncrypt,
     };
     Policy policy = Policy::EncryptIfOffered;

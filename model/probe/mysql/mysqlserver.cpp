@@ -104,8 +104,8 @@ bool MySqlServer::refusesZeroDates() const
 
 bool MySqlServer::needsStrictModeScript() const
 {
-    // The script does not work on MySQL 5.5, which allows only one column per table to default to
-    // the current time.
+    // The product's table script for strict mode does not work on MySQL 5.5, which allows only one
+    // column per table to default to the current time.
     return refusesZeroDates() && (version.isMariaDb || version.isMySqlAtLeast(5, 6));
 }
 

@@ -51,7 +51,8 @@ struct MySqlServer {
     /// The quoted, qualified names of the registry and user tables that have no primary key. Unless
     /// the server uses group replication, only one database is examined.
     QStringList tablesWithoutKey;
-    /// The quoted, qualified names of the other registry and user tables of the examined databases.
+    /// The quoted, qualified names of the examined registry and user tables that have a primary
+    /// key.
     QStringList tablesWithKey;
     /// The quoted, qualified names of the MyISAM tables in the planned databases. They are read
     /// only if the server uses group replication.

@@ -263,7 +263,8 @@ CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &serv
     const QString tableScriptPath =
         tableScript(*input.plan.connection().type, profile, TableCreationMethod::ServerScript,
                     usesStrictModeScript);
-    // If the tables need additional keys, running the script by hand would not work either.
+    // Suggest running the table script by hand only if that can work. It cannot if the server
+    // requires primary keys and does not generate them, because some tables have none.
     const bool canRunScriptByHand = !server.requiresPrimaryKeys() ||
                                     server.isVariableOn(u"sql_generate_invisible_primary_key"_s);
     if (server.refusesZeroDates() && canRunScriptByHand && scriptsToRun.contains(tableScriptPath))

@@ -21,15 +21,15 @@ bool isMissingKeyError(unsigned code)
     return code == 3750 || code == 1173;
 }
 
-/// Returns whether the error does not show how the server treats the nodes' writes: a backup has
-/// locked the table (1205), or a privilege is missing (1044, 1142). checkPrivileges() reports the
-/// privileges that the nodes need; they need none for temporary tables.
+/// Returns true if an error of the test write says nothing about the nodes' writes: the table is
+/// locked, for example by a backup (1205), or a privilege is missing (1044, 1142).
+/// checkPrivileges() reports missing privileges separately.
 bool isInconclusiveError(unsigned code)
 {
     return code == 1205 || code == 1044 || code == 1142;
 }
 
-bool logsStatements(const MySqlServer &server)
+bool usesStatementBasedBinlog(const MySqlServer &server)
 {
     return server.isVariableOn(u"log_bin"_s) &&
            server.variables.value(u"binlog_format"_s) == "STATEMENT"_L1;
@@ -47,9 +47,9 @@ QStringList testWriteStatements(const ProbeInput &input, const MySqlServer &serv
     const QString table = (server.tablesWithoutKey + server.tablesWithKey).value(0);
     if (!table.isEmpty())
         return {u"START TRANSACTION"_s, u"DELETE FROM %1 WHERE 1 = 0"_s.arg(table)};
-    // A statement-based log would pass the temporary table on to the replicas, and the write is
-    // already known to fail.
-    if (logsStatements(server))
+    // Skip the test write with binlog_format=STATEMENT. The write is known to fail there, and the
+    // temporary table would be replicated.
+    if (usesStatementBasedBinlog(server))
         return {};
     for (const PlannedDatabase &database : plannedDatabases(input.plan)) {
         if (const QString name = server.findSchemaName(database.name); !name.isEmpty())
@@ -171,16 +171,17 @@ QList<CheckResult> findNewKeylessTableIssues(const ProbeInput &input, const MySq
 QList<CheckResult> findTestWriteIssues(const MySqlServer &server)
 {
     const MySqlTestWrite &write = server.testWrite;
-    if (write.errorCode == kStatementLogError || logsStatements(server))
+    if (write.errorCode == kStatementLogError || usesStatementBasedBinlog(server))
         return {
             {ProbeStatus::Failed,
              Text::tr("binlog_format is STATEMENT, so the server refuses writes at the isolation "
                       "level READ COMMITTED, and the nodes cannot start"),
              Text::tr("Set binlog_format to ROW or MIXED in my.cnf, and restart the server")}};
-    const bool isExplainedByKeys =
+    const bool isCausedByMissingPrimaryKey =
         isMissingKeyError(write.errorCode) ||
         (write.errorCode == kGroupReplicationError && !server.tablesWithoutKey.isEmpty());
-    if (write.fault.summary.isEmpty() || isExplainedByKeys || isInconclusiveError(write.errorCode))
+    if (write.fault.summary.isEmpty() || isCausedByMissingPrimaryKey ||
+        isInconclusiveError(write.errorCode))
         return {};
     return {{ProbeStatus::Failed, Text::tr("A test write failed: %1").arg(write.fault.summary),
              write.fault.hint}};

@@ -171,7 +171,7 @@ CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &s
     constexpr int kFirstPostgresWithUpsert = 90500;
     const bool productUsesUpsert =
         input.profile == nullptr || input.profile->traits.hasWriteOptimizedStore;
-    QList<CheckResult> issues = server.trialIssues;
+    QList<CheckResult> issues = server.writeTestIssues;
     if (server.serverVersionNum < kFirstPostgresWithUpsert && productUsesUpsert)
         issues.append(
             {ProbeStatus::Warned,

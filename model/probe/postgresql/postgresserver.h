@@ -65,8 +65,8 @@ struct PostgresServer {
     /// names differ from the plan only in letter case.
     QMap<QString, PostgresDatabase> databases;
     QList<PostgresDatasource> datasources;
-    /// The issues that performPostgresTrials() found.
-    QList<CheckResult> trialIssues;
+    /// The issues that the test write and the prepared statement test have found.
+    QList<CheckResult> writeTestIssues;
     bool hasAcceptedWrite = false;
 };
 
@@ -78,8 +78,8 @@ CheckResult checkPrivileges(const PostgresServer &server);
 /// Checks that the databases with the product's user and registry tables are encoded in UTF8, so
 /// that they can store any user name.
 CheckResult checkCharacterSets(const PostgresServer &server);
-/// Checks that the server is writable, that it passed the trials, and that its version supports
-/// the SQL of the product.
+/// Checks that the server is writable, that the test write and the prepared statement test have
+/// passed, and that its version supports the SQL of the product.
 CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &server);
 /// Checks that the connection limits of the server, the users and the databases are high enough for
 /// the connection pools of all nodes.

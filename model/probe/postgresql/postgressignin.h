@@ -52,8 +52,8 @@ struct PostgresHandshake {
     QString address;
     /// The database that was named in the startup packet.
     QString database;
-    /// The user's first database in the plan. PgBouncer may report only after the sign-in that it
-    /// has no entry for `database`.
+    /// The database to try if PgBouncer has no entry for `database`, which it may report only after
+    /// the sign-in. It is the user's first database in the plan.
     QString fallbackDatabase;
     /// True if TLS was requested and the server agreed to use it.
     bool offersTls = false;

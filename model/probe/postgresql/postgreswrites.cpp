@@ -39,22 +39,23 @@ QStringList rolledBackWriteStatements(const DatabaseType &type, const PostgresSc
 /// Returns the SQL sessions for the write and prepared statement tests. A pooler can use a
 /// different mode for each database and user, so every shared database and the first local registry
 /// are tested.
-QList<SqlSession> trialSessions(const DatabaseType &type, const PostgresServer &server)
+QList<SqlSession> writeTestSessions(const DatabaseType &type, const PostgresServer &server)
 {
     QList<SqlSession> sessions;
-    QSet<QString> triedPurposes;
-    QSet<QStringList> triedPools;
+    QSet<QString> testedDatasourcePurposes;
+    QSet<QStringList> testedDatabaseUserPairs;
     for (const PostgresDatasource &datasource : server.datasources) {
-        const QStringList pool{datasource.database, datasource.user};
+        const QStringList databaseAndUser{datasource.database, datasource.user};
         const bool usesPreparedStatements =
             urlOption(datasource.url.section(u'?', 1), u"prepareThreshold"_s) != "0"_L1;
-        if (!datasource.inspectedSchema || triedPurposes.contains(datasource.purpose))
+        if (!datasource.inspectedSchema || testedDatasourcePurposes.contains(datasource.purpose))
             continue;
-        triedPurposes.insert(datasource.purpose);
+        testedDatasourcePurposes.insert(datasource.purpose);
         SqlSession session{datasource.database, datasource.user, datasource.password, {}};
-        session.triesPreparedStatement = usesPreparedStatements && !triedPools.contains(pool);
+        session.triesPreparedStatement =
+            usesPreparedStatements && !testedDatabaseUserPairs.contains(databaseAndUser);
         if (session.triesPreparedStatement)
-            triedPools.insert(pool);
+            testedDatabaseUserPairs.insert(databaseAndUser);
         if (server.isWritable && datasource.tables == TableCreationMethod::ServerScript)
             session.statements = rolledBackWriteStatements(type, *datasource.inspectedSchema);
         if (session.triesPreparedStatement || !session.statements.isEmpty())
@@ -78,7 +79,7 @@ void performPostgresTrials(const ProbeRun &run, const ProbeInput &input,
                            const PostgresHandshake &handshake, PostgresServer &server)
 {
     const DatabaseConnection &connection = input.plan.connection();
-    QList<SqlSession> sessions = trialSessions(*connection.type, server);
+    QList<SqlSession> sessions = writeTestSessions(*connection.type, server);
     // If no database of the plan exists yet, the database used for signing in can reveal a pooler.
     if (server.databases.isEmpty() && server.users.contains(connection.user) &&
         urlOption(connection.urlOptions, u"prepareThreshold"_s) != "0"_L1)
@@ -96,9 +97,9 @@ void performPostgresTrials(const ProbeRun &run, const ProbeInput &input,
             reply ? reply->sessionResults[i] : SqlSessionResult{{}, reply.error().text(), {}};
         const std::optional<ProbeFault> fault =
             postgresSessionFault(run, connection, sessions[i], result);
-        if (sessions[i].triesPreparedStatement && server.trialIssues.isEmpty() &&
+        if (sessions[i].triesPreparedStatement && server.writeTestIssues.isEmpty() &&
             result.rowsPerStatement.value(0).value(0).value(0) == "lost"_L1)
-            server.trialIssues.append(lostPreparedStatementIssue());
+            server.writeTestIssues.append(lostPreparedStatementIssue());
         if (!fault)
             server.hasAcceptedWrite |= !sessions[i].statements.isEmpty();
         else if (!firstFailure && result.error.isEmpty())
@@ -111,7 +112,7 @@ void performPostgresTrials(const ProbeRun &run, const ProbeInput &input,
                             fault->hint};
     }
     if (firstFailure)
-        server.trialIssues.append(*firstFailure);
+        server.writeTestIssues.append(*firstFailure);
 }
 
 std::optional<CheckResult> findRefusedStartupParameter(ProbeRun &run, const ProbeInput &input,

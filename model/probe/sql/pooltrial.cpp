@@ -59,17 +59,19 @@ bool sharesServerConnections(StatementRunner &runner, const QSqlDatabase &first,
                              const QSqlDatabase &second)
 {
     const QString query = u"SELECT pg_backend_pid()"_s;
-    QSet<QString> processesOfFirst;
-    QSet<QString> processesOfSecond;
-    // Each client asks twice in a row, because a pooler may lend its connections in turn.
+    QSet<QString> serverPidsOfFirstClient;
+    QSet<QString> serverPidsOfSecondClient;
+    // Each client queries its server process ID twice in a row, because strict alternation could
+    // hide a pooler that hands out its connections round-robin.
     for (const bool isFirst : {true, true, false, false, true, false})
-        (isFirst ? processesOfFirst : processesOfSecond)
+        (isFirst ? serverPidsOfFirstClient : serverPidsOfSecondClient)
             .insert(runner.run(isFirst ? first : second, query));
-    return processesOfFirst.size() > 1 || processesOfSecond.size() > 1 ||
-           processesOfFirst == processesOfSecond;
+    return serverPidsOfFirstClient.size() > 1 || serverPidsOfSecondClient.size() > 1 ||
+           serverPidsOfFirstClient == serverPidsOfSecondClient;
 }
 
-bool survivesTransaction(StatementRunner &runner, const QSqlDatabase &database, bool isShared)
+bool survivesTransaction(StatementRunner &runner, const QSqlDatabase &database,
+                         bool areConnectionsShared)
 {
     const void *nullArgument = nullptr;
     runner.run(database, u"BEGIN"_s);
@@ -81,12 +83,13 @@ bool survivesTransaction(StatementRunner &runner, const QSqlDatabase &database, 
     // Poolers close a server connection whose client disappears within a transaction.
     const QString name = QString::fromLatin1(kStatementName);
     const QString nameQuery = u"SELECT name FROM pg_prepared_statements WHERE name = '%1'"_s;
-    const bool isLost = isShared && runner.run(database, nameQuery.arg(name)) == name;
-    if (isLost)
+    const bool isStatementLost =
+        areConnectionsShared && runner.run(database, nameQuery.arg(name)) == name;
+    if (isStatementLost)
         runner.run(database, u"DEALLOCATE "_s + name);
     runner.run(database, u"COMMIT"_s);
-    return !isLost && callLibpq(database, "PQexecPrepared", kStatementName, 0, nullArgument,
-                                nullArgument, nullArgument, 0);
+    return !isStatementLost && callLibpq(database, "PQexecPrepared", kStatementName, 0,
+                                         nullArgument, nullArgument, nullArgument, 0);
 }
 
 } // namespace
@@ -98,13 +101,13 @@ QJsonObject tryPreparedStatement(const QSqlDatabase &first)
         return {{u"error"_s, second.lastError().databaseText()}};
     StatementRunner runner;
     runner.run(second, kUndoDriverSettingsSql);
-    const bool isShared = sharesServerConnections(runner, first, second);
+    const bool areConnectionsShared = sharesServerConnections(runner, first, second);
     second.close();
-    const bool isKept = survivesTransaction(runner, first, isShared);
+    const bool isStatementKept = survivesTransaction(runner, first, areConnectionsShared);
     if (!runner.error.isEmpty())
         return {{u"error"_s, runner.error}};
     QJsonArray rows;
-    rows.append(QJsonArray{isKept ? u"kept"_s : u"lost"_s});
+    rows.append(QJsonArray{isStatementKept ? u"kept"_s : u"lost"_s});
     return {{u"rows"_s, rows}};
 }
 
