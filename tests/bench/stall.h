@@ -25,14 +25,14 @@ inline double longestStall(const std::function<void()> &action)
 {
     constexpr double kIdleThresholdMs = 0.2;
     constexpr int kIdlePeriodMs = 10;
-    double longest = 0;
+    double longestStallMs = 0;
     QElapsedTimer idleTimer;
     const auto measure = [&](const std::function<void()> &work) {
         const double before = threadCpuTimeMs();
         work();
         QCoreApplication::processEvents(); // This is one iteration of the event loop.
         const double stall = threadCpuTimeMs() - before;
-        longest = std::max(longest, stall);
+        longestStallMs = std::max(longestStallMs, stall);
         if (stall > kIdleThresholdMs)
             idleTimer.start();
     };
@@ -42,7 +42,7 @@ inline double longestStall(const std::function<void()> &action)
         measure([] {});
         QThread::usleep(500);
     }
-    return longest;
+    return longestStallMs;
 }
 
 } // namespace das::test

@@ -81,10 +81,10 @@ int main(int argc, char *argv[])
         return 1;
     }
     SetupWizard wizard(session);
-    QEventLoop openingLoop;
-    QObject::connect(&wizard, &SetupWizard::opened, &openingLoop, &QEventLoop::quit);
+    QEventLoop loopUntilOpened;
+    QObject::connect(&wizard, &SetupWizard::opened, &loopUntilOpened, &QEventLoop::quit);
     wizard.show();
-    openingLoop.exec();
+    loopUntilOpened.exec();
     for (const QString &page : arguments.sliced(2)) {
         wizard.goToStep(page);
         test::longestStall([] {});

@@ -7,7 +7,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-void requireServer(const HBaseServer &server)
+void requireValidServerAddress(const HBaseServer &server)
 {
     fuzz::require(!server.host.isEmpty() && server.port > 0 && server.port <= 65535,
                   u"a server has a host and a port"_s);
@@ -19,9 +19,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
 {
     const QByteArray bytes = fuzz::bytesOf(data, size);
     if (const auto server = parseHBaseServerName(QString::fromUtf8(bytes)))
-        requireServer(*server);
+        requireValidServerAddress(*server);
     if (const Result<HBaseServer> master = parseHBaseServerZnode(bytes))
-        requireServer(*master);
+        requireValidServerAddress(*master);
     fuzz::require(parseHBaseVersion(bytes).size() <= bytes.size() &&
                       stripZnodeHeader(bytes).size() <= bytes.size(),
                   u"the content of a znode is not longer than the input"_s);

@@ -48,8 +48,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     const Result<ImportedCluster> cluster = importHomes(opened);
     if (!cluster)
         return 0;
-    const Result<ClusterPlan> reread = planFromJson(planToJson(cluster->plan), u"file"_s);
-    fuzz::require(reread && *reread == cluster->plan,
+    const Result<ClusterPlan> reloadedPlan = planFromJson(planToJson(cluster->plan), u"file"_s);
+    fuzz::require(reloadedPlan && *reloadedPlan == cluster->plan,
                   u"an imported plan can be written and read"_s);
     return 0;
 }

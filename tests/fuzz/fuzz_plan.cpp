@@ -20,9 +20,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     for (const Issue &issue : validate(*plan, profileById(plan->product))) {
         fuzz::require(!issue.fix.label.isEmpty(), u"an issue has a fix"_s);
         if (issue.fix.apply) {
-            ClusterPlan fixed = *plan;
-            issue.fix.apply(fixed);
-            fuzz::require(fixed != *plan, u"a fix changes the plan: "_s + issue.id);
+            ClusterPlan fixedPlan = *plan;
+            issue.fix.apply(fixedPlan);
+            fuzz::require(fixedPlan != *plan, u"a fix changes the plan: "_s + issue.id);
         }
     }
     return 0;

@@ -250,7 +250,7 @@ class Lab:
             while chunk := os.read(master, 65536):
                 output += chunk
                 if re.search(rb'(?i)password[^\n]*: *\Z', output):
-                    # The program discards pending input when it turns the echo off.
+                    # Type the password only after the program has turned the terminal's echo off, because that discards earlier input.
                     while termios.tcgetattr(master)[3] & termios.ECHO and process.poll() is None:
                         time.sleep(0.05)
                     os.write(master, password.encode() + b'\n')

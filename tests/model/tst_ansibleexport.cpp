@@ -187,11 +187,13 @@ private slots:
         const YAML::Node variable = loadYaml(u"host_vars/receiver1/plan.yml"_s)["das_home"];
         QCOMPARE(yamlString(variable), home);
         const bool isTemplate = home.contains(u'{');
-        // YAML gives every other quoted string the tag "!".
+        // Only a value that looks like a Jinja template is tagged "!unsafe". Other quoted strings
+        // have YAML's default tag "!".
         QCOMPARE(variable.Tag() == "!unsafe", isTemplate);
     }
 
-    /// The hostile values are spread over the installation folders of the nodes.
+    /// Each node's installation folder contains some of the values with special characters, so that
+    /// one export covers all of them.
     void ansible_reads_hostile_values_literally()
     {
         DAS_NEEDS_PROGRAM("ansible");
@@ -228,7 +230,8 @@ private slots:
 
     void bundles_are_readable_by_their_owner_only()
     {
-        QVERIFY_OK(writeExport()); // A pack that was configured before may contain passwords.
+        // The bundles must be private, because a previously configured pack may contain passwords.
+        QVERIFY_OK(writeExport());
         for (const QString &host : ansibleHosts(m_plan))
             QCOMPARE(QFileInfo(outputFolder() + u"/bundles/"_s + host + u".zip"_s).permissions() &
                          (QFile::ReadGroup | QFile::ReadOther),

@@ -158,7 +158,8 @@ private slots:
             verifyImageCopy(copy, m_installedFiles);
             QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"%1 s"_s.arg(seconds)));
             if (seconds < 40)
-                // The wait is real, because the kernel flushes its cache on a timer.
+                // The test must let real time pass, because the kernel writes its cache to the disk
+                // on a timer.
                 QTest::qWait(8000);
         }
     }
@@ -288,11 +289,13 @@ private:
             "[ $n != 1 ] || . '%1/deed'\nexec %2 \"$@\"\n"_s;
         for (auto match = word.globalMatch(text); match.hasNext();) {
             const QString name = match.next().captured();
-            const QString tool = m_fixture->folder.filePath(u"tools/"_s + name);
-            const QString program = QFileInfo::exists(tool) ? QString() : test::findProgram(name);
+            const QString wrapperPath = m_fixture->folder.filePath(u"tools/"_s + name);
+            const QString program =
+                QFileInfo::exists(wrapperPath) ? QString() : test::findProgram(name);
             if (!program.isEmpty())
                 BundleScriptFixture::createFile(
-                    tool, wrapperScript.arg(m_fixture->folder.path(), program).toUtf8(), 0755);
+                    wrapperPath, wrapperScript.arg(m_fixture->folder.path(), program).toUtf8(),
+                    0755);
         }
     }
 

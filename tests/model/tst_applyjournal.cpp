@@ -51,8 +51,8 @@ private slots:
         changePlan();
         const ScriptRun secondRun = install();
         QVERIFY2(secondRun.exitCode == 0, qPrintable(secondRun.output));
-        // The second bundle does not change the launcher, so the original launcher is restored. The
-        // jar stays.
+        // Only the first bundle changed the launcher, so installing the second one restores the
+        // original launcher. Jars that the first bundle added are never removed.
         FolderSnapshot expected = afterFirstInstall;
         expected[m_fixture->config].content = "changed again\n";
         expected[m_fixture->launcher] = m_originalFiles[m_fixture->launcher];

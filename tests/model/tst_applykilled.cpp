@@ -143,8 +143,9 @@ private slots:
                 restoreHomes(homePaths(changes()), EditedFilePolicy::Refuse);
             QVERIFY_OK(restored);
             QVERIFY(restored->edited.isEmpty());
-            QVERIFY2(hasOriginalFiles(),
-                     qPrintable(u"killed at call %1: %2"_s.arg(faultPoint).arg(m_difference)));
+            QVERIFY2(
+                hasOriginalFiles(),
+                qPrintable(u"killed at call %1: %2"_s.arg(faultPoint).arg(m_firstFileDifference)));
             removeBackups();
         }
         QVERIFY2(faultPoint > 300, "too few calls were counted: are they still intercepted?");
@@ -159,15 +160,19 @@ private slots:
              faultPoint += kFaultPointStep) {
             QVERIFY_OK(recoverInterruptedDeployments(homePaths(changes())));
             if (!hasDeployedFiles()) {
-                QVERIFY2(hasOriginalFiles(),
-                         qPrintable(u"killed at call %1: %2"_s.arg(faultPoint).arg(m_difference)));
+                QVERIFY2(
+                    hasOriginalFiles(),
+                    qPrintable(
+                        u"killed at call %1: %2"_s.arg(faultPoint).arg(m_firstFileDifference)));
                 QVERIFY_OK(applyToHomes(changes(), {}));
             }
-            QVERIFY2(hasDeployedFiles(),
-                     qPrintable(u"killed at call %1: %2"_s.arg(faultPoint).arg(m_difference)));
+            QVERIFY2(
+                hasDeployedFiles(),
+                qPrintable(u"killed at call %1: %2"_s.arg(faultPoint).arg(m_firstFileDifference)));
             QVERIFY_OK(restoreHomes(homePaths(changes()), EditedFilePolicy::Refuse));
-            QVERIFY2(hasOriginalFiles(),
-                     qPrintable(u"killed at call %1: %2"_s.arg(faultPoint).arg(m_difference)));
+            QVERIFY2(
+                hasOriginalFiles(),
+                qPrintable(u"killed at call %1: %2"_s.arg(faultPoint).arg(m_firstFileDifference)));
             removeBackups();
         }
         QVERIFY(faultPoint > 300);
@@ -182,8 +187,9 @@ private slots:
         for (int faultPoint = 1; runUntilKilled(InjectedFault::Kill, faultPoint, restore);
              faultPoint += kFaultPointStep) {
             QVERIFY_OK(restoreHomes(homePaths(changes()), EditedFilePolicy::Refuse));
-            QVERIFY2(hasOriginalFiles(),
-                     qPrintable(u"killed at call %1: %2"_s.arg(faultPoint).arg(m_difference)));
+            QVERIFY2(
+                hasOriginalFiles(),
+                qPrintable(u"killed at call %1: %2"_s.arg(faultPoint).arg(m_firstFileDifference)));
             removeBackups();
             QVERIFY_OK(applyToHomes(changes(), {}));
         }
@@ -219,14 +225,15 @@ private slots:
             if (applied) {
                 // If the deployment reports success despite the fault, all files must be new.
                 QVERIFY2(hasDeployedFiles(),
-                         qPrintable(QString::number(faultPoint) + m_difference));
+                         qPrintable(QString::number(faultPoint) + m_firstFileDifference));
                 QVERIFY_OK(restoreHomes(homePaths(changes()), EditedFilePolicy::Refuse));
             } else {
                 ++failureCount;
                 QVERIFY(!applied.error().message.isEmpty());
             }
-            QVERIFY2(hasOriginalFiles(),
-                     qPrintable(u"failed at call %1: %2"_s.arg(faultPoint).arg(m_difference)));
+            QVERIFY2(
+                hasOriginalFiles(),
+                qPrintable(u"failed at call %1: %2"_s.arg(faultPoint).arg(m_firstFileDifference)));
             removeBackups();
         }
         QVERIFY(failureCount > 200 / kFaultPointStep);
@@ -245,8 +252,8 @@ private:
     bool hasOriginalFiles()
     {
         for (auto home = m_originalSnapshots.cbegin(); home != m_originalSnapshots.cend(); ++home) {
-            m_difference = test::firstDifference(test::snapshotTree(home.key()), *home);
-            if (!m_difference.isEmpty())
+            m_firstFileDifference = test::firstDifference(test::snapshotTree(home.key()), *home);
+            if (!m_firstFileDifference.isEmpty())
                 return false;
         }
         return true;
@@ -267,9 +274,9 @@ private:
             test::TreeEntry jar = expected[u"bin/version.txt"_s];
             jar.content = "jar";
             expected.insert(u"lib/ext/driver.jar"_s, jar);
-            m_difference = test::firstDifference(
+            m_firstFileDifference = test::firstDifference(
                 test::withoutModificationTimes(test::snapshotTree(home.home)), expected);
-            if (!m_difference.isEmpty())
+            if (!m_firstFileDifference.isEmpty())
                 return false;
         }
         return true;
@@ -277,7 +284,7 @@ private:
 
     std::unique_ptr<QTemporaryDir> m_folder;
     QMap<QString, FolderSnapshot> m_originalSnapshots;
-    QString m_difference;
+    QString m_firstFileDifference;
 };
 
 } // namespace das

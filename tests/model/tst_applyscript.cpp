@@ -15,7 +15,8 @@ using test::ScriptRun;
 
 namespace {
 
-/// Turns the newest backup into one that removed `link`, as the window of version 1.0.0 wrote them.
+/// Deletes `link` and records its removal in the newest backup. Version 1.0.0 wrote such backups,
+/// and undo must still recreate the link from them.
 bool recordLinkAsRemoved(const QString &home, const QString &link)
 {
     QDir backup(listBackups(home).value().last().folder());
@@ -300,15 +301,16 @@ private slots:
     }
     void failure_half_way_restores_all_files()
     {
-        // An mv that fails for the jar, the last file.
-        const QString tools = m_fixture->folder.filePath(u"tools"_s);
+        // This fake mv fails for the jar, which is installed last, so the installation fails half
+        // way.
+        const QString fakeToolsFolder = m_fixture->folder.filePath(u"tools"_s);
         BundleScriptFixture::createFile(
-            tools + u"/mv"_s,
+            fakeToolsFolder + u"/mv"_s,
             "#!/bin/sh\nfor a; do case $a in *.jar) exit 1;; esac; done\nexec /bin/mv \"$@\"\n",
             0755);
         const QStringList before = snapshot(m_fixture->home);
         const ScriptRun failedRun =
-            run(u"install"_s, {}, tools + u':' + qEnvironmentVariable("PATH"));
+            run(u"install"_s, {}, fakeToolsFolder + u':' + qEnvironmentVariable("PATH"));
         QCOMPARE(failedRun.exitCode, 3);
         QVERIFY2(failedRun.output.contains(u"were restored"_s), qPrintable(failedRun.output));
         QCOMPARE(snapshot(m_fixture->home), before);
@@ -432,8 +434,8 @@ private slots:
         }
         QCOMPARE(run(u"install"_s, {u"--check"_s}).exitCode, 0);
 
-        m_fixture->plan.nodes
-            .clear(); // The backup lists the links, whatever the plan contains by now.
+        // Undo takes the links from the backup, so it must work even if the plan has no nodes.
+        m_fixture->plan.nodes.clear();
         m_fixture->regenerateBundle();
         const ScriptRun restored = undo();
         QVERIFY2(restored.exitCode == 0, qPrintable(restored.output));
@@ -486,7 +488,8 @@ private slots:
         QCOMPARE(snapshot(m_fixture->home) + snapshot(folder), before);
     }
 
-    /// The deployment may still have to unpack the other node there.
+    /// No link may be created at the installation folder of another node on the same host, because
+    /// the deployment may still have to unpack that node there.
     void folder_of_a_node_on_the_same_host_is_not_linked()
     {
         addAnalyzer(u"/srv/second"_s);

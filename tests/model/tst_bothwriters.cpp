@@ -53,8 +53,8 @@ bool namesPath(const QString &message, const QString &path)
 
 } // namespace
 
-/// Runs the same cases against model/apply and node.sh, which must write and restore alike, and
-/// must understand each other's backups.
+/// Files are installed by two implementations: the C++ code in model/apply and the script node.sh.
+/// Tests that both write and restore alike, and can read each other's backups.
 class TestBothWriters : public QObject {
     Q_OBJECT
 
@@ -146,25 +146,26 @@ private slots:
         QFETCH(const int, index);
         const WriterCase &writerCase = kWriterCases.at(size_t(index));
         QVERIFY(runInRepositoryFolder(writerCase.setUp));
-        const FolderSnapshot insideBefore = filesInsideHome();
-        const FolderSnapshot outsideBefore = filesOutsideHome();
-        // A FileChange has the mode of the file from which it was computed.
-        if (const uint mode = insideBefore.value(m_fixture->config).mode; S_ISREG(mode))
+        const FolderSnapshot homeFilesBefore = filesInsideHome();
+        const FolderSnapshot outsideFilesBefore = filesOutsideHome();
+        // The row may have changed the file's permissions. Copy them into the planned change, as
+        // computing the change from this file would.
+        if (const uint mode = homeFilesBefore.value(m_fixture->config).mode; S_ISREG(mode))
             m_fixture->changes.files.first().mode = int(mode & 0777U);
         m_fixture->regenerateBundle();
 
         const QString error = install();
-        QCOMPARE(test::firstDifference(filesOutsideHome(), outsideBefore), QString());
+        QCOMPARE(test::firstDifference(filesOutsideHome(), outsideFilesBefore), QString());
         if (const QString path = QString::fromUtf8(writerCase.refusedPath); !path.isEmpty()) {
             QVERIFY2(namesPath(error, path), qPrintable(error));
         } else {
             QCOMPARE(error, QString());
             QCOMPARE(readFile(configFilePath()).value_or(QByteArray()), QByteArray("changed\n"));
             QCOMPARE(filesInsideHome().value(m_fixture->config).mode,
-                     insideBefore.value(m_fixture->config).mode);
+                     homeFilesBefore.value(m_fixture->config).mode);
             QCOMPARE(restore(), QString());
         }
-        QCOMPARE(test::firstDifference(filesInsideHome(), insideBefore), QString());
+        QCOMPARE(test::firstDifference(filesInsideHome(), homeFilesBefore), QString());
     }
 
     void extended_attributes_and_acls_are_kept_data()

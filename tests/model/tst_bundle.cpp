@@ -111,7 +111,7 @@ private slots:
         const QByteArray editedRunbook = *readFile(runbook) + "Ask Ana for the keys.\n";
         QVERIFY_OK(writeFile(runbook, editedRunbook, kPublicFileMode));
         DeploymentInput changed = m_input;
-        // The domain appears in every generated file except the SQL.
+        // Changing the clustering domain changes every generated file except the SQL script.
         changed.plan.cluster.domain = u"other"_s;
         const Result<ExportResult> written = writeBundles(changed, folder.path());
         QVERIFY_OK(written);
@@ -131,11 +131,11 @@ private slots:
         const QString copy = folder.filePath(u"copy.zip"_s);
         QVERIFY(QFile::copy(staleBundle, copy));
         const QByteArray bytes = *readFile(staleBundle);
-        DeploymentInput renamed = m_input;
-        renamed.plan.nodes.last().id = u"renamed"_s;
-        renamed.plan.connections.append(renamed.plan.connection());
-        renamed.plan.connections.last().name = u"second"_s;
-        const Result<ExportResult> written = writeBundles(renamed, folder.path());
+        DeploymentInput inputWithRenamedNode = m_input;
+        inputWithRenamedNode.plan.nodes.last().id = u"renamed"_s;
+        inputWithRenamedNode.plan.connections.append(inputWithRenamedNode.plan.connection());
+        inputWithRenamedNode.plan.connections.last().name = u"second"_s;
+        const Result<ExportResult> written = writeBundles(inputWithRenamedNode, folder.path());
         QVERIFY_OK(written);
         const QString sql = folder.filePath(u"cluster/create-databases.sql"_s);
         QCOMPARE(written->paths.filter(u"~"_s), (QStringList{staleBundle + u'~', sql + u'~'}));
@@ -214,8 +214,8 @@ private slots:
     void cancel_leaves_no_output_folder()
     {
         const QTemporaryDir folder;
-        const auto stopAtThird = [](int done) { return done < 2; };
-        QVERIFY_ERROR(writeBundles(m_input, folder.filePath(u"a/b"_s), stopAtThird),
+        const auto cancelAtThirdBundle = [](int done) { return done < 2; };
+        QVERIFY_ERROR(writeBundles(m_input, folder.filePath(u"a/b"_s), cancelAtThirdBundle),
                       u"stopped; nothing was changed"_s);
         QCOMPARE(folderEntries(folder.path()), QStringList());
     }

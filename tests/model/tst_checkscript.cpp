@@ -18,18 +18,18 @@ class TestCheckScript : public QObject {
     Q_OBJECT
 
     std::unique_ptr<BundleScriptFixture> m_fixture;
-    QTcpServer m_service;
+    QTcpServer m_fakeServiceServer;
 
     ScriptRun runCheck(const QByteArray &javaVersion = "1.8.0_292",
                        const QStringList &options = {}) const
     {
         QFETCH(const QStringList, shell);
         m_fixture->regenerateBundle();
-        const QString java = m_fixture->folder.filePath(u"jdk"_s);
+        const QString javaHome = m_fixture->folder.filePath(u"jdk"_s);
         BundleScriptFixture::createFile(
-            java + u"/bin/java"_s,
+            javaHome + u"/bin/java"_s,
             "#!/bin/sh\necho 'openjdk version \"" + javaVersion + "\"' >&2\n", 0755);
-        qputenv("JAVA_HOME", java.toLocal8Bit());
+        qputenv("JAVA_HOME", javaHome.toLocal8Bit());
         return m_fixture->run(shell, u"check"_s, options);
     }
 
@@ -59,11 +59,12 @@ private slots:
     void init()
     {
         m_fixture = std::make_unique<BundleScriptFixture>();
-        QVERIFY(m_service.isListening() || m_service.listen(QHostAddress::LocalHost));
+        QVERIFY(m_fakeServiceServer.isListening() ||
+                m_fakeServiceServer.listen(QHostAddress::LocalHost));
         m_fixture->node.ip = u"127.0.0.1"_s;
         m_fixture->node.port = findFreePort();
         m_fixture->plan.connection().host = u"127.0.0.1"_s;
-        m_fixture->plan.connection().port = m_service.serverPort();
+        m_fixture->plan.connection().port = m_fakeServiceServer.serverPort();
         m_fixture->plan.hosts = {{u"localhost"_s, u"127.0.0.1"_s}};
         NodePlan otherNode;
         otherNode.id = u"other"_s;
@@ -81,7 +82,7 @@ private slots:
         QVERIFY(run.output.contains(u"ok       Java 1.8.0_292\n"_s));
         QVERIFY(run.output.contains(u"ok       this host has the address 127.0.0.1\n"_s));
         QVERIFY(run.output.contains(
-            u"ok       127.0.0.1:%1 responds (MySQL)\n"_s.arg(m_service.serverPort())));
+            u"ok       127.0.0.1:%1 responds (MySQL)\n"_s.arg(m_fakeServiceServer.serverPort())));
         // The other node's server is not running yet, so a refused connection passes.
         QVERIFY(run.output.contains(
             u"ok       127.0.0.1:%1 can be reached (other: "_s.arg(m_fixture->plan.nodes[1].port)));
@@ -118,15 +119,15 @@ private slots:
         m_fixture->plan.hosts = {{u"localhost"_s, u"192.0.2.7"_s}};
         m_fixture->plan.connection().port = findFreePort();
         m_fixture->node.ip = u"192.0.2.1"_s;
-        m_fixture->node.port = m_service.serverPort();
+        m_fixture->node.port = m_fakeServiceServer.serverPort();
         const ScriptRun run = runCheck("17.0.9");
         QCOMPARE(run.exitCode, 1);
-        const QStringList expected{
-            u"java is version 17.0.9, but the server needs 1.7 or 1.8"_s,
-            u"failed   this host does not have the address 192.0.2.1"_s,
-            u"failed   port %1 is in use by another program: "_s.arg(m_service.serverPort()),
-            u"failed   127.0.0.1:%1 refuses connections (MySQL)"_s.arg(
-                m_fixture->plan.connection().port)};
+        const QStringList expected{u"java is version 17.0.9, but the server needs 1.7 or 1.8"_s,
+                                   u"failed   this host does not have the address 192.0.2.1"_s,
+                                   u"failed   port %1 is in use by another program: "_s.arg(
+                                       m_fakeServiceServer.serverPort()),
+                                   u"failed   127.0.0.1:%1 refuses connections (MySQL)"_s.arg(
+                                       m_fixture->plan.connection().port)};
         for (const QString &text : expected)
             QVERIFY2(run.output.contains(text), qPrintable(text + u'\n' + run.output));
     }
@@ -179,14 +180,14 @@ private slots:
     {
         m_fixture->plan.hosts = {{u"database.invalid"_s, u"127.0.0.1"_s}};
         m_fixture->plan.connection().host = u"database.invalid"_s;
-        const ScriptRun plainRun = runCheck();
-        QCOMPARE(plainRun.exitCode, 1);
-        QVERIFY2(plainRun.output.contains(u"failed   database.invalid does not resolve"_s),
-                 qPrintable(plainRun.output));
+        const ScriptRun runWithoutOptions = runCheck();
+        QCOMPARE(runWithoutOptions.exitCode, 1);
+        QVERIFY2(runWithoutOptions.output.contains(u"failed   database.invalid does not resolve"_s),
+                 qPrintable(runWithoutOptions.output));
         const ScriptRun run = runCheck("1.8.0_292", hostsFileOptions());
         QVERIFY2(run.exitCode == 0, qPrintable(run.output));
-        QVERIFY(run.output.contains(
-            u"ok       database.invalid:%1 responds (MySQL)\n"_s.arg(m_service.serverPort())));
+        QVERIFY(run.output.contains(u"ok       database.invalid:%1 responds (MySQL)\n"_s.arg(
+            m_fakeServiceServer.serverPort())));
     }
 
     void host_that_cannot_resolve_its_own_name_is_reported_data()
@@ -202,17 +203,19 @@ private slots:
         BundleScriptFixture::createFile(m_fixture->folder.filePath(u"tools/uname"_s),
                                         "#!/bin/sh\necho own.invalid\n", 0755);
         qputenv("PATH", m_fixture->folder.filePath(u"tools:"_s).toLocal8Bit() + path);
-        const QString advice =
+        const QString expectedAdvice =
             u"this host cannot resolve its own name: add the line \"127.0.0.1 own.invalid\""_s;
         const ScriptRun analyzer = runCheck();
         QCOMPARE(analyzer.exitCode, 1);
-        QVERIFY2(analyzer.output.contains(u"failed   "_s + advice), qPrintable(analyzer.output));
+        QVERIFY2(analyzer.output.contains(u"failed   "_s + expectedAdvice),
+                 qPrintable(analyzer.output));
         QCOMPARE(runCheck("1.8.0_292", hostsFileOptions()).exitCode, 0);
 
         m_fixture->node.roles = Role::Receiver;
         const ScriptRun receiver = runCheck();
         QCOMPARE(receiver.exitCode, 0);
-        QVERIFY2(receiver.output.contains(u"warning  "_s + advice), qPrintable(receiver.output));
+        QVERIFY2(receiver.output.contains(u"warning  "_s + expectedAdvice),
+                 qPrintable(receiver.output));
     }
 
     void missing_link_fails_unless_the_deployment_creates_it_data() { addShellRows(); }
@@ -220,8 +223,8 @@ private slots:
     {
         const QString link = m_fixture->folder.filePath(u"analyzer2/das"_s);
         m_fixture->plan.nodes[1].roles = Role::Analyzer;
-        m_fixture->plan.nodes[1].ip =
-            u"localhost"_s; // This address differs from that of the checked node.
+        // With another address than the checked node, this analyzer counts as another host.
+        m_fixture->plan.nodes[1].ip = u"localhost"_s;
         m_fixture->plan.nodes[1].home = link;
         const ScriptRun runWithoutLink = runCheck();
         QCOMPARE(runWithoutLink.exitCode, 1);
@@ -242,7 +245,7 @@ private slots:
     void running_server_may_use_its_own_ports_data() { addShellRows(); }
     void running_server_may_use_its_own_ports()
     {
-        m_fixture->node.port = m_service.serverPort();
+        m_fixture->node.port = m_fakeServiceServer.serverPort();
         m_fixture->chownInstallationFolder(0); // Only the server's user can see its sockets.
         {
             // This server does not hold the listening socket.
@@ -250,10 +253,10 @@ private slots:
             const ScriptRun run = runCheck();
             QCOMPARE(run.exitCode, 1);
             QVERIFY2(run.output.contains(u"failed   port %1 is in use by another program: "_s.arg(
-                         m_service.serverPort())),
+                         m_fakeServiceServer.serverPort())),
                      qPrintable(run.output));
         }
-        const test::StandInServer server(m_fixture->home, m_service.socketDescriptor());
+        const test::StandInServer server(m_fixture->home, m_fakeServiceServer.socketDescriptor());
         const ScriptRun run = runCheck();
         QVERIFY2(run.exitCode == 0, qPrintable(run.output));
         QVERIFY(
@@ -268,7 +271,7 @@ private slots:
     void start_ignores_a_stale_pid_file_but_not_a_running_server()
     {
         QFETCH(const QStringList, shell);
-        m_fixture->plan.nodes[1].port = m_service.serverPort();
+        m_fixture->plan.nodes[1].port = m_fakeServiceServer.serverPort();
         m_fixture->regenerateBundle();
         m_fixture->addServerLauncher();
         const QByteArray testPid = QByteArray::number(QCoreApplication::applicationPid());
@@ -311,9 +314,9 @@ private slots:
     void home_that_the_deployment_creates_may_be_missing()
     {
         m_fixture->home = m_fixture->folder.filePath(u"none"_s);
-        const ScriptRun plainRun = runCheck();
-        QVERIFY2(plainRun.output.contains(u"does not contain the product"_s),
-                 qPrintable(plainRun.output));
+        const ScriptRun runWithoutOptions = runCheck();
+        QVERIFY2(runWithoutOptions.output.contains(u"does not contain the product"_s),
+                 qPrintable(runWithoutOptions.output));
         const ScriptRun run = runCheck("1.8.0_292", {u"--for-deployment"_s});
         QVERIFY2(run.exitCode == 0, qPrintable(run.output));
     }

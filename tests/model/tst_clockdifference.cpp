@@ -13,7 +13,7 @@ class TestClockDifference : public QObject {
 private slots:
     void status_depends_on_the_size_of_the_clock_difference_data()
     {
-        QTest::addColumn<int>("theirs"); // The lead of the remote clock in milliseconds.
+        QTest::addColumn<int>("remoteClockLeadMs"); // The lead of the remote clock in milliseconds.
         QTest::addColumn<int>("resolution");
         QTest::addColumn<ProbeStatus>("status");
         QTest::addColumn<int>("difference");
@@ -35,12 +35,12 @@ private slots:
     }
     void status_depends_on_the_size_of_the_clock_difference()
     {
-        QFETCH(const int, theirs);
+        QFETCH(const int, remoteClockLeadMs);
         QFETCH(const int, resolution);
         QFETCH(const QString, words);
         const QDateTime localTime = QDateTime::fromMSecsSinceEpoch(1'795'000'000'000, Qt::UTC);
         const CheckResult result =
-            checkClockDifference(u"db.test"_s, localTime.addMSecs(theirs), localTime,
+            checkClockDifference(u"db.test"_s, localTime.addMSecs(remoteClockLeadMs), localTime,
                                  std::chrono::milliseconds(resolution));
         QTEST(result.status, "status");
         QTEST(result.facts.value("differenceMs"_L1).toInt(), "difference");

@@ -173,10 +173,12 @@ private slots:
         cluster.replaceInLog(u"indexer1"_s, "Member joined [id-indexer2", "x");
         QCOMPARE(errorsAndWarnings(judgeLogs(plan, cluster)), QStringList());
 
-        LogCluster withoutThird = cluster;
-        withoutThird.kill(u"receiver1"_s);
-        const QStringList missing = missingMembers(judgeLogs(plan, withoutThird), u"analyzer1"_s);
-        // receiver2 also logged the joins of both analyzers.
+        LogCluster clusterWithDeadReceiver = cluster;
+        clusterWithDeadReceiver.kill(u"receiver1"_s);
+        const QStringList missing =
+            missingMembers(judgeLogs(plan, clusterWithDeadReceiver), u"analyzer1"_s);
+        // Only the killed node is missing. The analyzers still count as one cluster, because
+        // receiver2 also logged that both have joined.
         QCOMPARE(missing, QStringList{u"receiver1"_s});
 
         cluster.partitionNetwork({u"analyzer2"_s, u"indexer2"_s, u"dashboard"_s});
@@ -249,20 +251,20 @@ private slots:
 
     void each_problem_is_reported_on_the_affected_node_data()
     {
-        QTest::addColumn<LogMutation>("spoil");
+        QTest::addColumn<LogMutation>("mutateLogs");
         /// Issues that must be among those reported, as "NODE ID".
-        QTest::addColumn<QStringList>("found");
+        QTest::addColumn<QStringList>("expectedIssues");
         addLogRows();
         addClusterRows();
         addRoleRows();
     }
     void each_problem_is_reported_on_the_affected_node()
     {
-        QFETCH(const LogMutation, spoil);
-        QFETCH(const QStringList, found);
+        QFETCH(const LogMutation, mutateLogs);
+        QFETCH(const QStringList, expectedIssues);
         LogCluster cluster(sevenNodePlan());
         cluster.startAll();
-        spoil(cluster);
+        mutateLogs(cluster);
         const QList<NodeVerdict> verdicts = judgeLogs(sevenNodePlan(), cluster);
         QStringList reportedIssues;
         for (const NodeVerdict &verdict : verdicts) {
@@ -274,7 +276,7 @@ private slots:
                 m_reportedIssueIds.insert(issue.id);
             }
         }
-        for (const QString &issueKey : found)
+        for (const QString &issueKey : expectedIssues)
             QVERIFY2(reportedIssues.contains(issueKey),
                      qPrintable(issueKey + u" not in "_s + reportedIssues.join(u", "_s)));
 
@@ -526,9 +528,10 @@ private slots:
     }
 
 private:
-    static void addFaultRow(const char *name, const QStringList &found, LogMutation spoil)
+    static void addFaultRow(const char *name, const QStringList &expectedIssues,
+                            LogMutation mutateLogs)
     {
-        QTest::newRow(name) << spoil << found;
+        QTest::newRow(name) << mutateLogs << expectedIssues;
     }
 
     static void addLogRows()

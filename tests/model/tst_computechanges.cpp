@@ -81,23 +81,24 @@ private slots:
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         const Result<NodeChanges> changes = changesForNode(plan, u"receiver1"_s, *samplePack());
         QVERIFY(changes.has_value());
-        QMap<QString, EditEffect> effects;
+        QMap<QString, EditEffect> editEffects;
         for (const FileChange &file : changes->files) {
             for (const Change &change : file.changes)
-                effects.insert(change.editId, change.effect);
+                editEffects.insert(change.editId, change.effect);
         }
-        QCOMPARE(effects.value(u"clustering.members"_s), EditEffect::NextStart);
-        QCOMPARE(effects.value(u"clustering.domain"_s), EditEffect::SplitsCluster);
-        QVERIFY(effects.keys(EditEffect::NeedsRestart).contains(u"clustering.host"_s));
+        QCOMPARE(editEffects.value(u"clustering.members"_s), EditEffect::NextStart);
+        QCOMPARE(editEffects.value(u"clustering.domain"_s), EditEffect::SplitsCluster);
+        QVERIFY(editEffects.keys(EditEffect::NeedsRestart).contains(u"clustering.host"_s));
     }
 
     void failover_time_creates_its_file_or_keeps_the_other_lines()
     {
         const QString path = u"repository/conf/hazelcast.properties"_s;
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, kProduct);
-        const NodeChanges created = changesForNode(plan, u"node1"_s, *samplePack()).value();
-        QVERIFY(findFileChange(created, path)->isNew);
-        QCOMPARE(findFileChange(created, path)->after,
+        const NodeChanges changesWithNewFile =
+            changesForNode(plan, u"node1"_s, *samplePack()).value();
+        QVERIFY(findFileChange(changesWithNewFile, path)->isNew);
+        QCOMPARE(findFileChange(changesWithNewFile, path)->after,
                  "hazelcast.max.no.heartbeat.seconds=30\n"_ba);
 
         const PackWithOverrides edited(

@@ -73,12 +73,13 @@ private slots:
         oracle.host = u"db"_s;
         oracle.sid = u"ORCL"_s;
         QCOMPARE(jdbcUrl(oracle, {}), u"jdbc:oracle:thin:@db:1521:ORCL"_s);
-        DatabaseConnection express;
-        changeDatabaseType(express, typeNamed("sqlserver"_L1));
-        express.host = u"db"_s;
-        express.urlOptions.clear();
-        express.instance = u"SQLEXPRESS"_s;
-        QCOMPARE(jdbcUrl(express, u"x"_s), u"jdbc:sqlserver://db\\SQLEXPRESS;databaseName=x"_s);
+        DatabaseConnection sqlExpressConnection;
+        changeDatabaseType(sqlExpressConnection, typeNamed("sqlserver"_L1));
+        sqlExpressConnection.host = u"db"_s;
+        sqlExpressConnection.urlOptions.clear();
+        sqlExpressConnection.instance = u"SQLEXPRESS"_s;
+        QCOMPARE(jdbcUrl(sqlExpressConnection, u"x"_s),
+                 u"jdbc:sqlserver://db\\SQLEXPRESS;databaseName=x"_s);
         ClusterPlan plan = planWithDatabaseType(u"postgresql"_s);
         plan.databases.users.schema = u"users"_s;
         QVERIFY(jdbcUrl(plan, plan.databases.users).endsWith("/userdb?currentSchema=users"_L1));

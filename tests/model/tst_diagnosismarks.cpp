@@ -22,7 +22,8 @@ NodeDiagnosis nodeWithState(ServerState state, std::optional<Severity> severity 
     return node;
 }
 
-/// Returns the marks of the arrows to the receivers, to the event store and to the index.
+/// Returns the status marks (such as passed or error) that the cluster diagram shows on its three
+/// arrows: to the receivers, to the event store and to the index.
 QList<Mark> arrowMarks(const QList<EventHop> &hops)
 {
     const TopologyState state = observedTopologyState(twoNodePlan(), {}, hops);

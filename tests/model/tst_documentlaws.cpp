@@ -224,9 +224,9 @@ private slots:
     void huge_attribute_takes_linear_time_data()
     {
         QTest::addColumn<QString>("text");
-        const QString huge(20'000'000, u'>');
-        QTest::newRow("attribute") << u"<a><b x=\""_s + huge + u"\"/><c>1</c></a>"_s;
-        QTest::newRow("comment") << u"<a><!--"_s + huge + u"--><c>1</c></a>"_s;
+        const QString hugeValue(20'000'000, u'>');
+        QTest::newRow("attribute") << u"<a><b x=\""_s + hugeValue + u"\"/><c>1</c></a>"_s;
+        QTest::newRow("comment") << u"<a><!--"_s + hugeValue + u"--><c>1</c></a>"_s;
         QTest::newRow("comments") << u"<a>"_s + u"<!--b-->"_s.repeated(100'000) + u"<c>1</c></a>"_s;
         QTest::newRow("elements") << u"<a>"_s + u"<b/>"_s.repeated(200'000) + u"<c>1</c></a>"_s;
     }

@@ -87,7 +87,7 @@ private slots:
         const QString path = folder.filePath(u"pipe"_s);
         QCOMPARE(::mkfifo(qPrintable(path), 0600), 0);
         const int reader = ::open(qPrintable(path), O_RDWR | O_NONBLOCK);
-        // This link has the same form as /dev/stdout.
+        // Like /dev/stdout, this link points to an open file descriptor in /proc/self/fd.
         const QString link = folder.filePath(u"stdout"_s);
         QVERIFY(QFile::link(u"/proc/self/fd/%1"_s.arg(reader), link));
         for (const QString &name : {path, link}) {

@@ -30,7 +30,7 @@ namespace das {
 namespace {
 
 const QString kTopFolder = u"wso2das-3.0.0/"_s;
-const QString kDriver = u"mysql-connector-java-5.1.49.jar"_s;
+const QString kDriverJarName = u"mysql-connector-java-5.1.49.jar"_s;
 
 QStringList folderEntries(const QString &folder)
 {
@@ -79,8 +79,8 @@ private:
 class TestFullPack : public QObject {
     Q_OBJECT
 
-    QTemporaryDir m_packs;
-    QString m_unusualZip;
+    QTemporaryDir m_packsFolder;
+    QString m_zipWithUnusualEntries;
     QString m_largeZip; ///< A pack that is large enough to be written in several steps.
     ClusterPlan m_plan = samplePlan(Pattern::FullyDistributed, kSamplePackProductId);
     std::unique_ptr<QTemporaryDir> m_folder;
@@ -113,12 +113,12 @@ class TestFullPack : public QObject {
 private slots:
     void initTestCase()
     {
-        qputenv("XDG_CACHE_HOME", m_packs.filePath(u"cache"_s).toLocal8Bit());
-        m_unusualZip = m_packs.filePath(u"odd.zip"_s);
-        m_largeZip = m_packs.filePath(u"long.zip"_s);
-        QVERIFY(test::makePackZip(m_unusualZip, {u"--odd"_s}));
+        qputenv("XDG_CACHE_HOME", m_packsFolder.filePath(u"cache"_s).toLocal8Bit());
+        m_zipWithUnusualEntries = m_packsFolder.filePath(u"odd.zip"_s);
+        m_largeZip = m_packsFolder.filePath(u"long.zip"_s);
+        QVERIFY(test::makePackZip(m_zipWithUnusualEntries, {u"--odd"_s}));
         QVERIFY(test::makePackZip(m_largeZip, {u"--megabytes"_s, u"6"_s, u"--files"_s, u"3"_s}));
-        m_plan.connection().driverJar = m_packs.filePath(kDriver);
+        m_plan.connection().driverJar = m_packsFolder.filePath(kDriverJarName);
         QVERIFY_OK(writeFile(m_plan.connection().driverJar, "jar", kPublicFileMode));
     }
 
@@ -156,7 +156,7 @@ private slots:
             const test::ZipDifference difference = test::compareZips(zip, fullPackPath);
             QCOMPARE(difference.changedEntryNames, changed);
             QCOMPARE(difference.addedEntryNames, added);
-            QVERIFY(added.filter(kDriver).size() == 1 && difference.hasSameOrderAndComment);
+            QVERIFY(added.filter(kDriverJarName).size() == 1 && difference.hasSameOrderAndComment);
             QVERIFY(runUnzip({u"-t"_s, fullPackPath}).contains("No errors detected"));
         }
     }
@@ -199,8 +199,8 @@ private slots:
 
     void changed_files_have_their_bytes_mode_and_date()
     {
-        QVERIFY_OK(writeFullPacks(m_unusualZip));
-        const NodeChanges node = changesForPack(m_unusualZip).first();
+        QVERIFY_OK(writeFullPacks(m_zipWithUnusualEntries));
+        const NodeChanges node = changesForPack(m_zipWithUnusualEntries).first();
         const QString fullPackPath = outputFolder() + u'/' + node.nodeId + u".zip"_s;
         const auto pack = openPack(fullPackPath);
         QVERIFY_OK(pack);
@@ -217,7 +217,7 @@ private slots:
 
     void unpacked_pack_needs_no_further_change()
     {
-        QVERIFY_OK(writeFullPacks(m_unusualZip));
+        QVERIFY_OK(writeFullPacks(m_zipWithUnusualEntries));
         for (const NodePlan &node : m_plan.nodes) {
             const QString home = m_folder->filePath(node.id);
             // Exclude the file whose name is not UTF-8, because Qt could not remove it.
@@ -237,7 +237,7 @@ private slots:
 
     void second_run_gives_the_same_bytes()
     {
-        const Result<ExportResult> written = writeFullPacks(m_unusualZip);
+        const Result<ExportResult> written = writeFullPacks(m_zipWithUnusualEntries);
         QVERIFY_OK(written);
         const QStringList &paths = written->paths;
         QList<QByteArray> first;
@@ -245,14 +245,14 @@ private slots:
             first.append(readFile(path).value_or(""));
         qputenv("TZ", "America/Los_Angeles");
         ::tzset();
-        QVERIFY_OK(writeFullPacks(m_unusualZip));
+        QVERIFY_OK(writeFullPacks(m_zipWithUnusualEntries));
         for (qsizetype i = 0; i < paths.size(); ++i)
             QVERIFY2(readFile(paths[i]).value_or("") == first[i], qPrintable(paths[i]));
     }
 
     void full_pack_can_be_a_source_again()
     {
-        QVERIFY_OK(writeFullPacks(m_unusualZip));
+        QVERIFY_OK(writeFullPacks(m_zipWithUnusualEntries));
         const QString source = m_folder->filePath(u"again.zip"_s);
         QVERIFY(QFile::copy(outputFolder() + u"/receiver1.zip"_s, source));
         QVERIFY_OK(writeFullPacks(source));
@@ -266,10 +266,10 @@ private slots:
     void damaged_entry_is_reported()
     {
         const QString zip = m_folder->filePath(u"damaged.zip"_s);
-        QVERIFY(QFile::copy(m_unusualZip, zip));
+        QVERIFY(QFile::copy(m_zipWithUnusualEntries, zip));
         QVERIFY_OK(writeFullPacks(zip)); // The first run caches that the zip is intact.
         QVERIFY(QDir(outputFolder()).removeRecursively());
-        QByteArray bytes = *readFile(m_unusualZip);
+        QByteArray bytes = *readFile(m_zipWithUnusualEntries);
         const QByteArray name = kTopFolder.toUtf8() + "stored.bin"; // No edit reads this file.
         const qsizetype content = bytes.indexOf(name) + name.size() + 100;
         bytes[content] = char(bytes[content] ^ 1);
@@ -299,7 +299,7 @@ private slots:
         QFETCH(QString, home);
         QFETCH(QByteArray, lines);
         m_plan.nodes.first().home = home;
-        QVERIFY_OK(writeFullPacks(m_unusualZip));
+        QVERIFY_OK(writeFullPacks(m_zipWithUnusualEntries));
         const QByteArray readme = runUnzip(
             {u"-p"_s, outputFolder() + u"/receiver1.zip"_s, kTopFolder + u"das-setup/README.md"_s});
         QVERIFY2(readme.contains(lines), readme.constData());
@@ -309,22 +309,22 @@ private slots:
 
     void pack_is_private_from_the_first_byte()
     {
-        QStringList observations;
+        QStringList stagedFileObservations;
         const auto inspectStagedFiles = [&](int) {
             QDirIterator staged(outputFolder(), {u"*.zip"_s}, QDir::Files | QDir::Hidden,
                                 QDirIterator::Subdirectories);
             while (staged.hasNext()) {
                 const QFileInfo info(staged.next());
                 if (fileMode(info.filePath()) != 0600U)
-                    observations.append(u"open to others: "_s + info.filePath());
+                    stagedFileObservations.append(u"open to others: "_s + info.filePath());
                 if (info.size() > 0)
-                    observations.append(u"half written"_s);
+                    stagedFileObservations.append(u"half written"_s);
             }
             return true;
         };
         QVERIFY_OK(writeFullPacks(m_largeZip, inspectStagedFiles));
-        observations.removeDuplicates();
-        QCOMPARE(observations, QStringList{u"half written"_s});
+        stagedFileObservations.removeDuplicates();
+        QCOMPARE(stagedFileObservations, QStringList{u"half written"_s});
         for (const NodePlan &node : m_plan.nodes)
             QCOMPARE(fileMode(outputFolder() + u'/' + node.id + u".zip"_s), 0600U);
     }
@@ -376,7 +376,7 @@ private slots:
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("message");
-        const QByteArray pack = readFile(m_unusualZip).value_or("");
+        const QByteArray pack = readFile(m_zipWithUnusualEntries).value_or("");
         QTest::newRow("folder") << QByteArray() << u"is a folder, but whole packs need a zip"_s;
         QTest::newRow("no zip") << QByteArray("PK") << u"cannot be opened as a zip"_s;
         QTest::newRow("cut short") << pack.first(pack.size() / 2) << u"cannot be opened as a zip"_s;
@@ -404,10 +404,10 @@ private slots:
         QVERIFY_OK(writeFile(source, pack, kPublicFileMode));
         const QByteArray modifiedPack =
             QByteArray(pack).replace("conf/carbon.xml", "conf/nothing.xm");
-        bool isChanged = false;
+        bool isSourceModified = false;
         const auto modifySource = [&](int done) {
-            if (done + 1 == m_plan.nodes.size() && !isChanged)
-                isChanged = writeFile(source, modifiedPack, kPublicFileMode).has_value();
+            if (done + 1 == m_plan.nodes.size() && !isSourceModified)
+                isSourceModified = writeFile(source, modifiedPack, kPublicFileMode).has_value();
             return true;
         };
         const Result<ExportResult> written = writeFullPacks(source, modifySource);

@@ -29,7 +29,7 @@ private slots:
     {
         const QByteArray greeting = encodeHadoopHandshake(u"das"_s, "a.Protocol");
         QVERIFY(greeting.startsWith(QByteArray("hrpc\x09\0\0", 7)));
-        // The last byte of the frame size.
+        // Byte 10 is the lowest byte of the frame size, which counts all bytes after it.
         QCOMPARE(qsizetype(greeting.at(10)), greeting.size() - 11);
         // The header has the RPC kind, the "final packet" operation, the call ID -3 and a 16-byte
         // client ID.
@@ -42,11 +42,12 @@ private slots:
     void call_contains_method_and_protocol()
     {
         const QByteArray call = encodeHadoopCall(7, {"a.Protocol", "getX"}, "\x08\x03");
-        const QByteArray method = protobufBytesField(1, "getX") +
-                                  protobufBytesField(2, "a.Protocol") + protobufVarintField(3, 1);
+        const QByteArray methodHeader = protobufBytesField(1, "getX") +
+                                        protobufBytesField(2, "a.Protocol") +
+                                        protobufVarintField(3, 1);
         QCOMPARE(qsizetype(call.at(3)), call.size() - 4);
         QVERIFY(call.contains("\x18\x0e")); // The call ID 7 in zigzag encoding.
-        QVERIFY(call.endsWith(char(method.size()) + method + "\x02\x08\x03"));
+        QVERIFY(call.endsWith(char(methodHeader.size()) + methodHeader + "\x02\x08\x03"));
     }
 
     void frame_size_is_read_and_other_protocols_are_rejected_data()

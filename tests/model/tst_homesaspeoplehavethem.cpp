@@ -379,18 +379,18 @@ private slots:
     void imported_home_stays_unchanged_or_the_change_is_reported_data()
     {
         QTest::addColumn<QString>("product");
-        QTest::addColumn<int>("shape");
+        QTest::addColumn<int>("setupIndex");
         for (const ProductProfile &profile : builtInProfiles())
-            for (int shape = 0; shape < manualSetups().size(); ++shape)
-                QTest::addRow("%s, %s", qPrintable(profile.id), manualSetups()[shape].name)
-                    << profile.id << shape;
+            for (int setupIndex = 0; setupIndex < manualSetups().size(); ++setupIndex)
+                QTest::addRow("%s, %s", qPrintable(profile.id), manualSetups()[setupIndex].name)
+                    << profile.id << setupIndex;
     }
 
     void imported_home_stays_unchanged_or_the_change_is_reported()
     {
         QFETCH(const QString, product);
-        QFETCH(const int, shape);
-        const ManualSetup &setup = manualSetups()[shape];
+        QFETCH(const int, setupIndex);
+        const ManualSetup &setup = manualSetups()[setupIndex];
         ClusterPlan sample = test::samplePlanWithGuidePaths(Pattern::MinimumHa, product);
         sample.connection().urlOptions.clear(); // Each variant adds its own URL parameters.
         InMemoryHomes homes(sample);
@@ -577,8 +577,8 @@ private slots:
         InMemoryHomes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         homes.edited[0]->files.remove(u"repository/conf/axis2/axis2.xml"_s);
         homes.opened.homes.pop_back();
-        // While HA mode is on, the server counts as a cluster member whose clustering was left off
-        // by mistake.
+        // The server still has high-availability mode on, so the import reports its disabled
+        // clustering as an error instead of treating it as standalone.
         QVERIFY(!issueTexts(*importHomes(homes.opened), Severity::Error).isEmpty());
         homes.edited[0]->files.remove(u"repository/conf/event-processor.xml"_s);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
@@ -602,11 +602,11 @@ private slots:
     {
         ClusterPlan plan =
             test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2is-analytics-5.5.0"_s);
-        NodePlan third = plan.nodes.last();
-        third.id = u"third"_s;
-        third.ip = u"192.0.2.23"_s;
-        third.home = u"/srv/third"_s;
-        plan.nodes.append(third);
+        NodePlan thirdNode = plan.nodes.last();
+        thirdNode.id = u"third"_s;
+        thirdNode.ip = u"192.0.2.23"_s;
+        thirdNode.home = u"/srv/third"_s;
+        plan.nodes.append(thirdNode);
         InMemoryHomes homes(plan, u"with a third"_s);
         const QString axis2 = u"repository/conf/axis2/axis2.xml"_s;
         homes.edited[2]->files = {{axis2, homes.bytes(2, axis2)}};

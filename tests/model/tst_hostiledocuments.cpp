@@ -35,7 +35,8 @@ QByteArray billionLaughsEntities(const QByteArray &kind, const QByteArray &refer
     return declarations;
 }
 
-QByteArray encoded(const QString &text, QStringConverter::Encoding encoding, bool withByteOrderMark)
+QByteArray encodeText(const QString &text, QStringConverter::Encoding encoding,
+                      bool withByteOrderMark)
 {
     QStringEncoder encoder(encoding, withByteOrderMark ? QStringConverter::Flag::WriteBom
                                                        : QStringConverter::Flag::Default);
@@ -140,7 +141,7 @@ private slots:
         addRow("empty encoding", "<?xml version='1.0' encoding=''?><a/>",
                u"the encoding  is not"_s);
         addRow("UTF-16 without a mark",
-               encoded(u"<a><c>x</c></a>"_s, QStringConverter::Utf16LE, false), {});
+               encodeText(u"<a><c>x</c></a>"_s, QStringConverter::Utf16LE, false), {});
         addRow("UTF-16 that ends within a character", QByteArray("\xff\xfe<\0a\0/\0>", 9), {});
         addRow("empty", {}, u"is not well-formed XML"_s);
         addRow("binary",
@@ -160,7 +161,7 @@ private slots:
         QVERIFY_ERROR(source, reason);
         QVERIFY2(source.error().text().size() < 300, "the reason repeats what the file holds");
 #if !DAS_HAS_SANITIZER
-        // A reader that did not check these inputs first would need gigabytes.
+        // Memory use must stay below 64 MB. Expanding the hostile input would take gigabytes.
         QCOMPARE_LT(peakMemoryKiB() - before, 64 * 1024);
 #endif
     }
@@ -213,11 +214,12 @@ private slots:
              {QStringConverter::Utf8, QStringConverter::Utf16LE, QStringConverter::Utf16BE,
               QStringConverter::Utf32LE, QStringConverter::Utf32BE})
             QTest::addRow("%s with a mark", QStringConverter::nameForEncoding(encoding))
-                << encoded(text, encoding, true);
+                << encodeText(text, encoding, true);
         QTest::newRow("UTF-16 with half a pair")
             << QByteArray("\xff\xfe") +
-                   encoded(u"<a><c>old</c>"_s, QStringConverter::Utf16LE, false) +
-                   QByteArray("\0\xd8", 2) + encoded(u"</a>"_s, QStringConverter::Utf16LE, false);
+                   encodeText(u"<a><c>old</c>"_s, QStringConverter::Utf16LE, false) +
+                   QByteArray("\0\xd8", 2) +
+                   encodeText(u"</a>"_s, QStringConverter::Utf16LE, false);
         QTest::newRow("UTF-8") << text.toUtf8();
         QTest::newRow("Latin 1") << QByteArray(
             "<?xml version='1.0' encoding='ISO-8859-1'?><a><c>old</c>\xe9\xff</a>");

@@ -45,11 +45,11 @@ Result<> writeGeneratedFiles(const ClusterPlan &plan, const Secrets &secrets, co
     for (const Role role : {Role::Receiver, Role::Analyzer}) {
         const NodePlan node = plan.nodesWith(role).first();
         const QString roleFolder = folder + u'/' + roleName(role) + u'/';
-        const Result<NodeChanges> computed =
+        const Result<NodeChanges> nodeChanges =
             computeChanges(profile, plan, node, secrets, *samplePack());
-        if (!computed)
-            return tl::unexpected(computed.error());
-        for (const BundleFile &file : nodeBundle(profile, plan, node, *computed)) {
+        if (!nodeChanges)
+            return tl::unexpected(nodeChanges.error());
+        for (const BundleFile &file : nodeBundle(profile, plan, node, *nodeChanges)) {
             if (const Result<> written = createFile(roleFolder + file.path, file.bytes); !written)
                 return written;
         }
@@ -57,7 +57,7 @@ Result<> writeGeneratedFiles(const ClusterPlan &plan, const Secrets &secrets, co
                 createFile(roleFolder + u"plan.yml"_s, ansibleHostVars(profile, plan, node));
             !written)
             return written;
-        changes.append(*computed);
+        changes.append(*nodeChanges);
     }
     QList<BundleFile> files = clusterFolderFiles(profile, plan, changes);
     files += {{u"inventory.yml"_s, ansibleInventory(plan)},
@@ -220,7 +220,7 @@ private slots:
             plan, {{kDatabasePasswordName, kHarmlessValue}, {kSvnPasswordName, kHarmlessValue}},
             reference));
         QList<std::pair<QString, QString>> cases;
-        QStringList refused;
+        QStringList refusedValues;
         for (const HostileValue &value : test::hostileValues()) {
             const QString caseFolder = folder.filePath(u"case-"_s + QString::number(cases.size()));
             const Result<> written = writeGeneratedFiles(
@@ -230,11 +230,11 @@ private slots:
                 cases.append({value.value, caseFolder});
                 continue;
             }
-            refused.append(QLatin1StringView(value.name));
+            refusedValues.append(QLatin1StringView(value.name));
             QVERIFY2(written.error().message.startsWith(u"mysql.password "_s),
                      qPrintable(written.error().text()));
         }
-        QCOMPARE(refused.join(u", "_s),
+        QCOMPARE(refusedValues.join(u", "_s),
                  u"variable, line break, return, tab, NUL, escape, no character, half a pair"_s);
         QCOMPARE(readBackMismatches(reference, cases).join(u'\n'), QString());
     }

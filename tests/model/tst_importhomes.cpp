@@ -136,9 +136,9 @@ private slots:
 
         plan.deploymentSync = {};
         plan.spark.symbolicLink.clear();
-        const auto minimalImport = importHomes(InMemoryHomes(plan, u"few values"_s).opened);
-        QVERIFY_OK(minimalImport);
-        QCOMPARE(planToJson(minimalImport->plan), planToJson(importablePart(plan)));
+        const auto importOfMinimalPlan = importHomes(InMemoryHomes(plan, u"few values"_s).opened);
+        QVERIFY_OK(importOfMinimalPlan);
+        QCOMPARE(planToJson(importOfMinimalPlan->plan), planToJson(importablePart(plan)));
     }
 
     void missing_file_in_a_home_is_reported()
@@ -150,7 +150,8 @@ private slots:
         const QStringList issueIds = issueIdsAndKeys(*imported);
         QVERIFY(issueIds.contains(u"import.file.missing nodes/3"_s));
         ClusterPlan plan = importablePart(homes.plan);
-        // Only the missing registry.xml identifies the node's local database.
+        // The import cannot find this node's local database, because only registry.xml names it and
+        // that file is missing.
         plan.nodes[kAnalyzer2].database.clear();
         QCOMPARE(imported->plan, plan);
     }
@@ -378,10 +379,10 @@ private slots:
         QVERIFY(imported->settings.contains(domain));
 
         useLanguage(u"ar"_s, BidiIsolation::On);
-        const auto inArabic = importHomes(homes.opened);
+        const auto importInArabic = importHomes(homes.opened);
         useLanguage(u"en"_s);
-        QVERIFY_OK(inArabic);
-        QCOMPARE(inArabic->settings.size(), imported->settings.size());
+        QVERIFY_OK(importInArabic);
+        QCOMPARE(importInArabic->settings.size(), imported->settings.size());
     }
 
     void members_limited_to_one_role_are_not_an_issue()
@@ -406,18 +407,19 @@ private slots:
         homes.replaceOnAllNodes(kMasterDatasources,
                                 u" svns:secretAlias=\"Datasources.WSO2_CARBON_DB[^\"]*\""_s,
                                 QString());
-        const auto withFile = importHomes(homes.opened);
-        QVERIFY_OK(withFile);
-        QVERIFY(withFile->plan.cluster.secureVault);
-        QVERIFY(!issueIdsAndKeys(*withFile).contains(u"import.vault.use cluster/secureVault"_s));
+        const auto importWithH2Registry = importHomes(homes.opened);
+        QVERIFY_OK(importWithH2Registry);
+        QVERIFY(importWithH2Registry->plan.cluster.secureVault);
+        QVERIFY(!issueIdsAndKeys(*importWithH2Registry)
+                     .contains(u"import.vault.use cluster/secureVault"_s));
         for (const auto &[path, bytes] : QMap(homes.edited[kReceiver1]->files).asKeyValueRange())
             homes.edited[kReceiver1]->files[path] =
                 QByteArray(bytes).replace("svns:secretAlias", "a");
-        const auto withoutAliases = importHomes(homes.opened);
-        QVERIFY_OK(withoutAliases);
-        QVERIFY(withoutAliases->plan.cluster.secureVault);
-        QVERIFY(
-            issueIdsAndKeys(*withoutAliases).contains(u"import.vault.use cluster/secureVault"_s));
+        const auto importWithoutAliases = importHomes(homes.opened);
+        QVERIFY_OK(importWithoutAliases);
+        QVERIFY(importWithoutAliases->plan.cluster.secureVault);
+        QVERIFY(issueIdsAndKeys(*importWithoutAliases)
+                    .contains(u"import.vault.use cluster/secureVault"_s));
     }
 
     void one_deviating_node_does_not_change_the_plan()

@@ -75,9 +75,9 @@ private slots:
         const QByteArray store = createKeystore(u"cut"_s, u"JKS"_s, u"CN=localhost, O=WSO2"_s);
         for (qsizetype size = 0; size < store.size(); ++size) {
             serverCertificate(store.first(size), u"wso2carbon"_s);
-            QByteArray corrupted = store;
-            corrupted[size] = char(0xFF);
-            serverCertificate(corrupted, u"wso2carbon"_s);
+            QByteArray corruptedKeystore = store;
+            corruptedKeystore[size] = char(0xFF);
+            serverCertificate(corruptedKeystore, u"wso2carbon"_s);
         }
         QVERIFY(!serverCertificate(store.first(store.size() / 2), u"wso2carbon"_s));
     }

@@ -66,14 +66,15 @@ private slots:
         QFETCH(QStringList, order);
         QVERIFY(sourcesBelow(top).size() > 20);
         for (const QString &path : sourcesBelow(top)) {
-            const qsizetype ownLayer =
+            const qsizetype fileLayerIndex =
                 order.indexOf(path.section(u'/' + top + u'/', -1).section(u'/', 0, 0));
-            QVERIFY2(ownLayer >= 0,
+            QVERIFY2(fileLayerIndex >= 0,
                      qPrintable(path + u" is in a folder that the order does not name"_s));
             for (const QString &name : includedHeaders(path)) {
-                // The model and the wizard both have the folders "cluster" and "deploy".
+                // Check only headers that exist below `top`. The folder name is not enough, because
+                // model/ and wizard/ both have the folders "cluster" and "deploy".
                 if (QFile::exists(test::projectRootFolder() + u'/' + top + u'/' + name))
-                    QVERIFY2(order.indexOf(name.section(u'/', 0, 0)) <= ownLayer,
+                    QVERIFY2(order.indexOf(name.section(u'/', 0, 0)) <= fileLayerIndex,
                              qPrintable(path + u" includes "_s + name));
             }
         }

@@ -55,13 +55,13 @@ private slots:
         for (int i = 0; i < 60; ++i)
             numbers += QByteArray::number(i) + '\n';
         QByteArray ordered;
-        QByteArray shuffled;
-        // 4001 is prime, so `shuffled` also contains each number once.
+        QByteArray shuffledLines;
+        // 4001 is prime, so `shuffledLines` also contains each number once.
         for (int i = 0; i < 4001; ++i) {
             ordered += QByteArray::number(i) + '\n';
-            shuffled += QByteArray::number(i * 1234 % 4001) + '\n';
+            shuffledLines += QByteArray::number(i * 1234 % 4001) + '\n';
         }
-        QTest::newRow("thousands of lines elsewhere") << ordered << shuffled;
+        QTest::newRow("thousands of lines elsewhere") << ordered << shuffledLines;
         QTest::newRow("two far hunks")
             << numbers << QByteArray(numbers).replace("\n5\n", "\nfive\n").replace("\n50\n", "\n");
         QTest::newRow("hunks that touch")

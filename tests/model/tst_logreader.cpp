@@ -133,15 +133,15 @@ private slots:
             "a.B: outer\n\tat a.B.c(B.java:1)\n\tat a.B.d(B.java:2)\nend Ω\n";
         const QByteArray file = logLine(kTime, u"ERROR"_s, u"a.B"_s, u"broken Ω"_s) + stackTrace +
                                 logLine(kLaterTime, u"INFO"_s, u"c.D"_s, u"next"_s);
-        const QByteArray console = '[' + kTime.toLatin1() + ']' + server +
-                                   "ERROR {a.B} -  broken Ω\n" + stackTrace + '[' +
-                                   kLaterTime.toLatin1() + ']' + server + " INFO {c.D} -  next";
-        QByteArray prefixed;
-        for (const QByteArray &line : console.split('\n'))
-            prefixed += prefix + line + "\r\n";
-        QCOMPARE(eventTexts(parseEvents(prefixed)), eventTexts(parseEvents(file)));
-        QCOMPARE(eventTexts(parseEvents(prefixed.chopped(2))), eventTexts(parseEvents(file)));
-        QCOMPARE(parseEvents(prefixed)[0].time, kTime);
+        const QByteArray consoleOutput =
+            '[' + kTime.toLatin1() + ']' + server + "ERROR {a.B} -  broken Ω\n" + stackTrace + '[' +
+            kLaterTime.toLatin1() + ']' + server + " INFO {c.D} -  next";
+        QByteArray prefixedOutput;
+        for (const QByteArray &line : consoleOutput.split('\n'))
+            prefixedOutput += prefix + line + "\r\n";
+        QCOMPARE(eventTexts(parseEvents(prefixedOutput)), eventTexts(parseEvents(file)));
+        QCOMPARE(eventTexts(parseEvents(prefixedOutput.chopped(2))), eventTexts(parseEvents(file)));
+        QCOMPARE(parseEvents(prefixedOutput)[0].time, kTime);
     }
 
     void continuation_lines_belong_to_the_previous_event()

@@ -72,8 +72,8 @@ private slots:
     {
         const QByteArray payload = greetingPayload("8.0.36", true, "caching_sha2_password");
         for (qsizetype size = 0; size < payload.size(); ++size) {
-            const Result<MySqlGreeting> truncated = parseGreeting(payload.first(size));
-            QVERIFY(!truncated || truncated->version.major == 8);
+            const Result<MySqlGreeting> truncatedGreeting = parseGreeting(payload.first(size));
+            QVERIFY(!truncatedGreeting || truncatedGreeting->version.major == 8);
             for (const char byte : {'\0', '\x7f', '\xff'}) {
                 QByteArray corrupted = payload;
                 corrupted[size] = byte;
@@ -192,22 +192,22 @@ private slots:
         QTest::addColumn<QString>("options");
         QTest::addColumn<int>("use");
         QTest::addColumn<bool>("checks");
-        const auto never = int(TlsMode::Policy::NeverEncrypt);
-        const auto offered = int(TlsMode::Policy::EncryptIfOffered);
-        const auto always = int(TlsMode::Policy::AlwaysEncrypt);
-        QTest::newRow("nothing") << QString() << offered << false;
-        QTest::newRow("other options") << u"autoReconnect=true"_s << offered << false;
-        QTest::newRow("off") << u"a=b&useSSL=false"_s << never << false;
+        const auto neverEncrypt = int(TlsMode::Policy::NeverEncrypt);
+        const auto encryptIfOffered = int(TlsMode::Policy::EncryptIfOffered);
+        const auto alwaysEncrypt = int(TlsMode::Policy::AlwaysEncrypt);
+        QTest::newRow("nothing") << QString() << encryptIfOffered << false;
+        QTest::newRow("other options") << u"autoReconnect=true"_s << encryptIfOffered << false;
+        QTest::newRow("off") << u"a=b&useSSL=false"_s << neverEncrypt << false;
         QTest::newRow("off counts before required")
-            << u"useSSL=false&requireSSL=true"_s << never << false;
-        QTest::newRow("on") << u"useSSL=true"_s << offered << true;
+            << u"useSSL=false&requireSSL=true"_s << neverEncrypt << false;
+        QTest::newRow("on") << u"useSSL=true"_s << encryptIfOffered << true;
         QTest::newRow("on, unchecked")
-            << u"usessl=TRUE&verifyServerCertificate=false"_s << offered << false;
-        QTest::newRow("required") << u"useSSL=true&requireSSL=true"_s << always << true;
-        QTest::newRow("mode off") << u"sslMode=DISABLED&useSSL=true"_s << never << false;
-        QTest::newRow("mode preferred") << u"sslMode=preferred"_s << offered << false;
-        QTest::newRow("mode required") << u"sslMode=REQUIRED"_s << always << false;
-        QTest::newRow("mode verified") << u"sslMode=VERIFY_CA"_s << always << true;
+            << u"usessl=TRUE&verifyServerCertificate=false"_s << encryptIfOffered << false;
+        QTest::newRow("required") << u"useSSL=true&requireSSL=true"_s << alwaysEncrypt << true;
+        QTest::newRow("mode off") << u"sslMode=DISABLED&useSSL=true"_s << neverEncrypt << false;
+        QTest::newRow("mode preferred") << u"sslMode=preferred"_s << encryptIfOffered << false;
+        QTest::newRow("mode required") << u"sslMode=REQUIRED"_s << alwaysEncrypt << false;
+        QTest::newRow("mode verified") << u"sslMode=VERIFY_CA"_s << alwaysEncrypt << true;
     }
     void url_parameters_determine_the_tls_mode()
     {

@@ -89,9 +89,9 @@ private slots:
     void invalid_node_in_a_history_is_never_contacted()
     {
         ClusterState state{{{.node = u"n1"_s}}};
-        const KnownNode valid{u"n2"_s, u"192.0.2.12"_s, u"/opt/das"_s};
-        state.nodes[0].history.nodes = {{u"n3"_s, u"-not an address"_s, u"/opt/das"_s}, valid};
-        QCOMPARE(nodesMissingFromPlan({}, state), QList<KnownNode>{valid});
+        const KnownNode validNode{u"n2"_s, u"192.0.2.12"_s, u"/opt/das"_s};
+        state.nodes[0].history.nodes = {{u"n3"_s, u"-not an address"_s, u"/opt/das"_s}, validNode};
+        QCOMPARE(nodesMissingFromPlan({}, state), QList<KnownNode>{validNode});
     }
 };
 

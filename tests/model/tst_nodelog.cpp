@@ -242,7 +242,8 @@ private slots:
         log.feed(errorLine(u"x"_s));
         QCOMPARE(log.facts().unknownErrors.size(), 1);
         log.feed("Caused by: Too many connections\n");
-        // The cause turns the event into a known error.
+        // With its "Caused by" line, the log event matches a known error and is no longer counted
+        // as unknown.
         QCOMPARE(log.facts().unknownErrors.size(), 0);
         QCOMPARE(log.facts().errors.size(), 1);
     }
@@ -359,7 +360,7 @@ private slots:
     /// The log has 200 MB of routine messages and stack traces, like that of a busy node.
     void big_log_is_read_in_little_memory()
     {
-        constexpr qint64 kSize = DAS_HAS_SANITIZER ? 20'000'000 : 200'000'000;
+        constexpr qint64 kLogSizeBytes = DAS_HAS_SANITIZER ? 20'000'000 : 200'000'000;
         QByteArray chunk =
             infoLine(u"org.wso2.carbon.databridge.core.DataBridge"_s, u"user admin connected"_s)
                 .repeated(4'000);
@@ -368,7 +369,7 @@ private slots:
         QVERIFY(log.open(QIODevice::WriteOnly));
         log.write(startingLine());
         int chunkCount = 0;
-        for (; log.size() < kSize; ++chunkCount)
+        for (; log.size() < kLogSizeBytes; ++chunkCount)
             log.write(chunk);
         log.write(startedLine(4));
         log.close();

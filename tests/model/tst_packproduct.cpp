@@ -21,14 +21,14 @@ class FakePack : public PackSource {
 public:
     FakePack(std::optional<QByteArray> version, QString configuration)
         : m_version(std::move(version)),
-          m_configuration(std::move(configuration))
+          m_configurationFolder(std::move(configuration))
     {
     }
     Result<std::optional<PackFile>> read(const QString &path) const override
     {
         if (path == u"bin/version.txt"_s && m_version)
             return PackFile{*m_version};
-        if (!m_configuration.isEmpty() && path == m_configuration + u"/carbon.xml"_s)
+        if (!m_configurationFolder.isEmpty() && path == m_configurationFolder + u"/carbon.xml"_s)
             return PackFile{"<Server/>"};
         return std::nullopt;
     }
@@ -37,7 +37,7 @@ public:
 
 private:
     std::optional<QByteArray> m_version;
-    QString m_configuration;
+    QString m_configurationFolder;
 };
 
 } // namespace
@@ -119,50 +119,53 @@ private slots:
     /// WSO2 released packs whose version.txt still contains the placeholders of the build.
     void pack_without_a_version_is_recognised_by_other_files_data()
     {
-        QTest::addColumn<QString>("tree"); // The product ID of the stand-in pack.
+        QTest::addColumn<QString>("packProductId"); // The product ID of the stand-in pack.
         QTest::addColumn<QStringList>("files");
-        QTest::addColumn<QString>("told"); // The product ID that the user chose, if any.
+        QTest::addColumn<QString>("chosenProductId"); // The product ID that the user chose, if any.
         // The recognised product ID, or the IDs of the candidates.
-        QTest::addColumn<QString>("found");
-        const QString kernel = u"bin/wso2carbon-version.txt=WSO2 Carbon Framework v"_s;
+        QTest::addColumn<QString>("expectedProductIds");
+        const QString kernelVersionPrefix = u"bin/wso2carbon-version.txt=WSO2 Carbon Framework v"_s;
         const QString bundle = u"wso2/components/plugins/org.wso2.carbon.core_"_s;
-        QTest::newRow("kernel") << u"wso2ei-6.0.0"_s << QStringList{kernel + u"4.4.14"_s}
-                                << QString() << u"wso2ei-6.0.0"_s;
+        QTest::newRow("kernel") << u"wso2ei-6.0.0"_s
+                                << QStringList{kernelVersionPrefix + u"4.4.14"_s} << QString()
+                                << u"wso2ei-6.0.0"_s;
         QTest::newRow("bundle") << u"wso2ei-6.2.0"_s << QStringList{bundle + u"4.4.26.jar="_s}
                                 << QString() << u"wso2ei-6.2.0"_s;
-        QTest::newRow("name") << u"wso2das-3.1.0"_s << QStringList{kernel + u"4.4.9"_s} << QString()
-                              << u"wso2das-3.1.0"_s;
+        QTest::newRow("name") << u"wso2das-3.1.0"_s << QStringList{kernelVersionPrefix + u"4.4.9"_s}
+                              << QString() << u"wso2das-3.1.0"_s;
         QTest::newRow("sibling of one kernel")
-            << u"wso2is-analytics-5.5.0"_s << QStringList{kernel + u"4.4.26"_s} << QString()
-            << u"wso2is-analytics-5.5.0"_s;
+            << u"wso2is-analytics-5.5.0"_s << QStringList{kernelVersionPrefix + u"4.4.26"_s}
+            << QString() << u"wso2is-analytics-5.5.0"_s;
         QTest::newRow("two releases, one profile")
-            << u"wso2am-analytics-2.2.0"_s << QStringList{kernel + u"4.4.32"_s} << QString()
-            << u"wso2am-analytics-2.2.0"_s;
-        QTest::newRow("two of one kernel") << u"wso2ei-6.1.1"_s << QStringList{kernel + u"4.4.16"_s}
-                                           << QString() << u"wso2ei-6.1.0 wso2ei-6.1.1"_s;
-        QTest::newRow("told") << u"wso2ei-6.1.1"_s << QStringList{kernel + u"4.4.16"_s}
+            << u"wso2am-analytics-2.2.0"_s << QStringList{kernelVersionPrefix + u"4.4.32"_s}
+            << QString() << u"wso2am-analytics-2.2.0"_s;
+        QTest::newRow("two of one kernel")
+            << u"wso2ei-6.1.1"_s << QStringList{kernelVersionPrefix + u"4.4.16"_s} << QString()
+            << u"wso2ei-6.1.0 wso2ei-6.1.1"_s;
+        QTest::newRow("told") << u"wso2ei-6.1.1"_s << QStringList{kernelVersionPrefix + u"4.4.16"_s}
                               << u"wso2ei-6.1.0"_s << u"wso2ei-6.1.0"_s;
         QTest::newRow("told what it is not")
-            << u"wso2ei-6.1.1"_s << QStringList{kernel + u"4.4.14"_s} << u"wso2ei-6.1.0"_s
-            << u"wso2ei-6.0.0"_s;
+            << u"wso2ei-6.1.1"_s << QStringList{kernelVersionPrefix + u"4.4.14"_s}
+            << u"wso2ei-6.1.0"_s << u"wso2ei-6.0.0"_s;
         QTest::newRow("folder") << u"wso2ei-6.1.1"_s
-                                << QStringList{kernel + u"4.4.16"_s, u"named"_s} << QString()
-                                << u"wso2ei-6.1.1"_s;
+                                << QStringList{kernelVersionPrefix + u"4.4.16"_s, u"named"_s}
+                                << QString() << u"wso2ei-6.1.1"_s;
         QTest::newRow("no kernel") << u"wso2das-3.0.0"_s << QStringList() << QString()
                                    << u"wso2das-3.0.0 wso2das-3.0.1 wso2das-3.1.0 wso2das-3.2.0"_s;
         QTest::newRow("unknown kernel")
-            << u"wso2das-3.0.0"_s << QStringList{kernel + u"4.5.0"_s} << QString() << QString();
+            << u"wso2das-3.0.0"_s << QStringList{kernelVersionPrefix + u"4.5.0"_s} << QString()
+            << QString();
     }
     void pack_without_a_version_is_recognised_by_other_files()
     {
-        QFETCH(const QString, tree);
+        QFETCH(const QString, packProductId);
         QFETCH(const QStringList, files);
-        QFETCH(const QString, told);
-        QFETCH(const QString, found);
+        QFETCH(const QString, chosenProductId);
+        QFETCH(const QString, expectedProductIds);
         const QTemporaryDir folder;
         const QString home =
-            folder.filePath(files.contains(u"named"_s) ? tree + u"-node1"_s : u"node1"_s);
-        QVERIFY_OK(test::StandInPack(tree).writeTo(home));
+            folder.filePath(files.contains(u"named"_s) ? packProductId + u"-node1"_s : u"node1"_s);
+        QVERIFY_OK(test::StandInPack(packProductId).writeTo(home));
         for (const QString &file :
              files + QStringList{u"bin/version.txt=${product.name} v${x}"_s}) {
             const QString path = home + u'/' + file.section(u'=', 0, 0);
@@ -171,10 +174,11 @@ private slots:
         }
         const auto pack = openPack(home);
         QVERIFY_OK(pack);
-        const auto recognised = recognisePack(**pack, told);
+        const auto recognised = recognisePack(**pack, chosenProductId);
         QVERIFY_OK(recognised);
         const QString candidates = recognised->candidateProductIds.join(u' ');
-        QCOMPARE(recognised->profile != nullptr ? recognised->profile->id : candidates, found);
+        QCOMPARE(recognised->profile != nullptr ? recognised->profile->id : candidates,
+                 expectedProductIds);
         QCOMPARE(recognised->errorMessage.isEmpty(), recognised->profile != nullptr);
     }
 
@@ -183,9 +187,9 @@ private slots:
         const QTemporaryDir folder;
         test::StandInPack pack(u"wso2ei-6.3.0"_s);
         QVERIFY_OK(pack.writeTo(folder.path()));
-        const auto analytics = openPack(folder.filePath(u"wso2/analytics"_s));
-        QVERIFY_OK(analytics);
-        const auto recognised = recognisePack(**analytics);
+        const auto analyticsSubfolderPack = openPack(folder.filePath(u"wso2/analytics"_s));
+        QVERIFY_OK(analyticsSubfolderPack);
+        const auto recognised = recognisePack(**analyticsSubfolderPack);
         QVERIFY_OK(recognised);
         QVERIFY(recognised->profile == nullptr);
         QVERIFY2(recognised->errorMessage.contains(
@@ -208,15 +212,15 @@ private slots:
         QVERIFY2(sample->profile != nullptr, qPrintable(sample->errorMessage));
         QCOMPARE(sample->profile->id, u"wso2das-3.0.0"_s);
         DAS_NEEDS_STOCK();
-        for (const QString &tree : test::unpackedPackNames()) {
-            if (profileById(tree) == nullptr)
+        for (const QString &packProductId : test::unpackedPackNames()) {
+            if (profileById(packProductId) == nullptr)
                 continue;
-            const auto pack = openPack(test::unpackedPacksFolder() + u'/' + tree);
+            const auto pack = openPack(test::unpackedPacksFolder() + u'/' + packProductId);
             QVERIFY_OK(pack);
             const auto recognised = recognisePack(**pack);
             QVERIFY_OK(recognised);
             QVERIFY2(recognised->profile != nullptr, qPrintable(recognised->errorMessage));
-            QCOMPARE(recognised->profile->id, tree);
+            QCOMPARE(recognised->profile->id, packProductId);
         }
     }
 };

@@ -26,7 +26,7 @@ using InputMutation = std::function<void(ClusterPlan &, PackSurveys &)>;
 namespace {
 
 const QString kProductId = u"wso2das-3.1.0"_s;
-const QString kConfiguration = u"repository/conf/"_s;
+const QString kConfigurationFolder = u"repository/conf/"_s;
 
 /// The sample pack with some files added or replaced.
 class FakePack {
@@ -48,7 +48,8 @@ private:
     std::unique_ptr<test::OverlayPack> m_pack;
 };
 
-/// Returns the survey of a product pack that causes no issue.
+/// Returns the result of inspecting a product pack (a PackSurvey) in which validation finds nothing
+/// wrong.
 PackSurvey faultlessSurvey()
 {
     PackSurvey survey;
@@ -111,27 +112,27 @@ private:
 
 void TestPackRules::original_pack_has_a_clean_survey_data()
 {
-    QTest::addColumn<QString>("tree"); // An empty name selects the sample pack.
+    QTest::addColumn<QString>("packName"); // An empty name selects the sample pack.
     QTest::newRow("sample pack") << QString();
-    for (const QString &tree : test::unpackedPackNames())
-        if (profileById(tree) != nullptr)
-            QTest::newRow(qPrintable(tree)) << tree;
+    for (const QString &packName : test::unpackedPackNames())
+        if (profileById(packName) != nullptr)
+            QTest::newRow(qPrintable(packName)) << packName;
 }
 
 void TestPackRules::original_pack_has_a_clean_survey()
 {
-    QFETCH(QString, tree);
+    QFETCH(QString, packName);
     PackSurvey survey;
-    if (tree.isEmpty())
+    if (packName.isEmpty())
         survey = surveyPack(*samplePack(), *profileById(kSamplePackProductId));
     else
-        survey = surveyPackAt(test::unpackedPacksFolder() + u'/' + tree, {}).value_or(survey);
+        survey = surveyPackAt(test::unpackedPacksFolder() + u'/' + packName, {}).value_or(survey);
     PackSurvey expectedSurvey;
     expectedSurvey.path = survey.path;
-    expectedSurvey.productId = tree.isEmpty() ? kSamplePackProductId : tree;
+    expectedSurvey.productId = packName.isEmpty() ? kSamplePackProductId : packName;
     expectedSurvey.hasDefaultAdminPassword = true; // Every original pack has the default password.
     expectedSurvey.isPurgingOff = true;
-    expectedSurvey.hasDefaultKeystorePassword = !tree.isEmpty();
+    expectedSurvey.hasDefaultKeystorePassword = !packName.isEmpty();
     QCOMPARE(survey.missingFiles, QStringList());
     QCOMPARE(survey.editedFiles, QStringList());
     QVERIFY(survey == expectedSurvey);
@@ -142,8 +143,8 @@ void TestPackRules::traces_of_earlier_use_are_found_data()
     QTest::addColumn<QString>("product");
     QTest::addColumn<QString>("file");
     QTest::addColumn<QString>("found");
-    const QString id = kConfiguration + u"analytics/my-node-id.dat"_s;
-    const QString hazelcast = kConfiguration + u"etc/hazelcast.xml"_s;
+    const QString id = kConfigurationFolder + u"analytics/my-node-id.dat"_s;
+    const QString hazelcastXmlPath = kConfigurationFolder + u"etc/hazelcast.xml"_s;
     QTest::newRow("node id") << kProductId << id << u"id"_s;
     QTest::newRow("node id, 3.0.1") << u"wso2das-3.0.1"_s << id << u"id"_s;
     const QString analytics = u"wso2/analytics/"_s;
@@ -156,9 +157,9 @@ void TestPackRules::traces_of_earlier_use_are_found_data()
     QTest::newRow("node id of an earlier version, EI 6.3.0")
         << u"wso2ei-6.3.0"_s << analytics + u"conf/analytics/my-node-id.dat"_s << u"id"_s;
     QTest::newRow("3.0.0 has no node id") << u"wso2das-3.0.0"_s << id << QString();
-    QTest::newRow("hazelcast.xml") << kProductId << hazelcast << u"hazelcast"_s;
+    QTest::newRow("hazelcast.xml") << kProductId << hazelcastXmlPath << u"hazelcast"_s;
     QTest::newRow("3.0.1 does not read hazelcast.xml")
-        << u"wso2das-3.0.1"_s << hazelcast << QString();
+        << u"wso2das-3.0.1"_s << hazelcastXmlPath << QString();
     QTest::newRow("pid") << u"wso2das-3.0.0"_s << u"wso2carbon.pid"_s << u"pid"_s;
     QTest::newRow("pid elsewhere") << kProductId << u"repository/wso2carbon.pid"_s << QString();
     QTest::newRow("bundle") << kProductId << u"das-setup/manifest.json"_s << u"bundle"_s;
@@ -178,26 +179,27 @@ void TestPackRules::traces_of_earlier_use_are_found()
 
 void TestPackRules::configured_files_are_detected_data()
 {
-    QTest::addColumn<QString>("tree");
+    QTest::addColumn<QString>("packName");
     QTest::newRow("sample pack") << QString();
-    for (const QString &tree : test::unpackedPackNames())
-        if (profileById(tree) != nullptr)
-            QTest::newRow(qPrintable(tree)) << tree;
+    for (const QString &packName : test::unpackedPackNames())
+        if (profileById(packName) != nullptr)
+            QTest::newRow(qPrintable(packName)) << packName;
 }
 
-/// The survey must detect the files that a deployment has configured.
+/// surveyPack() must list the files that a deployment has configured as edited files.
 void TestPackRules::configured_files_are_detected()
 {
-    QFETCH(QString, tree);
-    const ProductProfile &profile = *profileById(tree.isEmpty() ? kSamplePackProductId : tree);
+    QFETCH(QString, packName);
+    const ProductProfile &profile =
+        *profileById(packName.isEmpty() ? kSamplePackProductId : packName);
     Result<std::unique_ptr<PackSource>> opened =
-        tree.isEmpty() ? Result<std::unique_ptr<PackSource>>(samplePack())
-                       : openPack(test::unpackedPacksFolder() + u'/' + tree);
+        packName.isEmpty() ? Result<std::unique_ptr<PackSource>>(samplePack())
+                           : openPack(test::unpackedPacksFolder() + u'/' + packName);
     QVERIFY_OK(opened);
-    ClusterPlan configured = samplePlan(Pattern::MinimumHa, profile.id);
-    configured.nodes[0].portOffset = profile.traits.portOffset + 3;
+    ClusterPlan configuredPlan = samplePlan(Pattern::MinimumHa, profile.id);
+    configuredPlan.nodes[0].portOffset = profile.traits.portOffset + 3;
     const Result<NodeChanges> changes =
-        computeChanges(profile, configured, configured.nodes[0],
+        computeChanges(profile, configuredPlan, configuredPlan.nodes[0],
                        {{kDatabasePasswordName, u"a"_s}, {kSvnPasswordName, u"b"_s}}, **opened);
     QVERIFY_OK(changes);
     QSet<QString> detectedFiles;
@@ -250,7 +252,7 @@ void TestPackRules::copies_of_datasource_files_are_found()
     QFETCH(QString, name);
     QFETCH(QByteArray, content);
     QFETCH(QList<InvalidDatasourceFile>, copies);
-    const QString folder = kConfiguration + u"datasources/"_s;
+    const QString folder = kConfigurationFolder + u"datasources/"_s;
     if (content.isNull())
         content = (*samplePack()->read(folder + u"master-datasources.xml"_s))->bytes;
     QVERIFY(
@@ -268,12 +270,12 @@ void TestPackRules::pid_file_is_matched_to_a_running_server()
         QVERIFY2(survey(pid).processId.has_value() && !survey(pid).isRunning, pid);
 
     const QTemporaryDir home;
-    const QTemporaryDir copied;
+    const QTemporaryDir copiedHome;
     const QString file = home.filePath(u"wso2carbon.pid"_s);
     const test::StandInServer server(home.path());
     QCOMPARE(readServerPid(file), server.process());
-    QVERIFY(QFile::copy(file, copied.filePath(u"wso2carbon.pid"_s)));
-    QCOMPARE(readServerPid(copied.filePath(u"wso2carbon.pid"_s)), 0);
+    QVERIFY(QFile::copy(file, copiedHome.filePath(u"wso2carbon.pid"_s)));
+    QCOMPARE(readServerPid(copiedHome.filePath(u"wso2carbon.pid"_s)), 0);
     // A stale PID belongs to another process or to none.
     const QByteArray testPid = QByteArray::number(QCoreApplication::applicationPid());
     for (const QByteArray &pid : {testPid + '\n', QByteArray("99999999\n"), QByteArray("abc")}) {
@@ -288,20 +290,20 @@ void TestPackRules::jars_are_looked_for_in_the_folders_of_each_version()
         const QString driver = u"/mysql-connector-java-5.1.49-bin.jar"_s;
         const QString svnKit = u"/svnkit-all-1.8.7.wso2v1.jar"_s;
         const QString trilead = u"/trilead-ssh2-1.0.0-build215.jar"_s;
-        const PackSurvey inRightFolders = FakePack({{profile.driverFolder + driver, "j"},
-                                                    {profile.osgiBundleFolder + svnKit, "j"},
-                                                    {profile.driverFolder + trilead, "j"}})
-                                              .survey(profile.id);
-        QCOMPARE(u'/' + inRightFolders.driverJarByDatabaseType.value(u"mysql"_s), driver);
-        QVERIFY(missingSvnJars(inRightFolders.installedJarNames).isEmpty());
-        const PackSurvey inWrongFolders =
+        const PackSurvey surveyWithJarsInPlace = FakePack({{profile.driverFolder + driver, "j"},
+                                                           {profile.osgiBundleFolder + svnKit, "j"},
+                                                           {profile.driverFolder + trilead, "j"}})
+                                                     .survey(profile.id);
+        QCOMPARE(u'/' + surveyWithJarsInPlace.driverJarByDatabaseType.value(u"mysql"_s), driver);
+        QVERIFY(missingSvnJars(surveyWithJarsInPlace.installedJarNames).isEmpty());
+        const PackSurvey surveyWithMisplacedJars =
             FakePack({{profile.osgiBundleFolder + driver, "j"},
                       {profile.osgiBundleFolder + u"/svnkit_1.8.9_1.0.0.jar"_s, "j"},
                       {profile.osgiBundleFolder + trilead, "j"},
                       {profile.driverFolder + driver + u".txt"_s, "j"}})
                 .survey(profile.id);
-        QCOMPARE(inWrongFolders.driverJarByDatabaseType.value(u"mysql"_s) +
-                     inWrongFolders.installedJarNames.join(u' '),
+        QCOMPARE(surveyWithMisplacedJars.driverJarByDatabaseType.value(u"mysql"_s) +
+                     surveyWithMisplacedJars.installedJarNames.join(u' '),
                  QString());
     }
 }
@@ -311,13 +313,14 @@ void TestPackRules::unusable_pack_reports_the_reason()
     const QTemporaryDir folder;
     QVERIFY(!surveyPackAt({}, {}));
     QVERIFY(!surveyPackAt(folder.filePath(u"absent"_s), {}));
-    const std::optional<PackSurvey> empty = surveyPackAt(folder.path(), {});
-    QVERIFY(empty && !empty->isUsable());
+    const std::optional<PackSurvey> emptyFolderSurvey = surveyPackAt(folder.path(), {});
+    QVERIFY(emptyFolderSurvey && !emptyFolderSurvey->isUsable());
     QVERIFY(QDir(folder.path()).mkpath(u"bin"_s));
     QVERIFY_OK(writeFile(folder.filePath(u"bin/version.txt"_s), "WSO2 Stream Processor v4.0.0",
                          kPublicFileMode));
-    const std::optional<PackSurvey> otherProduct = surveyPackAt(folder.path(), {});
-    QVERIFY(otherProduct && otherProduct->problem.contains(u"WSO2 Stream Processor v4.0.0"_s));
+    const std::optional<PackSurvey> unsupportedPackSurvey = surveyPackAt(folder.path(), {});
+    QVERIFY(unsupportedPackSurvey &&
+            unsupportedPackSurvey->problem.contains(u"WSO2 Stream Processor v4.0.0"_s));
     // An installation folder that is not on this computer is skipped.
     QVERIFY(surveyInstallationFolders({{}, folder.filePath(u"absent"_s)}, {}).isEmpty());
     QCOMPARE(surveyInstallationFolders({folder.path(), folder.path()}, {}).size(), 1);
@@ -335,12 +338,14 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
             m_testedRuleIds.insert(line.section(u' ', 1, 1));
         QTest::newRow(name) << lines << text << spoil;
     };
-    const auto addHome = [](ClusterPlan &plan, PackSurveys &packs, qsizetype node) -> PackSurvey & {
+    const auto addHomeSurvey = [](ClusterPlan &plan, PackSurveys &packs,
+                                  qsizetype node) -> PackSurvey & {
         return *packs.homes.insert(plan.nodes[node].home, faultlessSurvey());
     };
 
-    addRow("good packs", {}, {},
-           [addHome](ClusterPlan &plan, PackSurveys &packs) { addHome(plan, packs, 0); });
+    addRow("good packs", {}, {}, [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+        addHomeSurvey(plan, packs, 0);
+    });
     addRow("no pack", {u"error pack.unusable source"_s}, u"cannot be used"_s,
            [](ClusterPlan &, PackSurveys &packs) { packs.source->problem = u"no zip"_s; });
     addRow("another version", {u"error pack.product source"_s},
@@ -348,19 +353,19 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
            [](ClusterPlan &, PackSurveys &packs) { packs.source->productId = u"wso2das-3.0.1"_s; });
     addRow("file missing", {u"error pack.incomplete source"_s},
            u"repository/conf/a.xml is missing"_s, [](ClusterPlan &, PackSurveys &packs) {
-               packs.source->missingFiles = {kConfiguration + u"a.xml"_s};
+               packs.source->missingFiles = {kConfigurationFolder + u"a.xml"_s};
            });
     addRow("home is no pack", {u"warning pack.home nodes/1/home"_s}, u"intake2"_s,
-           [addHome](ClusterPlan &plan, PackSurveys &packs) {
-               addHome(plan, packs, 1).problem = u"empty"_s;
+           [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+               addHomeSurvey(plan, packs, 1).problem = u"empty"_s;
            });
     addRow("home of another version", {u"warning pack.home nodes/1/home"_s}, u"WSO2 DAS 3.1.0"_s,
-           [addHome](ClusterPlan &plan, PackSurveys &packs) {
-               addHome(plan, packs, 1).productId = u"wso2das-3.0.1"_s;
+           [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+               addHomeSurvey(plan, packs, 1).productId = u"wso2das-3.0.1"_s;
            });
     addRow("home incomplete", {u"warning pack.home nodes/1/home"_s}, u"intake2"_s,
-           [addHome](ClusterPlan &plan, PackSurveys &packs) {
-               addHome(plan, packs, 1).missingFiles = {u"a"_s};
+           [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+               addHomeSurvey(plan, packs, 1).missingFiles = {u"a"_s};
            });
     addRow("node id in the pack", {u"warning pack.node-id source"_s}, u"my-node-id.dat"_s,
            [](ClusterPlan &, PackSurveys &packs) {
@@ -368,18 +373,19 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
            });
     addRow("node ids of two homes", {u"warning pack.node-id nodes/3/home"_s},
            u"intake2 and evaluation2 have the same node ID"_s,
-           [addHome](ClusterPlan &plan, PackSurveys &packs) {
-               addHome(plan, packs, 0).nodeId = {u"id"_s, "1"};
-               addHome(plan, packs, 1).nodeId = {u"id"_s, "2"};
-               addHome(plan, packs, 3).nodeId = {u"id"_s, "2"};
+           [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+               addHomeSurvey(plan, packs, 0).nodeId = {u"id"_s, "1"};
+               addHomeSurvey(plan, packs, 1).nodeId = {u"id"_s, "2"};
+               addHomeSurvey(plan, packs, 3).nodeId = {u"id"_s, "2"};
            });
     addRow("pid in the pack", {u"warning pack.pid source"_s}, u"wso2carbon.pid"_s,
            [](ClusterPlan &, PackSurveys &packs) { packs.source->processId = 7; });
     addRow("server runs in a home", {u"warning pack.pid nodes/2/home"_s},
            u"The installation folder of evaluation1 has a running server: process 7"_s,
-           [addHome](ClusterPlan &plan, PackSurveys &packs) {
-               addHome(plan, packs, 1).processId = 6; // A server that has exited causes no issue.
-               PackSurvey &running = addHome(plan, packs, 2);
+           [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+               addHomeSurvey(plan, packs, 1).processId =
+                   6; // A server that has exited causes no issue.
+               PackSurvey &running = addHomeSurvey(plan, packs, 2);
                running.processId = 7;
                running.isRunning = true;
            });
@@ -387,16 +393,17 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
            u"grows without limit"_s,
            [](ClusterPlan &, PackSurveys &packs) { packs.source->isPurgingOff = true; });
     addRow("mail server of one receiver", {u"warning pack.mail nodes/1/home"_s},
-           u"intake1 and intake2"_s, [addHome](ClusterPlan &plan, PackSurveys &packs) {
-               addHome(plan, packs, 0).mailSenderAndHost = u"das@a.example, smtp.a.example"_s;
-               addHome(plan, packs, 1);
-               addHome(plan, packs, 2); // This node is not a receiver.
+           u"intake1 and intake2"_s, [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+               addHomeSurvey(plan, packs, 0).mailSenderAndHost = u"das@a.example, smtp.a.example"_s;
+               addHomeSurvey(plan, packs, 1);
+               addHomeSurvey(plan, packs, 2); // This node is not a receiver.
            });
     addRow("default password in configured folders", {u"hint pack.administrator nodes/0/home"_s},
-           u"admin, on intake1, evaluation1"_s, [addHome](ClusterPlan &plan, PackSurveys &packs) {
-               addHome(plan, packs, 1);
+           u"admin, on intake1, evaluation1"_s,
+           [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+               addHomeSurvey(plan, packs, 1);
                for (const int index : {0, 2}) {
-                   PackSurvey &configured = addHome(plan, packs, index);
+                   PackSurvey &configured = addHomeSurvey(plan, packs, index);
                    configured.hasDefaultAdminPassword = true;
                    configured.editedFiles = QStringList{u"repository/conf/user-mgt.xml"_s};
                }
@@ -407,35 +414,37 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
            [](ClusterPlan &, PackSurveys &packs) { packs.source->hasDefaultAdminPassword = true; });
     addRow("key store as it came",
            {u"warning pack.key nodes/1/home"_s, u"hint pack.key-password nodes/2/home"_s},
-           u"intake2"_s, [addHome](ClusterPlan &plan, PackSurveys &packs) {
-               const QDateTime later = QDateTime::currentDateTimeUtc().addYears(1);
-               addHome(plan, packs, 0).keystore.survey.certificate = {later, false};
-               PackSurvey &defaultKeystore = addHome(plan, packs, 1);
-               defaultKeystore.keystore.survey.certificate = {later, true};
-               // The issue about the default key also covers this password.
+           u"intake2"_s, [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+               const QDateTime futureExpiry = QDateTime::currentDateTimeUtc().addYears(1);
+               addHomeSurvey(plan, packs, 0).keystore.survey.certificate = {futureExpiry, false};
+               PackSurvey &defaultKeystore = addHomeSurvey(plan, packs, 1);
+               defaultKeystore.keystore.survey.certificate = {futureExpiry, true};
+               // This node's default keystore password gets no hint of its own, because the node
+               // already gets the warning about the default key.
                defaultKeystore.hasDefaultKeystorePassword = true;
-               addHome(plan, packs, 2).hasDefaultKeystorePassword = true;
+               addHomeSurvey(plan, packs, 2).hasDefaultKeystorePassword = true;
            });
     addRow("keystores with defects",
            {u"error pack.vault-key nodes/1/home"_s, u"warning pack.keystore nodes/0/home"_s,
             u"hint cluster.vault.executors cluster/secureVault"_s},
-           u"RSA key"_s, [addHome](ClusterPlan &plan, PackSurveys &packs) {
+           u"RSA key"_s, [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
                plan.cluster.secureVault = true;
-               addHome(plan, packs, 0).keystore.isMissingFromTruststore = true;
-               addHome(plan, packs, 1).keystore.survey.certificate = ServerCertificate{
+               addHomeSurvey(plan, packs, 0).keystore.isMissingFromTruststore = true;
+               addHomeSurvey(plan, packs, 1).keystore.survey.certificate = ServerCertificate{
                    .expiryTime = QDateTime::currentDateTimeUtc().addYears(1), .hasRsaKey = false};
            });
-    addRow("certificates that end",
-           {u"warning pack.certificate nodes/1/home"_s, u"warning pack.certificate nodes/2/home"_s},
-           u"(on intake2)"_s, [addHome](ClusterPlan &plan, PackSurveys &packs) {
-               const QDateTime now = QDateTime::currentDateTimeUtc();
-               addHome(plan, packs, 0).keystore.survey.certificate = {now.addDays(100), false};
-               addHome(plan, packs, 1).keystore.survey.certificate = {now.addDays(-1), false};
-               addHome(plan, packs, 2).keystore.survey.certificate = {now.addDays(80), false};
-           });
+    addRow(
+        "certificates that end",
+        {u"warning pack.certificate nodes/1/home"_s, u"warning pack.certificate nodes/2/home"_s},
+        u"(on intake2)"_s, [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+            const QDateTime now = QDateTime::currentDateTimeUtc();
+            addHomeSurvey(plan, packs, 0).keystore.survey.certificate = {now.addDays(100), false};
+            addHomeSurvey(plan, packs, 1).keystore.survey.certificate = {now.addDays(-1), false};
+            addHomeSurvey(plan, packs, 2).keystore.survey.certificate = {now.addDays(80), false};
+        });
     addRow("older store queries", {u"warning pack.store-queries source"_s}, u"recordMergeQuery"_s,
            [](ClusterPlan &, PackSurveys &packs) {
-               const FakePack pack({{kConfiguration + u"analytics/rdbms-config.xml"_s,
+               const FakePack pack({{kConfigurationFolder + u"analytics/rdbms-config.xml"_s,
                                      "<rdbms-configuration><database "
                                      "name='h2'><recordMergeQuery/></database><database "
                                      "name='mysql'/></rdbms-configuration>"}});
@@ -448,39 +457,40 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
                plan.cluster.membership = Membership::KeepExisting;
            });
     addRow("a member that only counts", {u"hint pack.quorum cluster/domain"_s}, u"quorum"_s,
-           [addHome](ClusterPlan &plan, PackSurveys &packs) {
+           [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
                plan = test::samplePlanWithGuidePaths(Pattern::MinimumHa, plan.product);
-               addHome(plan, packs, 0).isQuorumEnabled = true;
+               addHomeSurvey(plan, packs, 0).isQuorumEnabled = true;
            });
     addRow("a config registry for nodes that have run",
            {u"warning pack.mount databases/configRegistry/name"_s}, u"old database"_s,
-           [addHome](ClusterPlan &plan, PackSurveys &packs) {
+           [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
                plan.databases.configRegistry.name = u"configdb"_s;
-               PackSurvey &survey = addHome(plan, packs, 0);
+               PackSurvey &survey = addHomeSurvey(plan, packs, 0);
                survey.registryMountsShareInstance = true;
                survey.processId = 1;
            });
     addRow("hazelcast.xml",
            {u"warning pack.hazelcast source"_s, u"warning pack.hazelcast nodes/0/home"_s},
-           u"hazelcast.xml"_s, [addHome](ClusterPlan &plan, PackSurveys &packs) {
+           u"hazelcast.xml"_s, [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
                packs.source->hazelcastXml = u"repository/conf/etc/hazelcast.xml"_s;
-               addHome(plan, packs, 0).hazelcastXml = packs.source->hazelcastXml;
+               addHomeSurvey(plan, packs, 0).hazelcastXml = packs.source->hazelcastXml;
            });
     addRow("copies of data sources",
            {u"warning pack.datasources source"_s, u"warning pack.datasources source"_s,
             u"warning pack.datasources nodes/0/home"_s},
            u"the server also loads a-datasources.xml, which defines A, B again"_s,
-           [addHome](ClusterPlan &plan, PackSurveys &packs) {
+           [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
                packs.source->invalidDatasourceFiles = {{u"a-datasources.xml"_s, {u"A"_s, u"B"_s}},
                                                        {u"b-datasources.xml"_s, {}}};
-               addHome(plan, packs, 0).invalidDatasourceFiles =
+               addHomeSurvey(plan, packs, 0).invalidDatasourceFiles =
                    packs.source->invalidDatasourceFiles.first(1);
            });
     addRow("configured pack", {u"warning pack.configured source"_s}, u"a, b, c and 2 more"_s,
-           [addHome](ClusterPlan &plan, PackSurveys &packs) {
+           [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
                packs.source->editedFiles = {u"a"_s, u"b"_s, u"c"_s, u"d"_s, u"e"_s};
-               // Edited files are normal in an installation folder.
-               addHome(plan, packs, 0).editedFiles = {u"a"_s};
+               // Edited files are reported for the product pack, but not for a node's installation
+               // folder, where they are normal.
+               addHomeSurvey(plan, packs, 0).editedFiles = {u"a"_s};
            });
     addRow("pack with a bundle", {u"warning pack.configured source"_s}, u"das-setup"_s,
            [](ClusterPlan &, PackSurveys &packs) { packs.source->containsNodeBundle = true; });
@@ -499,21 +509,21 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
                                   *databaseTypeOfUrl(u"jdbc:postgresql:"_s));
            });
     addRow("no driver in a home", {u"warning pack.driver nodes/3/home"_s}, u"evaluation2"_s,
-           [addHome](ClusterPlan &plan, PackSurveys &packs) {
-               addHome(plan, packs, 3).driverJarByDatabaseType.clear();
+           [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+               addHomeSurvey(plan, packs, 3).driverJarByDatabaseType.clear();
            });
     addRow("no driver in several homes is told once",
            {u"warning pack.driver connections/main/driverJar"_s},
            u"The installation folders of intake1, evaluation2 have no MySQL driver"_s,
-           [addHome](ClusterPlan &plan, PackSurveys &packs) {
-               addHome(plan, packs, 0).driverJarByDatabaseType.clear();
-               addHome(plan, packs, 3).driverJarByDatabaseType.clear();
+           [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+               addHomeSurvey(plan, packs, 0).driverJarByDatabaseType.clear();
+               addHomeSurvey(plan, packs, 3).driverJarByDatabaseType.clear();
            });
     addRow("all homes have the driver that the pack lacks", {}, {},
-           [addHome](ClusterPlan &plan, PackSurveys &packs) {
+           [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
                packs.source->driverJarByDatabaseType.clear();
                for (qsizetype i = 0; i < plan.nodes.size(); ++i)
-                   addHome(plan, packs, i);
+                   addHomeSurvey(plan, packs, i);
            });
     addRow("no SVNKit", {u"warning pack.svn-client deploymentSync/clientJars"_s},
            u"needs SVN client libraries"_s, [](ClusterPlan &, PackSurveys &packs) {
@@ -561,7 +571,8 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue()
     }
 }
 
-/// Secure Vault could not decrypt its passwords with a new key.
+/// The advice for an expired certificate must keep the key, because Secure Vault could not decrypt
+/// its passwords with a new one.
 void TestPackRules::expired_certificate_is_renewed_with_the_same_key()
 {
     PackSurveys packs{faultlessSurvey(), {}};
@@ -591,14 +602,15 @@ void TestPackRules::jars_in_the_pack_remove_the_missing_jar_hints()
     PackSurveys homes;
     const ClusterPlan clusterPlan = customPlan();
     for (const NodePlan &node : clusterPlan.nodes) {
-        // The hints stay until every installation folder has been surveyed.
+        // The hints about missing jars remain until the jars have been found in the installation
+        // folder of every node.
         QCOMPARE(issueLines(validateWithPacks(clusterPlan, homes)), hints);
         homes.homes.insert(node.home, faultlessSurvey());
     }
     QCOMPARE(issueLines(validateWithPacks(clusterPlan, homes)), QStringList());
-    PackSurvey otherProduct = faultlessSurvey();
-    otherProduct.productId = u"wso2das-3.0.1"_s;
-    QCOMPARE(issueLines(validateWithPacks(clusterPlan, {otherProduct, {}})).mid(1), hints);
+    PackSurvey otherVersionSurvey = faultlessSurvey();
+    otherVersionSurvey.productId = u"wso2das-3.0.1"_s;
+    QCOMPARE(issueLines(validateWithPacks(clusterPlan, {otherVersionSurvey, {}})).mid(1), hints);
 }
 
 QTEST_GUILESS_MAIN(TestPackRules)

@@ -120,16 +120,16 @@ private slots:
 
     void links_are_followed_only_inside_the_folder()
     {
-        const QTemporaryDir outside;
-        createFile(outside.filePath(u"secret"_s), "secret");
+        const QTemporaryDir outsideFolder;
+        createFile(outsideFolder.filePath(u"secret"_s), "secret");
         const QTemporaryDir folder;
         createFile(folder.filePath(kVersionFile), "v");
         const auto createLink = [&folder](const QString &target, const QString &name) {
             QCOMPARE(::symlink(qPrintable(target), qPrintable(folder.filePath(name))), 0);
         };
         createLink(u"bin/version.txt"_s, u"inside"_s);
-        createLink(outside.filePath(u"secret"_s), u"file"_s);
-        createLink(outside.path(), u"folder"_s);
+        createLink(outsideFolder.filePath(u"secret"_s), u"file"_s);
+        createLink(outsideFolder.path(), u"folder"_s);
         createLink(u"nowhere"_s, u"broken"_s);
         const auto pack = openPack(folder.path());
         QVERIFY_OK(pack);
@@ -165,9 +165,9 @@ private slots:
         QVERIFY_OK(script);
         QCOMPARE(script->value().bytes, QByteArray("run").repeated(1000));
         QCOMPARE(script->value().mode, 0755);
-        const auto dos = (*pack)->read(u"dos"_s);
-        QVERIFY_OK(dos);
-        QCOMPARE(dos->value().mode, 0644);
+        const auto entryWithoutUnixMode = (*pack)->read(u"dos"_s);
+        QVERIFY_OK(entryWithoutUnixMode);
+        QCOMPARE(entryWithoutUnixMode->value().mode, 0644);
         const auto empty = (*pack)->read(u"bin/deep/x"_s);
         QVERIFY_OK(empty);
         QCOMPARE(empty->value().bytes, QByteArray());

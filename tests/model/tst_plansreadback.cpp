@@ -42,7 +42,7 @@ void useOracleSchemas(ClusterPlan &plan)
 
 /// Returns variants of the sample plan, which cover database types, URL forms, users and other
 /// settings.
-const QList<PlanVariant> &shapes()
+const QList<PlanVariant> &planVariants()
 {
     static const QList<PlanVariant> variants{
         {"seven nodes", [](ClusterPlan &) {}, Pattern::FullyDistributed},
@@ -295,22 +295,24 @@ private slots:
     void every_plan_value_round_trips_through_deploy_and_import_data()
     {
         QTest::addColumn<QString>("product");
-        QTest::addColumn<int>("shape");
+        QTest::addColumn<int>("variantIndex");
         for (const QString &product :
              {u"wso2das-3.0.0"_s, u"wso2das-3.1.0"_s, u"wso2am-analytics-2.1.0"_s})
-            for (int shape = 0; shape < shapes().size(); ++shape)
-                if (shapes()[shape].pattern == Pattern::MinimumHa || product.contains(u"das-"_s))
-                    QTest::addRow("%s, %s", qPrintable(product), shapes()[shape].name)
-                        << product << shape;
+            for (int variantIndex = 0; variantIndex < planVariants().size(); ++variantIndex)
+                if (planVariants()[variantIndex].pattern == Pattern::MinimumHa ||
+                    product.contains(u"das-"_s))
+                    QTest::addRow("%s, %s", qPrintable(product), planVariants()[variantIndex].name)
+                        << product << variantIndex;
     }
 
     void every_plan_value_round_trips_through_deploy_and_import()
     {
         QFETCH(const QString, product);
-        QFETCH(const int, shape);
-        ClusterPlan plan = test::samplePlanWithGuidePaths(shapes()[shape].pattern, product);
-        shapes()[shape].customize(plan);
-        const InMemoryHomes homes(plan, QString::fromLatin1(shapes()[shape].name));
+        QFETCH(const int, variantIndex);
+        ClusterPlan plan =
+            test::samplePlanWithGuidePaths(planVariants()[variantIndex].pattern, product);
+        planVariants()[variantIndex].customize(plan);
+        const InMemoryHomes homes(plan, QString::fromLatin1(planVariants()[variantIndex].name));
         const Result<ImportedCluster> imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         const QString difference =

@@ -47,7 +47,8 @@ QList<ProbeReport> quorumReports(const QList<ProbeStatus> &statuses)
     return reports;
 }
 
-TopologyState stateWith(const QList<ProbeReport> &reports, const QList<Issue> &issues = {})
+TopologyState topologyWithReports(const QList<ProbeReport> &reports,
+                                  const QList<Issue> &issues = {})
 {
     return applyProbeReports(topologyState(sevenNodePlan(), issues), sevenNodePlan(), reports);
 }
@@ -99,18 +100,18 @@ private slots:
     void reports_mark_the_box_of_their_service()
     {
         QFETCH(const QList<ProbeReport>, reports);
-        const ElementState box = stateWith(reports).element(kDatabaseBox);
+        const ElementState box = topologyWithReports(reports).element(kDatabaseBox);
         QTEST(box.mark, "mark");
         QTEST(box.reachable, "reachable");
     }
 
     void every_service_has_its_box()
     {
-        const TopologyState state =
-            stateWith({makeReport(u"hbase"_s, u"m:60000"_s, u"eventStore/hbaseMaster"_s, Passed),
-                       makeReport(u"hdfs"_s, u"m:9000"_s, u"eventStore/hdfs"_s, Warned),
-                       makeReport(u"svn"_s, u"http://svn"_s, u"deploymentSync/url"_s, Failed),
-                       makeReport(u"hosts"_s, u"receiver2"_s, u"nodes/1/ip"_s, Warned)});
+        const TopologyState state = topologyWithReports(
+            {makeReport(u"hbase"_s, u"m:60000"_s, u"eventStore/hbaseMaster"_s, Passed),
+             makeReport(u"hdfs"_s, u"m:9000"_s, u"eventStore/hdfs"_s, Warned),
+             makeReport(u"svn"_s, u"http://svn"_s, u"deploymentSync/url"_s, Failed),
+             makeReport(u"hosts"_s, u"receiver2"_s, u"nodes/1/ip"_s, Warned)});
         QVERIFY(state.element(kHBaseBox).mark == Mark::Passed);
         QVERIFY(state.element(kHdfsBox).mark == Mark::Warning);
         QVERIFY(state.element(kSubversionBox).mark == Mark::Error);
@@ -120,15 +121,15 @@ private slots:
 
     void reported_version_is_stored_for_the_box()
     {
-        const TopologyState state =
-            stateWith({mySqlReport(Passed, {{u"version"_s, u"5.7.44"_s}}), mySqlReport(Passed)});
+        const TopologyState state = topologyWithReports(
+            {mySqlReport(Passed, {{u"version"_s, u"5.7.44"_s}}), mySqlReport(Passed)});
         QCOMPARE(state.element(kDatabaseBox).version, u"5.7.44"_s);
     }
 
     void members_of_the_quorum_have_their_own_marks()
     {
         const QStringList members = sevenNodePlan().eventStore.zookeeperQuorum;
-        const TopologyState state = stateWith(quorumReports({Passed, Passed, Failed}));
+        const TopologyState state = topologyWithReports(quorumReports({Passed, Passed, Failed}));
         QVERIFY(state.element(quorumKey(members[0])).mark == Mark::Passed);
         QVERIFY(state.element(quorumKey(members[2])).mark == Mark::Error);
     }
@@ -149,7 +150,7 @@ private slots:
     void quorum_state_marks_the_hbase_box()
     {
         QFETCH(const QList<ProbeStatus>, members);
-        const ElementState box = stateWith(quorumReports(members)).element(kHBaseBox);
+        const ElementState box = topologyWithReports(quorumReports(members)).element(kHBaseBox);
         QTEST(box.mark, "mark");
         QTEST(box.reachable, "reachable");
     }
@@ -159,12 +160,12 @@ private slots:
         Issue issue;
         issue.where = u"connections/main/driverClass"_s;
         issue.message = u"The class is wrong"_s;
-        QCOMPARE(stateWith({mySqlReport(Failed)}, {issue}).element(kDatabaseBox).issue,
+        QCOMPARE(topologyWithReports({mySqlReport(Failed)}, {issue}).element(kDatabaseBox).issue,
                  issue.message);
         issue.severity = Severity::Warning;
-        QCOMPARE(stateWith({mySqlReport(Failed)}, {issue}).element(kDatabaseBox).issue,
+        QCOMPARE(topologyWithReports({mySqlReport(Failed)}, {issue}).element(kDatabaseBox).issue,
                  u"databases failed"_s);
-        QVERIFY(stateWith({mySqlReport(Passed)}, {issue}).element(kDatabaseBox).mark ==
+        QVERIFY(topologyWithReports({mySqlReport(Passed)}, {issue}).element(kDatabaseBox).mark ==
                 Mark::Warning);
     }
 
@@ -211,9 +212,9 @@ private slots:
         QFETCH(const std::function<void(ClusterPlan &)>, change);
         ClusterPlan changed = sevenNodePlan();
         change(changed);
-        const bool isSame = probeScope(probe, {sevenNodePlan(), nullptr, {}}) ==
-                            probeScope(probe, {changed, nullptr, {}});
-        QTEST(!isSame, "isInside");
+        const bool isScopeUnchanged = probeScope(probe, {sevenNodePlan(), nullptr, {}}) ==
+                                      probeScope(probe, {changed, nullptr, {}});
+        QTEST(!isScopeUnchanged, "isInside");
     }
 
     void scope_includes_the_address_of_the_target_host_name()
@@ -229,13 +230,14 @@ private slots:
 
     void password_is_required_only_by_probes_that_use_it()
     {
-        ClusterPlan unsynchronised = sevenNodePlan();
-        unsynchronised.deploymentSync.kind = SyncKind::None;
+        ClusterPlan planWithoutSynchronizer = sevenNodePlan();
+        planWithoutSynchronizer.deploymentSync.kind = SyncKind::None;
         QCOMPARE(firstMissingPasswordName(u"databases"_s, {sevenNodePlan(), nullptr, {}}),
                  u"mysql.password"_s);
         QCOMPARE(firstMissingPasswordName(u"svn"_s, {sevenNodePlan(), nullptr, {}}),
                  u"svn.password"_s);
-        QCOMPARE(firstMissingPasswordName(u"svn"_s, {unsynchronised, nullptr, {}}), QString());
+        QCOMPARE(firstMissingPasswordName(u"svn"_s, {planWithoutSynchronizer, nullptr, {}}),
+                 QString());
         QCOMPARE(firstMissingPasswordName(u"hosts"_s, {sevenNodePlan(), nullptr, {}}), QString());
         QCOMPARE(firstMissingPasswordName(
                      u"databases"_s, {sevenNodePlan(), nullptr, {{kDatabasePasswordName, u"x"_s}}}),

@@ -44,10 +44,10 @@ QStringList minimumHaTables(const QString &product, EventStoreKind store)
         tables.append(product);
     if (product.startsWith("wso2am-"_L1))
         tables.append(u"statistics"_s);
-    const QStringList variantCProducts{u"wso2das-3.2.0"_s,          u"wso2ei-6.2.0"_s,
-                                       u"wso2ei-6.3.0"_s,           u"wso2am-analytics-2.2.0"_s,
-                                       u"wso2is-analytics-5.5.0"_s, u"wso2is-analytics-5.6.0"_s};
-    if (variantCProducts.contains(product))
+    const QStringList productsWithEventProcessorTableC{
+        u"wso2das-3.2.0"_s,          u"wso2ei-6.2.0"_s,           u"wso2ei-6.3.0"_s,
+        u"wso2am-analytics-2.2.0"_s, u"wso2is-analytics-5.5.0"_s, u"wso2is-analytics-5.6.0"_s};
+    if (productsWithEventProcessorTableC.contains(product))
         tables.append(u"event-processor-c"_s);
     else if (product.startsWith("wso2das-3.0."_L1))
         tables.append(u"event-processor-a"_s);
@@ -208,7 +208,7 @@ private slots:
 private:
     void checkNode(const NodePlan &node, const PackSource &pack, const NodeChanges &changes,
                    const QList<ExpectedValue> &table);
-    void checkFile(const FileChange &file);
+    void verifyFileInvariants(const FileChange &file);
 };
 
 void TestProductValues::initTestCase()
@@ -392,7 +392,7 @@ void TestProductValues::changes_satisfy_the_invariants_and_are_idempotent()
         QVERIFY_OK(changes);
         QVERIFY(!changes->files.isEmpty());
         for (const FileChange &file : changes->files)
-            checkFile(file);
+            verifyFileInvariants(file);
 
         const OverlayPack home(**source, *changes);
         const Result<QStringList> names = dataSourceNames(home, configuration);
@@ -407,18 +407,18 @@ void TestProductValues::changes_satisfy_the_invariants_and_are_idempotent()
     }
 }
 
-void TestProductValues::checkFile(const FileChange &file)
+void TestProductValues::verifyFileInvariants(const FileChange &file)
 {
     QVERIFY2(checkSyntax(file.path, file.after), qPrintable(file.path));
     const QString problem = file.isNew || file.isBinary ? QString() : findDiffProblem(file);
     QVERIFY2(problem.isEmpty(), qPrintable(file.path + u": "_s + problem));
 
     // The line endings and the presence of a final newline are preserved (facts: files, bytes).
-    const auto bareLineFeeds = [](const QByteArray &bytes) {
+    const auto countBareLineFeeds = [](const QByteArray &bytes) {
         return bytes.count('\n') - bytes.count("\r\n");
     };
-    if (!file.isNew && bareLineFeeds(file.before) == 0)
-        QCOMPARE_EQ(bareLineFeeds(file.after), 0);
+    if (!file.isNew && countBareLineFeeds(file.before) == 0)
+        QCOMPARE_EQ(countBareLineFeeds(file.after), 0);
     if (file.before.count('\r') == 0)
         QCOMPARE_EQ(file.after.count('\r'), 0);
     QCOMPARE_EQ(file.after.count('\r'), file.after.count("\r\n"));

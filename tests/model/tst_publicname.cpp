@@ -20,7 +20,8 @@ const QString kTomcatConfig = u"repository/conf/tomcat/catalina-server.xml"_s;
 const QString kPortalConfig =
     u"repository/deployment/server/jaggeryapps/portal/configs/designer.json"_s;
 
-/// Adds stand-ins for the two files that the test pack lacks.
+/// Adds minimal configuration files for Tomcat and the dashboard portal to every node, because the
+/// test pack lacks them.
 void addTomcatAndPortal(InMemoryHomes &homes)
 {
     const ProductProfile &profile = *homes.opened.profile;

@@ -14,8 +14,8 @@ using test::InMemoryHomes;
 namespace {
 
 const QString kAnalyticsConfig = u"repository/conf/analytics/analytics-config.xml"_s;
-const QString kDas = u"wso2das-3.1.0"_s;
-const QString kApiManager = u"wso2am-analytics-2.1.0"_s;
+const QString kDasProductId = u"wso2das-3.1.0"_s;
+const QString kApiManagerProductId = u"wso2am-analytics-2.1.0"_s;
 
 ClusterPlan twoNodePlan(const QString &product)
 {
@@ -75,7 +75,7 @@ private slots:
 
     void original_table_list_is_replaced_and_the_schedule_is_kept()
     {
-        InMemoryHomes homes(twoNodePlan(kApiManager));
+        InMemoryHomes homes(twoNodePlan(kApiManagerProductId));
         setPurging(homes, u"false"_s, tableList(u".*"_s));
         homes.plan.eventStore.keepDays = 30;
         homes.deploy();
@@ -92,7 +92,7 @@ private slots:
 
     void custom_table_list_is_neither_imported_nor_replaced()
     {
-        InMemoryHomes homes(twoNodePlan(kDas));
+        InMemoryHomes homes(twoNodePlan(kDasProductId));
         setPurging(homes, u"true"_s, tableList(u"RAW_.*"_s));
         QCOMPARE(importHomes(homes.opened)->plan.eventStore.keepDays, 0);
         QVERIFY(homes.importIssues(u"import.purging"_s).isEmpty());
@@ -110,15 +110,15 @@ private slots:
         QTest::addColumn<QString>("issueId");
         const QString allTables = tableList(u".*"_s);
         QTest::newRow("on one node")
-            << kDas << allTables << QStringList{u"enable>true"_s, u"enable>false"_s}
+            << kDasProductId << allTables << QStringList{u"enable>true"_s, u"enable>false"_s}
             << u"import.purging.differs"_s;
-        QTest::newRow("other days")
-            << kDas << allTables << QStringList{u"365"_s, u"30"_s} << u"import.purging.differs"_s;
+        QTest::newRow("other days") << kDasProductId << allTables << QStringList{u"365"_s, u"30"_s}
+                                    << u"import.purging.differs"_s;
         QTest::newRow("misspelled list")
-            << kDas << QString(allTables).replace(u"tables"_s, u"patterns"_s) << QStringList()
-            << u"import.purging.no-table"_s;
+            << kDasProductId << QString(allTables).replace(u"tables"_s, u"patterns"_s)
+            << QStringList() << u"import.purging.no-table"_s;
         QTest::newRow("summaries")
-            << kApiManager << allTables << QStringList() << u"import.purging.all-tables"_s;
+            << kApiManagerProductId << allTables << QStringList() << u"import.purging.all-tables"_s;
     }
     void faulty_purging_is_reported_and_not_imported()
     {

@@ -107,7 +107,8 @@ private slots:
         const uid_t owner = 54321;
         QCOMPARE(::chown(qPrintable(homes().first()), owner, owner), 0);
         QCOMPARE(::chown(qPrintable(ownerReferenceFilePath(homes().first())), owner, owner), 0);
-        // Capabilities belong to a thread, so the other tests keep theirs.
+        // Drops CAP_SETUID and then restores the files. Linux capabilities are per thread, so the
+        // other tests are not affected.
         const auto restoreWithoutSetuid = [this]() -> Result<RestoreOutcome> {
             __user_cap_header_struct header{_LINUX_CAPABILITY_VERSION_3, 0};
             std::array<__user_cap_data_struct, _LINUX_CAPABILITY_U32S_3> capabilities{};

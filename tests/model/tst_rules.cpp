@@ -688,7 +688,8 @@ void TestRules::rule_ids_are_unique()
     QCOMPARE(ids.removeDuplicates(), 0);
 }
 
-/// With a duplicate node ID, the fix would select the same ID again and change nothing.
+/// The node that commits to Subversion should be a receiver. If it shares its ID with one, that is
+/// not reported, because the automatic fix would choose the same ID again.
 void TestRules::committer_sharing_the_id_of_a_receiver_is_not_an_issue()
 {
     ClusterPlan plan = faultlessPlan();
@@ -737,16 +738,16 @@ void TestRules::plan_with_an_unknown_product_is_still_checked()
 
 void TestRules::nodes_may_share_a_loopback_address_other_than_the_first()
 {
-    const auto isRejected = [](const QString &firstAddress, const QString &otherAddress) {
+    const auto hasLoopbackError = [](const QString &firstAddress, const QString &otherAddress) {
         ClusterPlan plan = faultlessPlan();
         for (NodePlan &node : plan.nodes)
             node.ip = otherAddress;
         plan.nodes[0].ip = firstAddress;
         return issueLines(validatePlan(plan)).contains(u"error node.ip.loopback nodes/0/ip"_s);
     };
-    QVERIFY(!isRejected(u"127.0.0.2"_s, u"127.0.0.2"_s));
-    QVERIFY(isRejected(u"127.0.0.1"_s, u"127.0.0.1"_s));
-    QVERIFY(isRejected(u"127.0.0.2"_s, u"192.0.2.1"_s));
+    QVERIFY(!hasLoopbackError(u"127.0.0.2"_s, u"127.0.0.2"_s));
+    QVERIFY(hasLoopbackError(u"127.0.0.1"_s, u"127.0.0.1"_s));
+    QVERIFY(hasLoopbackError(u"127.0.0.2"_s, u"192.0.2.1"_s));
 }
 
 void TestRules::empty_plan_reports_missing_values()

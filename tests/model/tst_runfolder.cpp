@@ -20,24 +20,24 @@ private slots:
 
     void watchdog_removes_the_folder_of_a_killed_run()
     {
-        const QTemporaryDir temporary;
-        qputenv("TMPDIR", temporary.path().toLocal8Bit());
+        const QTemporaryDir temporaryFolder;
+        qputenv("TMPDIR", temporaryFolder.path().toLocal8Bit());
         const pid_t childPid = ::fork();
         if (childPid == 0) {
             const RunFolder folder;
             const Result<> written =
                 writeFile(folder.filePath(u"password"_s), "secret", kPrivateFileMode);
-            ::_exit(written ? 0 : 1); // This skips the destructor.
+            ::_exit(written ? 0 : 1); // Exits without cleanup, like a killed process.
         }
         QCOMPARE(::waitpid(childPid, nullptr, 0), childPid);
-        QTRY_VERIFY(QDir(temporary.path()).isEmpty());
+        QTRY_VERIFY(QDir(temporaryFolder.path()).isEmpty());
     }
 
     void next_run_removes_only_abandoned_folders()
     {
-        const QTemporaryDir temporary;
-        qputenv("TMPDIR", temporary.path().toLocal8Bit());
-        const QDir parentFolder(temporary.path());
+        const QTemporaryDir temporaryFolder;
+        qputenv("TMPDIR", temporaryFolder.path().toLocal8Bit());
+        const QDir parentFolder(temporaryFolder.path());
         QVERIFY(parentFolder.mkdir(u"das-setup-killed"_s));
         QVERIFY(
             writeFile(parentFolder.filePath(u"das-setup-killed/of-a-run"_s), {}, kPrivateFileMode));
@@ -55,8 +55,8 @@ private slots:
 
     void folder_that_cannot_be_marked_reports_an_error()
     {
-        const QTemporaryDir temporary(QDir::currentPath() + u"/runfolder-XXXXXX"_s);
-        qputenv("TMPDIR", temporary.path().toLocal8Bit());
+        const QTemporaryDir temporaryFolder(QDir::currentPath() + u"/runfolder-XXXXXX"_s);
+        qputenv("TMPDIR", temporaryFolder.path().toLocal8Bit());
         rlimit originalLimit{};
         QCOMPARE(::getrlimit(RLIMIT_NOFILE, &originalLimit), 0);
         // The lock takes the last free file descriptor, so the marker file cannot be created.

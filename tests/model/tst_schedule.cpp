@@ -66,7 +66,8 @@ class TestSchedule : public QObject {
         return formerNode;
     }
 
-    /// Gives the node an ID that owns a shard. An empty address means that it is not a member.
+    /// Adds an index shard that belongs to the index node ID `id`, and gives that ID to `node`
+    /// unless `node` is -1. An empty `address` means that the owner is not a cluster member.
     void addShardOwner(qsizetype node, const QString &id, const QString &address = u"member"_s)
     {
         if (node >= 0)
@@ -166,7 +167,8 @@ private slots:
         QCOMPARE(inheritedId(), QString());
         addShardOwner(-1, u"lost"_s, {});
         QCOMPARE(inheritedId(), u"lost"_s);
-        m_state.nodes.removeAt(2); // A skipped node could have any of the IDs.
+        // If a node was not inspected, it might use any index node ID, so none can be inherited.
+        m_state.nodes.removeAt(2);
         QCOMPARE(inheritedId(), QString());
     }
 

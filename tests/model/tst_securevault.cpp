@@ -170,11 +170,12 @@ private slots:
             const Result<NodeChanges> changes = changesForNode(plan, node, **source);
             QVERIFY_OK(changes);
             const test::OverlayPack written(**source, *changes);
-            const auto cipherTool = packProperties(written, security + u"cipher-tool.properties"_s);
+            const auto cipherToolProperties =
+                packProperties(written, security + u"cipher-tool.properties"_s);
             const auto cipherText = packProperties(written, security + u"cipher-text.properties"_s);
-            QCOMPARE(cipherText.keys(), cipherTool.keys());
+            QCOMPARE(cipherText.keys(), cipherToolProperties.keys());
             int planAliasCount = 0;
-            for (const auto &[alias, line] : cipherTool.asKeyValueRange()) {
+            for (const auto &[alias, line] : cipherToolProperties.asKeyValueRange()) {
                 if (cipherText[alias] != u'[' + kSecrets[kDatabasePasswordName] + u']' &&
                     cipherText[alias] != u'[' + kSecrets[kSvnPasswordName] + u']')
                     continue;
@@ -192,7 +193,7 @@ private slots:
                          qPrintable(target.file));
             }
             QVERIFY2(planAliasCount >= 4, qPrintable(node.id));
-            QCOMPARE(cipherTool.contains(u"Carbon.DeploymentSynchronizer.SvnPassword"_s),
+            QCOMPARE(cipherToolProperties.contains(u"Carbon.DeploymentSynchronizer.SvnPassword"_s),
                      plan.deploymentSync.kind == SyncKind::Svn);
         }
     }
@@ -389,9 +390,9 @@ private slots:
         const auto sample = samplePack();
         ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProductId);
         const NodePlan &node = plan.nodes.first();
-        const Result<NodeChanges> vaulted = changesForNode(plan, node, *sample);
-        QVERIFY_OK(vaulted);
-        const test::OverlayPack home(*sample, *vaulted);
+        const Result<NodeChanges> changesWithVault = changesForNode(plan, node, *sample);
+        QVERIFY_OK(changesWithVault);
+        const test::OverlayPack home(*sample, *changesWithVault);
         plan.cluster.secureVault = false;
         const Result<NodeChanges> changes = changesForNode(plan, node, home);
         QVERIFY(!changes);

@@ -80,7 +80,8 @@ private slots:
                  qPrintable(refusedRun.output));
     }
 
-    /// A job that only stops and restores starts the server again if a step fails.
+    /// If "node.sh stop --undo" fails, it tries to start the server again. That start must also
+    /// refuse to run another user's files as root.
     void failed_job_does_not_restart_as_root_from_files_of_another_user()
     {
         m_node->chownInstallationFolder(kRootUid);
@@ -97,7 +98,8 @@ private slots:
         QCOMPARE(launcherUid(), QByteArray());
     }
 
-    /// The owner could not write the files of that server, so it would not start again.
+    /// A server that runs as root leaves files that the folder's owner cannot write. A restart as
+    /// the owner would fail, so node.sh must refuse before it stops the server.
     void server_that_runs_as_another_user_is_not_stopped_for_a_restart()
     {
         m_node->chownInstallationFolder(kDaemonUid);

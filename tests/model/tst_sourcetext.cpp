@@ -92,13 +92,14 @@ private slots:
 
     void encoding_decides_what_can_be_written()
     {
-        const Result<SourceText> latin = SourceText::decode("a", "ISO-8859-1", u"a/file"_s);
-        QVERIFY(latin->canEncode(u"é"));
-        QVERIFY(!latin->canEncode(u"€"));
-        QVERIFY(!latin->canEncode(u"😀"));
+        const Result<SourceText> latin1Source = SourceText::decode("a", "ISO-8859-1", u"a/file"_s);
+        QVERIFY(latin1Source->canEncode(u"é"));
+        QVERIFY(!latin1Source->canEncode(u"€"));
+        QVERIFY(!latin1Source->canEncode(u"😀"));
         QVERIFY(decodeUtf8("a")->canEncode(u"€😀"));
         QVERIFY(!decodeUtf8("a")->canEncode(QString(QChar(0xD800))));
-        QVERIFY_ERROR(latin->withEdits({{{0, 1}, u"€"_s}}), u"does not support a character"_s);
+        QVERIFY_ERROR(latin1Source->withEdits({{{0, 1}, u"€"_s}}),
+                      u"does not support a character"_s);
     }
 
     void edits_can_be_given_in_any_order()
@@ -149,10 +150,11 @@ private slots:
 
     void nesting_is_limited_to_200_levels()
     {
-        const QByteArray deep = "<a>"_ba.repeated(200) + "</a>"_ba.repeated(200);
-        QVERIFY_OK(decodeDocument(DocumentKind::Xml, deep, u"a/file"_s));
-        QVERIFY_ERROR(decodeDocument(DocumentKind::Xml, "<a>" + deep + "</a>", u"a/file"_s),
-                      u"200 levels"_s);
+        const QByteArray deeplyNestedXml = "<a>"_ba.repeated(200) + "</a>"_ba.repeated(200);
+        QVERIFY_OK(decodeDocument(DocumentKind::Xml, deeplyNestedXml, u"a/file"_s));
+        QVERIFY_ERROR(
+            decodeDocument(DocumentKind::Xml, "<a>" + deeplyNestedXml + "</a>", u"a/file"_s),
+            u"200 levels"_s);
     }
 
     void escaped_value_is_safe_in_text_and_attribute()

@@ -55,26 +55,27 @@ private slots:
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<Roles>("roles");
-        QTest::addColumn<QString>("words"); // The expected arguments of the launcher.
+        QTest::addColumn<QString>("launcherArguments"); // The expected arguments of the launcher.
         // The expected flags for each combination of roles (facts: launcher, flags): r is receiver,
         // i indexer, a analyzer and d dashboard. A single role has its own option, and a node with
         // all roles needs no flags.
-        const QString noSink = u"-DdisableEventSink=true -DdisableDataPurging=true"_s;
-        const QString noIndex = u"-DdisableIndexing=true"_s;
-        const QString noEngine = u"-DdisableAnalyticsEngine=true -DdisableAnalyticsExecution=true"
-                                 " -DdisableAnalyticsSparkCtx=true"_s;
+        const QString noSinkFlags = u"-DdisableEventSink=true -DdisableDataPurging=true"_s;
+        const QString noIndexFlags = u"-DdisableIndexing=true"_s;
+        const QString noEngineFlags =
+            u"-DdisableAnalyticsEngine=true -DdisableAnalyticsExecution=true"
+            " -DdisableAnalyticsSparkCtx=true"_s;
         const QString stats = u"-DenableAnalyticsStats=true"_s;
         const QHash<QString, QStringList> flagsByRoles{
-            {u"ri"_s, {noEngine}},
-            {u"ra"_s, {noIndex, stats}},
-            {u"rd"_s, {noIndex, noEngine}},
-            {u"ia"_s, {noSink, stats}},
-            {u"id"_s, {noSink, noEngine}},
-            {u"ad"_s, {noSink, noIndex, stats}},
+            {u"ri"_s, {noEngineFlags}},
+            {u"ra"_s, {noIndexFlags, stats}},
+            {u"rd"_s, {noIndexFlags, noEngineFlags}},
+            {u"ia"_s, {noSinkFlags, stats}},
+            {u"id"_s, {noSinkFlags, noEngineFlags}},
+            {u"ad"_s, {noSinkFlags, noIndexFlags, stats}},
             {u"ria"_s, {stats}},
-            {u"rid"_s, {noEngine}},
-            {u"rad"_s, {noIndex, stats}},
-            {u"iad"_s, {noSink, stats}},
+            {u"rid"_s, {noEngineFlags}},
+            {u"rad"_s, {noIndexFlags, stats}},
+            {u"iad"_s, {noSinkFlags, stats}},
         };
         const QHash<QString, QString> options{{u"r"_s, u"-receiverNode"_s},
                                               {u"i"_s, u"-indexerNode"_s},
@@ -88,17 +89,17 @@ private slots:
             for (int bits = 1; bits < 16; ++bits) {
                 const auto roles = Roles::fromInt(Roles::Int(bits));
                 const QString initials = roleInitials(roles);
-                QStringList words{u"start"_s};
+                QStringList launcherArguments{u"start"_s};
                 if (options.contains(initials) && !(isDas300 && initials == u"d"_s))
-                    words.prepend(options[initials]);
+                    launcherArguments.prepend(options[initials]);
                 else if (options.contains(initials)) // DAS 3.0.0 has no -dashboardNode option.
-                    words += {noSink, noIndex, noEngine};
+                    launcherArguments += {noSinkFlags, noIndexFlags, noEngineFlags};
                 else if (initials != u"riad"_s)
-                    words +=
+                    launcherArguments +=
                         flagsByRoles[initials] +
                         (hasMachineLearner ? QStringList{u"-DdisableMl=true"_s} : QStringList());
                 QTest::addRow("%s %s", qPrintable(profile.id), qPrintable(initials))
-                    << profile.id << roles << words.join(u' ');
+                    << profile.id << roles << launcherArguments.join(u' ');
             }
         }
     }
@@ -107,7 +108,7 @@ private slots:
     {
         QFETCH(QString, product);
         QFETCH(Roles, roles);
-        QFETCH(QString, words);
+        QFETCH(QString, launcherArguments);
         const ProductProfile &profile = *profileById(product);
         NodePlan node = makeNode(u"n"_s, roles);
         node.ip.clear(); // With an address, the command could start with SPARK_LOCAL_IP.
@@ -119,7 +120,7 @@ private slots:
             list.sort();
             return list;
         };
-        const QStringList expected = words.split(u' ');
+        const QStringList expected = launcherArguments.split(u' ');
         const qsizetype start = expected.indexOf(u"start"_s);
         QCOMPARE(line.mid(2, start + 1), expected.mid(0, start + 1));
         QCOMPARE(sorted(line.mid(3 + start)), sorted(expected.mid(start + 1)));
@@ -159,8 +160,8 @@ private slots:
         QTest::newRow("three of each")
             << QList<Roles>{kReceiver, kReceiver, kReceiver, kAnalyzer, kAnalyzer, kAnalyzer}
             << u"2"_s;
-        // With a count of 2, the first receiver would wait for an analyzer that starts in a later
-        // step.
+        // The task server count must be 1 here. With 2, the first receiver would wait for an
+        // analyzer that is only started after it.
         QTest::newRow("one analyzer among the receivers")
             << QList<Roles>{kReceiver | kAnalyzer, kReceiver, kAnalyzer} << u"1"_s;
         QTest::newRow("two analyzers among the receivers")

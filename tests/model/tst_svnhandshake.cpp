@@ -95,9 +95,11 @@ private slots:
         QVERIFY(http.startsWith("OPTIONS /svn/a%20b HTTP/1.1\r\nHost: h:81\r\n"));
         QVERIFY(http.endsWith("\r\n\r\n"));
         QVERIFY(httpOptionsRequest(*parseSvnUrl(u"http://h"_s)).startsWith("OPTIONS / "));
-        const QByteArray tls = tlsClientHello();
-        QCOMPARE(int(uchar(tls[3]) << 8 | uchar(tls[4])), int(tls.size()) - 5);
-        QCOMPARE(int(uchar(tls[7]) << 8 | uchar(tls[8])), int(tls.size()) - 9);
+        const QByteArray clientHello = tlsClientHello();
+        QCOMPARE(int(uchar(clientHello[3]) << 8 | uchar(clientHello[4])),
+                 int(clientHello.size()) - 5);
+        QCOMPARE(int(uchar(clientHello[7]) << 8 | uchar(clientHello[8])),
+                 int(clientHello.size()) - 9);
     }
 };
 

@@ -54,14 +54,15 @@ struct EventCluster {
         const QStringList ids{u"receiver1"_s, u"receiver2"_s, u"indexer1"_s, u"dashboard"_s};
         plan.nodes.removeIf([&](const NodePlan &node) { return !ids.contains(node.id); });
         plan.deploymentSync.autoCommitNode = ids.first();
-        const QString network = u"127.77.%1."_s.arg(QRandomGenerator::global()->bounded(256));
+        const QString addressPrefix = u"127.77.%1."_s.arg(QRandomGenerator::global()->bounded(256));
         for (NodePlan &node : plan.nodes) {
-            node.ip = network + QString::number(servers.size() + 1);
+            node.ip = addressPrefix + QString::number(servers.size() + 1);
             node.portOffset = 12000 + int(servers.size());
             servers[node.id] = std::make_unique<test::StandInReceiver>(node, tls, backend);
         }
         options.confirmDeployment = [](const QString &) { return true; };
-        // sendTestEvent() polls this callback before each attempt, so one attempt is always enough.
+        // sendTestEvent() polls this callback before each attempt. The fake servers deploy their
+        // artifacts in it, so the test never has to wait for them.
         options.isCancelled = [this] {
             runDeployers();
             return isCancelled;
@@ -114,13 +115,13 @@ struct EventCluster {
 class TestTestEvent : public QObject {
     Q_OBJECT
 
-    const QSslConfiguration m_tls = test::selfSignedConfiguration(u"localhost"_s);
-    const QSslConfiguration m_otherTls = test::selfSignedConfiguration(u"das.example.com"_s);
+    const QSslConfiguration m_localhostTls = test::selfSignedConfiguration(u"localhost"_s);
+    const QSslConfiguration m_exampleComTls = test::selfSignedConfiguration(u"das.example.com"_s);
 
 private slots:
     void event_of_each_receiver_is_stored_and_found()
     {
-        EventCluster cluster(m_tls);
+        EventCluster cluster(m_localhostTls);
         cluster.backend.password = kPassword.toUtf8();
         cluster.options.password = kPassword;
         const TestEventResult result = cluster.send();
@@ -138,7 +139,7 @@ private slots:
 
     void without_subversion_each_receiver_gets_the_files()
     {
-        EventCluster cluster(m_tls);
+        EventCluster cluster(m_localhostTls);
         cluster.plan.deploymentSync.kind = SyncKind::None;
         QString question;
         cluster.options.confirmDeployment = [&](const QString &text) {
@@ -152,7 +153,7 @@ private slots:
 
     void nothing_is_written_without_confirmation()
     {
-        EventCluster cluster(m_tls);
+        EventCluster cluster(m_localhostTls);
         cluster.options.confirmDeployment = [](const QString &) { return false; };
         const TestEventResult result = cluster.send();
         QCOMPARE(stepSummaries(result).last(), u"deploy-stream receiver1 skipped"_s);
@@ -162,7 +163,7 @@ private slots:
 
     void wrong_password_is_tried_once_and_fails_the_sign_in_step()
     {
-        EventCluster cluster(m_tls);
+        EventCluster cluster(m_localhostTls);
         cluster.options.password = kPassword;
         cluster.options.askPassword = [](const QString &) { return u"admin"_s; };
         const TestEventResult result = cluster.send();
@@ -173,7 +174,7 @@ private slots:
 
     void refused_default_password_asks_for_that_of_the_configured_user()
     {
-        EventCluster cluster(m_tls);
+        EventCluster cluster(m_localhostTls);
         const QString file = cluster.home(u"receiver1"_s) + u"/repository/conf/user-mgt.xml"_s;
         QVERIFY(writeFile(file, readFile(file)->replace("<UserName>admin", "<UserName>ops"),
                           kPublicFileMode));
@@ -190,7 +191,7 @@ private slots:
 
     void password_in_a_response_is_not_shown()
     {
-        EventCluster cluster(m_tls);
+        EventCluster cluster(m_localhostTls);
         cluster.options.password = kPassword;
         cluster.backend.signInException = "LDAP has refused " + kPassword.toUtf8();
         const QString message = firstUnpassedHop(cluster.send()).message;
@@ -199,9 +200,9 @@ private slots:
 
     void password_is_not_sent_to_another_certificate()
     {
-        EventCluster cluster(m_tls);
+        EventCluster cluster(m_localhostTls);
         cluster.options.password = kPassword;
-        cluster.servers[u"receiver1"_s]->signInServer.setSslConfiguration(m_otherTls);
+        cluster.servers[u"receiver1"_s]->signInServer.setSslConfiguration(m_exampleComTls);
         QVERIFY(QFile::remove(cluster.home(u"receiver2"_s) +
                               u"/repository/resources/security/wso2carbon.jks"_s));
         const TestEventResult result = cluster.send();
@@ -217,11 +218,11 @@ private slots:
         const QSslConfiguration original = QSslConfiguration::defaultConfiguration();
         const auto restore =
             qScopeGuard([&] { QSslConfiguration::setDefaultConfiguration(original); });
-        QSslConfiguration trusting = original;
-        trusting.setCaCertificates({m_otherTls.localCertificate()});
-        QSslConfiguration::setDefaultConfiguration(trusting);
-        EventCluster cluster(m_tls);
-        cluster.servers[u"dashboard"_s]->httpsServer.setSslConfiguration(m_otherTls);
+        QSslConfiguration tlsWithTrustedCertificate = original;
+        tlsWithTrustedCertificate.setCaCertificates({m_exampleComTls.localCertificate()});
+        QSslConfiguration::setDefaultConfiguration(tlsWithTrustedCertificate);
+        EventCluster cluster(m_localhostTls);
+        cluster.servers[u"dashboard"_s]->httpsServer.setSslConfiguration(m_exampleComTls);
         QCOMPARE(firstUnpassedStep(cluster.send()), u"store dashboard not-read-back"_s);
         QVERIFY(!cluster.backend.receivedBytes.contains("Authorization"));
         cluster.plan.nodes.last().hostName = u"das.example.com"_s;
@@ -230,7 +231,7 @@ private slots:
 
     void closed_event_port_fails_the_send_step_and_the_other_receiver_is_tested()
     {
-        EventCluster cluster(m_tls);
+        EventCluster cluster(m_localhostTls);
         cluster.servers[u"receiver1"_s]->eventServer.close();
         const TestEventResult result = cluster.send();
         QCOMPARE(firstUnpassedStep(result), u"send receiver1 failed"_s);
@@ -241,7 +242,7 @@ private slots:
 
     void stopped_committing_node_gets_no_files()
     {
-        EventCluster cluster(m_tls);
+        EventCluster cluster(m_localhostTls);
         cluster.servers.erase(u"receiver1"_s);
         QCOMPARE(stepSummaries(cluster.send()),
                  QStringList({u"sign-in receiver1 failed"_s, u"sign-in receiver2 passed"_s,
@@ -250,7 +251,7 @@ private slots:
 
     void no_event_is_sent_unless_all_receivers_have_the_stream()
     {
-        EventCluster cluster(m_tls);
+        EventCluster cluster(m_localhostTls);
         cluster.nodeWithoutDeployer = u"receiver2"_s;
         const TestEventResult result = cluster.send();
         QCOMPARE(firstUnpassedStep(result), u"deploy-stream receiver2 failed"_s);
@@ -261,7 +262,7 @@ private slots:
 
     void nothing_is_deployed_while_a_receiver_is_unknown()
     {
-        EventCluster cluster(m_tls);
+        EventCluster cluster(m_localhostTls);
         QVERIFY(QFile::remove(cluster.home(u"receiver2"_s) + u"/bin/version.txt"_s));
         QCOMPARE(stepSummaries(cluster.send()),
                  QStringList({u"sign-in receiver1 passed"_s, u"sign-in receiver2 skipped"_s,
@@ -270,7 +271,7 @@ private slots:
 
     void repeated_test_passes_and_causes_no_errors()
     {
-        EventCluster cluster(m_tls);
+        EventCluster cluster(m_localhostTls);
         QVERIFY(cluster.send().hasPassed);
         QVERIFY(cluster.send().hasPassed);
         const QString log = cluster.home(u"dashboard"_s) + u"/repository/logs/wso2carbon.log"_s;
@@ -279,7 +280,7 @@ private slots:
 
     void acknowledged_event_is_not_confused_with_an_earlier_one()
     {
-        EventCluster cluster(m_tls);
+        EventCluster cluster(m_localhostTls);
         QVERIFY(cluster.send().hasPassed);
         cluster.backend.storesEvents = false;
         const TestEventResult result = cluster.send();
@@ -290,7 +291,7 @@ private slots:
 
     void stopped_indexers_fail_the_index_step()
     {
-        EventCluster cluster(m_tls);
+        EventCluster cluster(m_localhostTls);
         cluster.servers.erase(u"indexer1"_s);
         cluster.backend.indexesEvents = false;
         cluster.options.arrivalTimeout = 1h; // The test does not wait for a stopped server.
@@ -324,7 +325,7 @@ private slots:
         QFETCH(QByteArray, request);
         QFETCH(QByteArray, response);
         QFETCH(QString, step);
-        EventCluster cluster(m_tls);
+        EventCluster cluster(m_localhostTls);
         cluster.backend.httpResponses.insert(request, response);
         const TestEventResult result = cluster.send();
         QCOMPARE(firstUnpassedStep(result), step);
@@ -333,7 +334,7 @@ private slots:
 
     void cancelling_removes_the_files()
     {
-        EventCluster cluster(m_tls);
+        EventCluster cluster(m_localhostTls);
         qsizetype fileCount = 0;
         cluster.options.reportHop = [&](const EventHop &hop) {
             if (hop.kind == HopKind::Store && !std::exchange(cluster.isCancelled, true))
@@ -349,19 +350,19 @@ private slots:
 
     void file_that_cannot_be_written_is_reported_and_the_others_are_removed()
     {
-        EventCluster cluster(m_tls);
-        const QString obstacle =
+        EventCluster cluster(m_localhostTls);
+        const QString blockingFilePath =
             cluster.home(u"receiver1"_s) + u"/repository/deployment/server/eventsink"_s;
-        QVERIFY(writeFile(obstacle, {}, kPublicFileMode));
+        QVERIFY(writeFile(blockingFilePath, {}, kPublicFileMode));
         const TestEventResult result = cluster.send();
         QCOMPARE(firstUnpassedStep(result), u"deploy-stream receiver1 failed"_s);
-        QVERIFY(firstUnpassedHop(result).message.contains(obstacle));
-        QCOMPARE(cluster.remainingFiles(), QStringList{obstacle});
+        QVERIFY(firstUnpassedHop(result).message.contains(blockingFilePath));
+        QCOMPARE(cluster.remainingFiles(), QStringList{blockingFilePath});
     }
 
     void stream_of_a_killed_test_is_undeployed_first()
     {
-        EventCluster cluster(m_tls);
+        EventCluster cluster(m_localhostTls);
         const QString repository = cluster.home(u"receiver1"_s) + u"/repository/"_s;
         for (const QString &name :
              {u"eventstreams/DAS_SETUP_TEST_1.0.0.json"_s, u"eventsink/DAS_SETUP_TEST.xml"_s,
@@ -379,7 +380,7 @@ private slots:
     {
         if (::geteuid() != 0)
             QSKIP("only root switches to the owner of a folder");
-        EventCluster cluster(m_tls);
+        EventCluster cluster(m_localhostTls);
         QCOMPARE(QProcess::execute(u"chown"_s, {u"-R"_s, u"nobody"_s, cluster.folder.path()}), 0);
         QStringList owners;
         cluster.options.reportHop = [&](const EventHop &) {
@@ -393,12 +394,12 @@ private slots:
 
     void status_command_reports_the_steps_as_json()
     {
-        EventCluster cluster(m_tls);
+        EventCluster cluster(m_localhostTls);
         const QString planFile = test::samplePlanPath(cluster.folder.path());
         QVERIFY(writeFile(planFile, planToJson(cluster.plan), kPublicFileMode));
         cluster.backend.password = kPassword.toUtf8();
         qputenv(kAdminPasswordVariable, kPassword.toUtf8());
-        const auto unset = qScopeGuard([] { qunsetenv(kAdminPasswordVariable); });
+        const auto unsetPasswordGuard = qScopeGuard([] { qunsetenv(kAdminPasswordVariable); });
         const test::CliRun run =
             test::runCliCommand({u"status"_s, planFile, u"--event"_s, u"--json"_s});
         QCOMPARE(run.exitCode, 1);

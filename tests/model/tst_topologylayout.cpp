@@ -94,8 +94,8 @@ bool hasText(const TopologyDiagram &diagram, const QString &boxId, const QString
     });
 }
 
-/// Returns the group or client that touches `point`.
-QString boxNear(const TopologyDiagram &diagram, QPointF point)
+/// Returns the name of the diagram box whose rectangle is within 3 pixels of `point`.
+QString boxNameAt(const TopologyDiagram &diagram, QPointF point)
 {
     for (const DiagramBox &box : diagram.boxes) {
         if (box.kind != BoxKind::Badge && box.rect.adjusted(-3, -3, 3, 3).contains(point))
@@ -105,13 +105,13 @@ QString boxNear(const TopologyDiagram &diagram, QPointF point)
 }
 
 /// Returns the flows of events in a form such as "publishers > receivers".
-QStringList flowsOf(const TopologyDiagram &diagram)
+QStringList eventFlows(const TopologyDiagram &diagram)
 {
     QStringList flows;
     for (const DiagramArrow &arrow : diagram.arrows) {
         if (arrow.id.startsWith("flow:"_L1))
-            flows.append(boxNear(diagram, arrow.start) + u" > "_s +
-                         boxNear(diagram, arrow.head[0]));
+            flows.append(boxNameAt(diagram, arrow.start) + u" > "_s +
+                         boxNameAt(diagram, arrow.head[0]));
     }
     return flows;
 }
@@ -231,14 +231,15 @@ private slots:
         }
         const TopologyDiagram diagram = layoutPlan(plan);
         QCOMPARE(firstLayoutViolation(diagram, plan), QString());
-        plan.nodes.resize(12); // These nodes have full cards, which name their roles.
+        // With only 12 nodes, the diagram has room to show the roles on each node's card.
+        plan.nodes.resize(12);
         QCOMPARE(firstLayoutViolation(layoutPlan(plan), plan), QString());
         QVERIFY(hasText(layoutPlan(plan), u"node:node4"_s, u"Receiver, Indexer"_s));
     }
 
     void arrows_follow_the_events()
     {
-        QCOMPARE(flowsOf(layoutPlan(sevenNodePlan())),
+        QCOMPARE(eventFlows(layoutPlan(sevenNodePlan())),
                  (QStringList{u"publishers > receivers"_s, u"receivers > event-store"_s,
                               u"event-store > analyzers"_s, u"analyzers > event-store"_s,
                               u"event-store > indexers"_s, u"event-store > dashboards"_s,
@@ -253,7 +254,7 @@ private slots:
             const TopologyDiagram diagram = layoutPlan(plan);
             QCOMPARE(firstLayoutViolation(diagram, plan), QString());
             QVERIFY(hasText(diagram, kBalancerBox, plan.cluster.publicName));
-            QCOMPARE(flowsOf(diagram).last(), u"load-balancer > users"_s);
+            QCOMPARE(eventFlows(diagram).last(), u"load-balancer > users"_s);
             plan.cluster.publicName = QString(200, u'w');
             QCOMPARE(firstLayoutViolation(layoutPlan(plan), plan), QString());
         }
@@ -265,7 +266,7 @@ private slots:
         const TopologyDiagram diagram = layoutPlan(plan);
         QCOMPARE(firstLayoutViolation(diagram, plan), QString());
         QVERIFY(hasText(diagram, u"group:receivers"_s, u"High-availability pair"_s));
-        QCOMPARE(flowsOf(diagram),
+        QCOMPARE(eventFlows(diagram),
                  (QStringList{u"publishers > receivers"_s, u"receivers > event-store"_s,
                               u"event-store > receivers"_s, u"receivers > users"_s}));
     }
@@ -403,7 +404,7 @@ private slots:
 
     void width_of_a_text_depends_on_its_letters()
     {
-        // DejaVu Sans needs 93 and 27 pixels.
+        // In the font DejaVu Sans, these two texts are 93 and 27 pixels wide.
         QVERIFY(textWidth(u"mmmmmmmm"_s, 12) > 90);
         QVERIFY(textWidth(u"iiiiiiii"_s, 12) < 32);
     }
@@ -411,10 +412,10 @@ private slots:
     void elided_text_keeps_beginning_and_end()
     {
         const QString text = u"a-database-server.example.com"_s;
-        const QString shown = elidedMiddle(text, 100, 12);
-        QVERIFY(textWidth(shown, 12) <= 100);
-        QVERIFY(shown.startsWith(u"a-d"_s));
-        QVERIFY(shown.endsWith(u"com"_s));
+        const QString elidedText = elidedMiddle(text, 100, 12);
+        QVERIFY(textWidth(elidedText, 12) <= 100);
+        QVERIFY(elidedText.startsWith(u"a-d"_s));
+        QVERIFY(elidedText.endsWith(u"com"_s));
         QCOMPARE(elidedMiddle(text, 1000, 12), text);
         QCOMPARE(elidedMiddle(text, 2, 12), QString());
     }

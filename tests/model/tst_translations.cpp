@@ -215,16 +215,17 @@ private slots:
     {
         const char *source = "%1 and %2 have the same host name, %3";
         useLanguage(u"ar"_s, BidiIsolation::On);
-        const QString isolated = QCoreApplication::translate("das", source);
+        const QString arabicWithIsolation = QCoreApplication::translate("das", source);
         useLanguage(u"ar"_s);
-        const QString plain = QCoreApplication::translate("das", source);
+        const QString arabicWithoutIsolation = QCoreApplication::translate("das", source);
         useLanguage(u"de"_s, BidiIsolation::On);
-        const QString german = QCoreApplication::translate("das", source);
+        const QString germanText = QCoreApplication::translate("das", source);
         useLanguage(u"en"_s);
-        QVERIFY(isolated.contains(u"\u2068%1\u2069"_s) && isolated.contains(u"\u2068%3\u2069"_s));
-        QVERIFY(!plain.contains(u'\u2068'));
-        QVERIFY(plain != QString::fromLatin1(source));
-        QVERIFY(!german.contains(u'\u2068'));
+        QVERIFY(arabicWithIsolation.contains(u"\u2068%1\u2069"_s) &&
+                arabicWithIsolation.contains(u"\u2068%3\u2069"_s));
+        QVERIFY(!arabicWithoutIsolation.contains(u'\u2068'));
+        QVERIFY(arabicWithoutIsolation != QString::fromLatin1(source));
+        QVERIFY(!germanText.contains(u'\u2068'));
         QCOMPARE(QCoreApplication::translate("das", source), QString::fromLatin1(source));
     }
 
@@ -253,7 +254,7 @@ private slots:
         QFETCH(QString, code);
         QList<Message> unfinished = readMessages(code);
         unfinished.removeIf([](const Message &message) { return message.isFinished; });
-        const auto textsIn = [&unfinished](const QString &language) {
+        const auto translateUnfinishedTexts = [&unfinished](const QString &language) {
             useLanguage(language);
             QStringList texts;
             for (const Message &message : std::as_const(unfinished))
@@ -262,8 +263,8 @@ private slots:
                                                          message.hasPluralForms ? 1 : -1));
             return texts;
         };
-        const QStringList shown = textsIn(code);
-        QCOMPARE(shown, textsIn(u"en"_s));
+        const QStringList shown = translateUnfinishedTexts(code);
+        QCOMPARE(shown, translateUnfinishedTexts(u"en"_s));
     }
 
     void english_has_all_plural_forms()
@@ -275,9 +276,9 @@ private slots:
     void texts_of_profiles_are_translated()
     {
         useLanguage(u"de"_s);
-        const QString german = QCoreApplication::translate("profile", "Thrift events");
+        const QString germanText = QCoreApplication::translate("profile", "Thrift events");
         useLanguage(u"en"_s);
-        QVERIFY(german != "Thrift events"_L1);
+        QVERIFY(germanText != "Thrift events"_L1);
     }
 
 private:

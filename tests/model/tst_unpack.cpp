@@ -36,11 +36,11 @@ private slots:
     void files_keep_content_and_permissions_without_the_top_folder()
     {
         const QTemporaryDir folder;
-        const QByteArray large(200'000, 'x');
-        const QString zip = writePackZip(folder, {{u"das/bin/start.sh"_s, large, 0755}});
+        const QByteArray largeContent(200'000, 'x');
+        const QString zip = writePackZip(folder, {{u"das/bin/start.sh"_s, largeContent, 0755}});
         const QString home = folder.filePath(u"new/home"_s);
         QVERIFY_OK(unpackPack(zip, home));
-        QCOMPARE(readFile(home + u"/bin/start.sh"_s).value_or(QByteArray()), large);
+        QCOMPARE(readFile(home + u"/bin/start.sh"_s).value_or(QByteArray()), largeContent);
         QVERIFY(QFileInfo(home + u"/bin/start.sh"_s).isExecutable());
         QVERIFY(!QFileInfo(home + u"/bin/version.txt"_s).isExecutable());
     }

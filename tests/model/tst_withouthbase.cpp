@@ -92,34 +92,36 @@ void TestWithoutHBase::plan_without_hbase_has_no_errors()
 
 void TestWithoutHBase::every_record_store_uses_mysql_data()
 {
-    QTest::addColumn<QString>("tree"); // An empty name selects the sample pack.
+    QTest::addColumn<QString>("packName"); // An empty name selects the sample pack.
     QTest::addColumn<Pattern>("pattern");
-    QStringList trees{QString()};
-    for (const QString &tree : unpackedPackNames())
-        if (profileById(tree) != nullptr)
-            trees.append(tree);
-    for (const QString &tree : std::as_const(trees))
+    QStringList packNames{QString()};
+    for (const QString &packName : unpackedPackNames())
+        if (profileById(packName) != nullptr)
+            packNames.append(packName);
+    for (const QString &packName : std::as_const(packNames))
         for (const Pattern pattern :
-             profileById(tree.isEmpty() ? kSamplePackProductId : tree)->patterns)
-            QTest::addRow("%s %s", tree.isEmpty() ? "sample pack" : qPrintable(tree),
+             profileById(packName.isEmpty() ? kSamplePackProductId : packName)->patterns)
+            QTest::addRow("%s %s", packName.isEmpty() ? "sample pack" : qPrintable(packName),
                           qPrintable(patternName(pattern)))
-                << tree << pattern;
+                << packName << pattern;
 }
 
 void TestWithoutHBase::every_record_store_uses_mysql()
 {
-    QFETCH(QString, tree);
+    QFETCH(QString, packName);
     QFETCH(Pattern, pattern);
-    const ProductProfile &profile = *profileById(tree.isEmpty() ? kSamplePackProductId : tree);
+    const ProductProfile &profile =
+        *profileById(packName.isEmpty() ? kSamplePackProductId : packName);
     const Result<std::unique_ptr<PackSource>> pack =
-        tree.isEmpty() ? Result<std::unique_ptr<PackSource>>(samplePack())
-                       : openPack(unpackedPacksFolder() + u'/' + tree);
+        packName.isEmpty() ? Result<std::unique_ptr<PackSource>>(samplePack())
+                           : openPack(unpackedPacksFolder() + u'/' + packName);
     QVERIFY_OK(pack);
     const ClusterPlan plan = planWithoutHBase(pattern, profile.id);
     const QString datasourcesFile =
         profile.configuration + u"/datasources/analytics-datasources.xml"_s;
-    const QString config = profile.configuration + u"/analytics/analytics-config.xml"_s;
-    const QString dataSource = u"/datasources-configuration/datasources/datasource"_s;
+    const QString analyticsConfigFile =
+        profile.configuration + u"/analytics/analytics-config.xml"_s;
+    const QString datasourceXPath = u"/datasources-configuration/datasources/datasource"_s;
     for (const NodePlan &node : plan.nodes) {
         const Result<NodeChanges> changes =
             computeChanges(profile, plan, node,
@@ -133,28 +135,31 @@ void TestWithoutHBase::every_record_store_uses_mysql()
 
         const OverlayPack home(**pack, *changes);
         const auto urls =
-            readValues(home, datasourcesFile, dataSource + u"/definition/configuration/url"_s);
+            readValues(home, datasourcesFile, datasourceXPath + u"/definition/configuration/url"_s);
         QVERIFY_OK(urls);
         QCOMPARE_EQ(urls->size(), profile.traits.hasAnalyticsFileSystem ? 3 : 2);
         for (const QString &url : *urls)
             QVERIFY2(url.startsWith(u"jdbc:mysql://192.0.2.53:3306/analytics_"_s), qPrintable(url));
-        const auto types = readValues(home, datasourcesFile, dataSource + u"/definition/@type"_s);
-        QVERIFY_OK(types);
-        QCOMPARE(QSet<QString>(types->begin(), types->end()), QSet<QString>{u"RDBMS"_s});
+        const auto datasourceTypes =
+            readValues(home, datasourcesFile, datasourceXPath + u"/definition/@type"_s);
+        QVERIFY_OK(datasourceTypes);
+        QCOMPARE(QSet<QString>(datasourceTypes->begin(), datasourceTypes->end()),
+                 QSet<QString>{u"RDBMS"_s});
 
-        const auto names = readValues(home, datasourcesFile, dataSource + u"/name"_s);
+        const auto names = readValues(home, datasourcesFile, datasourceXPath + u"/name"_s);
         QVERIFY_OK(names);
         const QString store = u"/analytics-dataservice-configuration/analytics-record-store"_s;
-        const auto classes = readValues(home, config, store + u"/implementation"_s);
-        QVERIFY_OK(classes);
-        QCOMPARE_GE(classes->size(), 2);
-        for (const QString &name : *classes)
+        const auto storeClassNames =
+            readValues(home, analyticsConfigFile, store + u"/implementation"_s);
+        QVERIFY_OK(storeClassNames);
+        QCOMPARE_GE(storeClassNames->size(), 2);
+        for (const QString &name : *storeClassNames)
             QCOMPARE(name,
                      u"org.wso2.carbon.analytics.datasource.rdbms.RDBMSAnalyticsRecordStore"_s);
-        const auto usedDatasources =
-            readValues(home, config, store + u"/properties/property[@name='datasource']"_s);
+        const auto usedDatasources = readValues(
+            home, analyticsConfigFile, store + u"/properties/property[@name='datasource']"_s);
         QVERIFY_OK(usedDatasources);
-        QCOMPARE_EQ(usedDatasources->size(), classes->size());
+        QCOMPARE_EQ(usedDatasources->size(), storeClassNames->size());
         for (const QString &name : *usedDatasources)
             QVERIFY2(names->contains(name), qPrintable(name));
     }

@@ -65,7 +65,7 @@ QString fileText(const QString &path)
 /// Returns the user-visible texts of all sources and XML resources below `folder`.
 QStringList userTextsBelow(const QString &folder)
 {
-    static const QRegularExpression literalBreak(u"\"\\s*\\n\\s*u?\""_s);
+    static const QRegularExpression gapBetweenLiterals(u"\"\\s*\\n\\s*u?\""_s);
     static const QRegularExpression text(u"(?:\\btr\\(|(?:translate|NOOP)\\(\\s*\"[^\"]*\",)\\s*"
                                          "\"((?:\\\\.|[^\"\\\\])*)\""_s);
     static const QRegularExpression attribute(u"\\b(?:why|what|means|cure)=\"([^\"]*)\""_s);
@@ -77,7 +77,7 @@ QStringList userTextsBelow(const QString &folder)
         const QString path = files.next();
         const QRegularExpression &textPattern = path.endsWith(".xml"_L1) ? attribute : text;
         for (const QRegularExpressionMatch &match :
-             textPattern.globalMatch(fileText(path).remove(literalBreak)))
+             textPattern.globalMatch(fileText(path).remove(gapBetweenLiterals)))
             texts.append(match.captured(1));
     }
     return texts;
@@ -136,7 +136,7 @@ private slots:
     {
         static const QRegularExpression slotSection(u"(?ms)^private slots:$.*?^(?:\\};|\\w+:$)"_s);
         static const QRegularExpression function(u"(?m)^    void\\s+(\\w+)\\(\\)"_s);
-        static const QRegularExpression allowed(
+        static const QRegularExpression allowedNamePattern(
             u"^(?:[a-z0-9_]+|initTestCase(?:_data)?|cleanupTestCase)$"_s);
         QStringList names;
         QDirIterator files(test::projectRootFolder() + u"/tests"_s, {u"*.cpp"_s}, QDir::Files,
@@ -147,7 +147,8 @@ private slots:
                 names.append(match.captured(1));
         }
         QVERIFY(names.size() > 1000);
-        names.removeIf([](const QString &name) { return allowed.match(name).hasMatch(); });
+        names.removeIf(
+            [](const QString &name) { return allowedNamePattern.match(name).hasMatch(); });
         QVERIFY2(names.isEmpty(), qPrintable(u"not snake_case: "_s + names.join(u' ')));
     }
 };

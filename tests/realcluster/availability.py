@@ -31,7 +31,8 @@ class Availability(EventPair):
         for node in self.plan['nodes']:
             node['roles'] = ['receiver', 'indexer']
         self.add_node(3, 'analyzer', 'dashboard')
-        # Spark is not measured, and in this pack a single analyzer finds no Spark master after a restart.
+        # Disable Spark on the analyzer. This test does not need it, and with the test pack a single analyzer finds no Spark master
+        # after a restart.
         flags = ' '.join(f'-DdisableAnalytics{part}=true' for part in ('Engine', 'Execution', 'SparkCtx'))
         (self.hosts['node3'].root / 'root/.bashrc').write_text(f'JAVA_OPTS="$JAVA_OPTS {flags}"\n')
         self.restart_count = 0

@@ -84,12 +84,13 @@ private slots:
     {
         m_keyboardUser.advanceToPage(u"cluster"_s);
         auto *view = driver().find<DiagramView>(u"clusterView"_s);
-        const auto hasRunningNodeAs = [view](QLatin1StringView haRole) {
+        const auto hasRunningNodeWithHaRole = [view](QLatin1StringView haRole) {
             return std::ranges::any_of(view->cards(), [haRole](const DiagramBox &card) {
                 return card.label.contains("Running"_L1) && card.label.contains(haRole);
             });
         };
-        QTRY_VERIFY_WITH_TIMEOUT(hasRunningNodeAs("Active"_L1) && hasRunningNodeAs("Standby"_L1),
+        QTRY_VERIFY_WITH_TIMEOUT(hasRunningNodeWithHaRole("Active"_L1) &&
+                                     hasRunningNodeWithHaRole("Standby"_L1),
                                  test::kBackgroundWorkTimeoutMs);
         QVERIFY(driver().find(u"openConsoleButton"_s)->isEnabled());
         view->selectCard(u"node:node1"_s); // The screenshot then shows the issues of this node.

@@ -186,7 +186,7 @@ class PackBuilder:
                 | make_osgi_bundle('queue', '0.7.0', [self._compile('queue')]))
 
     def _event_bundles(self):
-        # The inner jar hides the stand-in binder from the executors, which have a real one.
+        # The stand-in logging binder goes into a nested jar, which Spark's executors do not load. They have a real binder.
         spark = [*map(read_zip, self.store.files('spark')), {'binder.jar': make_zip(self._compile('binder'))}]
         executors = map(read_zip, [*self.store.files('logging'), *self._kernel_files(EXECUTOR_LIBRARIES).values()])
         return (self._ready_made_bundles('event-bundles') | self._library('httpclient')
@@ -194,7 +194,8 @@ class PackBuilder:
                 | make_osgi_bundle('spark', '1.6.2', spark, export=('org.apache.spark', 'scala'), headers={'Bundle-ClassPath': '.,binder.jar'})
                 | make_osgi_bundle('executors', '1.0.0', executors, export=())
                 | make_osgi_bundle('hbase-store', '1.2.7', [self._compile('hbase')])
-                # OSGi bundles start in alphabetical order. Thrift opens its port only if this one starts with the data bridge.
+                # OSGi bundles start in alphabetical order. This name makes the stand-in start together with the data bridge, without
+                # which the Thrift port stays closed.
                 | make_osgi_bundle('org.wso2.carbon.databridge.standin', '1.0.0', [self._compile('events')], export=(),
                                    headers={'Bundle-Activator': 'standin.Activator'}))
 

@@ -144,7 +144,8 @@ class SevenNodes(EventCluster):
             os.kill(self.hosts[node].server_process(), signal.SIGKILL)
             self.wait_until_member_has_left(node)
         status = self.status('--event', '--yes')
-        # The indexers may have held the only copies of a receiver's address (facts: event processing, lost peer address).
+        # Killing the indexers can disconnect the two receivers, because the cluster may have stored their addresses only on the
+        # indexers (facts: event processing, lost peer address).
         are_receivers_connected = all(issue['rule'] != 'ha.disconnected' for _, issue in status.issues)
         expect('without indexers, the test event stops at the index',
                status.exit_code == 1 and status.failed_steps - (set() if are_receivers_connected else {'store'}) == {'index'}, status)
