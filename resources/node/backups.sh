@@ -36,7 +36,8 @@ make_link() { # LINK TARGET
     (umask 022 && mkdir -p -- "$(dirname -- "$1")" && ln -s -- "$2" "$1")
 }
 
-# Creates or removes the links that the file $backup/RECORD lists. If root runs the script, root changes those that the owner may not.
+# Creates or removes the symbolic links that the file $backup/RECORD lists. If root runs the script, links that the owner of the
+# installation folder may not write are skipped here, and root changes them separately.
 switch_links() { # RECORD
     [ -f "$backup/$1" ] || return 0
     while IFS= read -r link; do
@@ -137,8 +138,9 @@ each_backup_file() { # COMMAND
     done <"$backup/list"
 }
 
-# Sets `original` to the file that holds PATH as it was before the first deployment, or as somebody edited it between two. Sets
-# `current_hash`, and sets `is_deployed` to 1 if a deployment since then wrote the current content.
+# Finds the version of PATH that no deployment wrote: the file before the first deployment, or a later manual edit. Sets `original` to
+# the file that holds this version, and `current_hash` to the hash of PATH. Sets `is_deployed` to 1 if a deployment has written the
+# current content.
 find_original() { # PATH
     wanted_path=$1 original='' last_written='' is_deployed=0
     find_hash "$home/$1"
@@ -213,8 +215,8 @@ place_file() { # BEFORE AFTER PATH
     fi
 }
 
-# Sets `is_pending` to 1 if PATH has yet to get the content NEXT, and otherwise to 0. A file that somebody has edited in the meantime
-# is left alone. That fails an installation, but not a restore.
+# Sets `is_pending` to 1 if PATH still has the hash CURRENT, and to 0 if it already has the hash NEXT. Any other content means that
+# somebody has edited the file. The function then fails during an installation, and skips the file during a restore.
 find_if_pending() { # CURRENT NEXT PATH
     find_hash "$home/$3"
     case $hash in

@@ -70,7 +70,8 @@ check_link() { # LINK KIND
     esac
 }
 
-# Java takes the home directory from the list of users, not from HOME (facts: subversion, home directory).
+# Warns if the SVN client cannot create ~/.subversion. Java takes the user's home directory from the passwd database, not from HOME
+# (facts: subversion, home directory).
 check_subversion() {
     user_home=$(getent passwd "$user" 2>/dev/null | cut -d : -f 6)
     if [ "$synchronizes" = 1 ] && [ -n "$user_home" ] && [ ! -w "$user_home" ] && [ ! -w "$user_home/.subversion" ]; then
@@ -78,7 +79,7 @@ check_subversion() {
     fi
 }
 
-# Java starts even if the host cannot provide its heap. The system kills it later, when the heap fills.
+# Checks that the host has enough memory for the Java heap. Java would start without it, and be killed later when the heap fills.
 check_memory() {
     memory=$(awk '/^MemTotal:/ { print int($2 / 1024) }' /proc/meminfo 2>/dev/null)
     if [ -z "$memory" ]; then
@@ -143,7 +144,7 @@ check_own_name() {
     fi
 }
 
-# HBase and Spark also look up the name of an address.
+# Checks the reverse DNS lookup of ADDRESS, which HBase and Spark depend on.
 check_reverse_lookup() { # ADDRESS NAMES
     reverse_names=$(getent hosts "$1" | awk '{ $1 = ""; print $0 " "; exit }')
     for name in $2; do
@@ -203,7 +204,8 @@ check_port() { # PORT PURPOSE
     esac
 }
 
-# A peer passes if it refuses the connection, because other nodes may not run yet and not every Hadoop host serves data.
+# Tests a TCP connection. A "service" must accept it. A "peer" only has to be reachable and may refuse it, because other nodes may not
+# run yet and not every Hadoop host serves data.
 check_connection() { # service|peer HOST PORT PURPOSE
     target=$(address_of "$2")
     case $first_unresolved:$target in

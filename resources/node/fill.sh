@@ -1,5 +1,6 @@
-# A bundle that was made from a snapshot has its files in das-setup/files, with placeholders for what stayed on the node. These
-# functions fill the placeholders in, and give the files their final hashes in `file_table`.
+# A snapshot is a copy of a node's configuration files in which placeholders replace the passwords. A bundle that was made from one has
+# such files in das-setup/files. These functions fill in the values from the node's own files, and put the final hashes into
+# `file_table`.
 
 refuse_outdated_snapshot() { # PATH
     print_error "$home/$1 has changed since the snapshot. Send a new snapshot to the person who created this bundle: sh $0 snapshot $home >$node.snapshot"
@@ -13,13 +14,14 @@ print_as_in_snapshot() { # PATH
     esac
 }
 
-# Succeeds if the file is as it was in the snapshot. Sets `current_hash`.
+# Succeeds if PATH has not changed since the node's configuration was imported, when its hash was BEFORE. Sets `current_hash`.
 matches_snapshot() { # BEFORE PATH
     current_hash=$(as_owner cat -- "$home/$2" | hash_of_input)
     [ "$current_hash" = "$1" ] || [ "$(print_as_in_snapshot "$2" | hash_of_input)" = "$1" ]
 }
 
-# Appends the filled file to file descriptor 4. Its content is only ever in a variable and in the nameless file.
+# Replaces the password placeholders in the bundle's version of PATH, and appends the result to file descriptor 4. That is an already
+# deleted temporary file, so no password is left on the disk.
 fill_file() { # MODE BEFORE AFTER PATH
     template=$bundle/das-setup/files/$4
     if [ "$2" != - ] && ! as_owner test -r "$home/$4"; then

@@ -54,7 +54,8 @@ is_hosts_block_current() { # LINES
     [ "$(print_hosts_file "$1")" = "$(cat -- "$hosts_file")" ]
 }
 
-# A container's hosts file is a mount point that cannot be replaced, so it is overwritten instead.
+# Writes LINES as this cluster's block of the hosts file. In a container, that file is a mount point and cannot be replaced, so it is
+# overwritten instead.
 write_hosts_block() { # LINES
     ! is_hosts_block_current "$1" || return 0
     hosts_copy=$hosts_file.$$$staging_suffix

@@ -155,8 +155,8 @@ buffer_bundle_file() { # MODE BEFORE AFTER PATH
     esac
 }
 
-# Verifies the bundle and copies its files into a nameless file, which is open as file descriptor 3. The owner of the installation
-# folder can read them from there, a job can outlive the bundle, and no password remains if the host loses power.
+# Verifies the bundle, and copies its files into a deleted temporary file that stays open as file descriptor 3. This way the owner of
+# the installation folder can read them, a job can outlive the bundle, and no password remains if the host loses power.
 open_bundle() {
     bundle=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd -P) || exit 3
     file_table=$bundle_files is_refused=0 pending_changes=''
@@ -205,8 +205,8 @@ prepare_file() { # MODE BEFORE AFTER PATH SOURCE
     printf '%s %s %s\n' "$current_hash" "$3" "$4" >>"$new_backup/list"
 }
 
-# The copy gets the owner and mode of the original file, or the owner of bin/version.txt if the file is new. A file with a password is
-# closed to others before it is filled.
+# Writes the content of SOURCE to COPY. COPY gets the owner and mode of the original file, or the owner of bin/version.txt if the file
+# is new. The permissions of a file with a password are restricted before its content is written.
 write_copy() { # MODE COPY SOURCE
     if [ -f "$original" ]; then
         copy_file "$original" "$2" || return 1
@@ -300,7 +300,8 @@ install_files() {
     [ -z "$become" ] || each_link make_missing_link || return 3
 }
 
-# A node that has moved returns to its previous folder if its files cannot be installed.
+# Moves the node to its new installation folder if it has one, and installs the files. If that fails, the node returns to its previous
+# folder.
 move_and_install() {
     move_node install || return 3
     install_files && return

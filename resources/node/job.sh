@@ -45,7 +45,8 @@ stop_server() {
     done
 }
 
-# The launcher's output goes through a nameless file, because a pipe would stay open for as long as the server runs.
+# Runs the server's start command. Its output goes to a deleted temporary file, because a pipe would stay open for as long as the
+# server runs.
 launch() { # COMMAND
     # shellcheck disable=SC2094 # The temporary file is written first and read later.
     launcher_output=$(mktemp) && exec 5<"$launcher_output" 6>"$launcher_output" && rm -f -- "$launcher_output" || return 1
@@ -79,8 +80,8 @@ start_server() {
     watch_start
 }
 
-# Succeeds if a restart has waited half a minute for task servers. The other servers run, so Hazelcast has lost their count, and only
-# another start raises it (facts: clustering, lost count).
+# Succeeds if a restarted server has waited 30 seconds for other servers to register for scheduled tasks. Those servers are running, so
+# Hazelcast has lost its counter of them, which only another start increases (facts: clustering, lost count).
 is_waiting_for_task_servers() {
     [ "$was_stopped" = 1 ] || return 1
     print_new_log | grep -a -E -o "$task_log_pattern" | tail -n 1 | grep -q '^Waiting' || last_progress=$now
@@ -135,8 +136,8 @@ watch_start() {
     done
 }
 
-# An indexer hands its shards to the others when it starts without indexing (facts: event store, removed indexer). This start has no
-# role at all. If it fails, the node is removed nevertheless.
+# Makes an indexer that is being removed hand its index shards to the other indexers. For that, its server is started once with all
+# roles disabled (facts: event store, removed indexer). If this start fails, the node is removed nevertheless.
 release_shards() {
     if (temporary_command=$roleless_command && require_startable && start_server) >/dev/null; then
         report released_shards yes
@@ -258,7 +259,8 @@ create_job_folder() {
     refuse "nothing was changed: $backups/job cannot be written. Check disk space and permissions"
 }
 
-# A caller that returns after a lost connection finds the job in either folder of a node that moves.
+# Copies the job's ID and output to the installation folder that the node moves to. A caller that reconnects after a lost connection
+# then finds the job in both the old and the new folder.
 share_job_folder() {
     umask 077
     shared_job=$next_home/das-setup-backup/job
@@ -319,8 +321,8 @@ run_job() { # STEP...
     print_job_result || exit
 }
 
-# Of two servers that fill an empty user database at the same time, one remains without its user manager. A deployment starts the
-# nodes in order, but administrators with bundles do not know of each other.
+# Before a manual first start, waits up to ten minutes for the cluster's first node. If two servers initialize an empty user database
+# at the same time, the user manager of one fails. A deployment needs no wait, because it starts the nodes in order.
 wait_for_first_node() {
     if [ -n "$run_id" ] || [ -z "$earlier_members" ] || as_owner test -e "$log_file" || is_earlier_member_up; then
         return 0

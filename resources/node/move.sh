@@ -75,7 +75,8 @@ find_predecessor() {
     if [ "$candidates" != "${candidates%"$newline"*}" ]; then
         refuse "several folders contain $node: $(say "$candidates" | cut -d ' ' -f 2- | tr '\n' ' ')- move the outdated ones out of $parent"
     fi
-    # Any user can create a folder that looks like this node's. It counts only if it has the right owner, or if the caller has named it.
+    # Any user can create a folder that imitates this node's previous installation. The node therefore moves only from a folder that
+    # has the same owner as the new one, or that the caller has named.
     if [ -z "$is_missing" ]; then
         [ "$account" = "$last_account" ] || refuse "$node is in $last_home, which belongs to $last_account. To move it, run: chown -R $last_account: '$home'"
     elif [ "$user" = 0 ] && [ "$last_home" != "$earlier_home" ] && [ "$last_home" != "$snapshot_home" ]; then
@@ -149,7 +150,7 @@ prepare_move() {
     next_home=$(CDPATH='' cd -- "$next_home" && pwd -P) || exit 2
 }
 
-# Prints the folder that the node was in before the backups after `undo_target`, if it has moved since.
+# Prints the installation folder to which "undo" must move the node back, or nothing if the undone backups include no move.
 print_home_before_undo() {
     find_backups
     for name in $applied_backups; do
@@ -207,7 +208,8 @@ copy_to_next_home() { # PATH
     move_to_replaced_folder "$1" && make_folder "$parent" && cp -a -- "$home/$1" "$next_home/$1"
 }
 
-# Copies a configuration file of the node over the new pack's version. Adds an update note, unless only deployments made them differ.
+# Copies a configuration file of the node over the new pack's version. Adds a line to update-notes.txt if the two files differ in more
+# than the changes that deployments made.
 copy_setting() { # PATH
     if is_listed "$1" "$next_backups/pack-files"; then
         find_original "$1"
@@ -256,7 +258,8 @@ each_different_file() { # COMMAND PATHS
     done <"$backups/new/different"
 }
 
-# A node that returns to a folder must not find the applications there that were deleted in the meantime.
+# Removes the applications and jars from the target folder that the node has deleted since an earlier move. Otherwise they would
+# reappear when the node moves back.
 drop_deleted_additions() {
     cat -- "$backups/received-files" "$next_backups/received-files" 2>/dev/null | while IFS= read -r path; do
         [ -e "$home/$path" ] || [ -h "$home/$path" ] || move_to_replaced_folder "$path" || exit
@@ -292,7 +295,8 @@ copy_backups() {
     done
 }
 
-# The backup of a move has no files. Its record names the folder to which "undo" returns.
+# Records the move as a backup without files, which only names the previous installation folder. "undo" moves the node back to that
+# folder.
 add_backup_of_move() {
     start_command=$(current_start_command)
     find_backups
@@ -311,7 +315,8 @@ list_pack_files() {
         mv -- "$next_backups/pack-files.tmp" "$next_backups/pack-files"
 }
 
-# The files of a node can be readable by all, and still be private because of the folders above them.
+# Copies the permissions of the installation folder and of repository/ to the new folder. They may be all that protects world-readable
+# files inside.
 copy_modes_of_folders() {
     for folder in '' "${server_home#"$home"}/repository"; do
         chmod "$(stat -L -c %a -- "$home$folder")" "$next_home$folder" || return 1

@@ -44,7 +44,8 @@ print_log_part() { # FROM RECENT SIZE PATH
         print_bytes "$4" "$1" "$2" | grep -a -n -B 1 -F -e "$log_texts" | tail -n "$max_fact_lines" | sed 's/^/log_fact=/'
         report log_skipped "$(print_bytes "$4" "$1" "$2" | wc -l)"
     fi
-    # The added line break ends the last line, which the server may still be writing. DAS Setup removes it again.
+    # The server may still be writing the last log line, so echo adds a line break to terminate it. The reader in DAS Setup removes
+    # that line break.
     [ "$3" = "$2" ] || { print_bytes "$4" "$2" "$3" && echo; } | sed 's/^/log_text=/'
 }
 
@@ -62,7 +63,8 @@ print_unread_log() {
     done <<UNREAD
 $unread_logs
 UNREAD
-    # Just after a rotation, the newest file is empty and its time is not that of the last line.
+    # Print the read position and the age of the last log line. The age comes from the newest file that is not empty, because the
+    # current file is empty just after a rotation.
     say "$logs" | awk -v now="$now" 'NR == 1 { print "log_cursor=" $1 ":" $2 } $2 > 0 { printf "log_age=%d\n", now - $3; exit }'
 }
 

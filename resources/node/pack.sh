@@ -72,7 +72,8 @@ move_contents_to() { # FOLDER
     mkdir -- "$1" && find "$home/." ! -name . -prune ! -name lost+found ! -name 'das-setup-removed.*' -exec mv -- {} "$1/" \;
 }
 
-# Removes the installation folder if a deployment has unpacked it. A folder with other contents is renamed instead.
+# Removes the installation folder if a deployment has unpacked it. If it now contains more than the product pack, such as logs or data,
+# it is renamed and kept instead.
 remove_unpacked_home() {
     removal_time=$(date -u +%Y%m%dT%H%M%SZ)
     if as_owner test -f "$backups/unpacked"; then

@@ -63,7 +63,8 @@ function is_harmless_parameter(text,    name, value) {
     return value ~ /^(true|false)$/ && name !~ /password$/
 }
 
-# The name of a password parameter is kept, so that the import can report it and leave it out of the plan.
+# Masks a URL parameter unless it is harmless. The name of a password parameter stays readable, so that the import can report it and
+# leave it out of the plan.
 function mask_parameter(text,    parts, count, i, size) {
     count = split(text, parts, ";")
     for (i = 1; i <= count && is_harmless_parameter(parts[i]);)
@@ -178,7 +179,8 @@ function emit_tag(tag, place,    start, name, value, count) {
     emit(tag)
 }
 
-# Only the first text of an element can be its value.
+# Emits the text of an XML element, and masks it unless the rules allow it. Text that follows the first text of an element is always
+# masked.
 function emit_text(text,    place, count) {
     if (text !~ /[^ \t\r\n]/)
         return emit(text)
@@ -196,7 +198,8 @@ function emit_text(text,    place, count) {
         is_password[secret_count] = 1
 }
 
-# A comment keeps its markup only if it is a single element that an edit may uncomment.
+# Emits an XML comment. The whole text is masked, unless it is one commented-out element that a deployment may uncomment. The tags of
+# such an element stay readable.
 function emit_comment(text,    size, name, rest) {
     size = match(text, /^[ \t\r\n]*<?/) ? RLENGTH : 0
     rest = substr(text, size + 1)
@@ -335,7 +338,8 @@ function emit_json(text,    size, token) {
                 depth--
             }
         } else {
-            # Anything but a number, a boolean or null is malformed, so the rest of the file may be inside a string.
+            # An unquoted JSON value must be a number, a boolean or null. Otherwise the file is malformed, and all remaining text is
+            # masked.
             size = match(text, /^(-?[0-9][0-9.eE+-]*|true|false|null|__kept_[0-9]+_[0-9]+__)/) ? RLENGTH : length(text)
             token = substr(text, 1, size)
             emit(keep_if(("json " places[depth] "/" keys[depth]) in rules && token ~ /^[0-9]+$/, token))
@@ -346,7 +350,8 @@ function emit_json(text,    size, token) {
 
 # shellcheck disable=SC2016
 masking_lines_program='
-# A key that only starts with an allowed key keeps that start, so that the import can report the missing separator.
+# Masks an unknown key of a properties file. If it begins with a known key, that part stays readable, so that the import can report a
+# missing separator between key and value.
 function mask_key(key,    size) {
     for (size = length(key) < 80 ? length(key) : 80; size > 0; size--)
         if (("key " substr(key, 1, size)) in rules && substr(key, size + 1, 1) != ".")
@@ -354,7 +359,7 @@ function mask_key(key,    size) {
     return mask(key)
 }
 
-# Square brackets in cipher-text.properties show that a password is not encrypted yet.
+# Masks a value of cipher-text.properties. Square brackets are kept, because they show that the password is not encrypted yet.
 function mask_cipher_text(value,    size) {
     if (match(value, /^\[.*\]/)) {
         size = RLENGTH
@@ -462,7 +467,7 @@ function mask_line(line, is_continuation, is_java_command) {
     return keep_if(("id " path) in rules && line ~ /^[A-Za-z0-9_.-]+[ \t]*$/ && output_count == 0, line)
 }
 
-# Line endings, and backslashes that continue a line, are kept.
+# Emits a file line by line with its secrets masked. Line endings, and backslashes that continue a line, are kept.
 function emit_lines(text,    lines, endings, is_java_command, count, i, first) {
     count = split(text, lines, "\n")
     for (i = first = 1; i <= count; i++) {

@@ -96,7 +96,7 @@ ensure_service() {
     uses_service=1
 }
 
-# A server that is a service must be started by systemd, even outside a deployment, which decides with --service.
+# Makes a manual start go through systemd if the server already has a unit. A deployment chooses that explicitly, with --service.
 use_existing_service() {
     [ ! -e "$unit" ] || [ -n "$run_id" ] || wants_service=1
 }

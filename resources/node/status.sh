@@ -16,7 +16,8 @@ print_log_files() {
     return 1
 }
 
-# Prints the lines of the last run that match an extended regular expression, and those before it in the same file.
+# Prints the lines that match an extended regular expression in the log files of the server's last run. The oldest of these files may
+# also contain lines of earlier runs.
 search_log() { # PATTERN
     print_log_files | while IFS= read -r file; do
         grep -a -E -e "$1" "$file"

@@ -4,8 +4,8 @@
 stream=DAS_SETUP_TEST
 stream_files="eventstreams/${stream}_1.0.0.json eventsink/$stream.xml eventreceivers/$stream.xml"
 
-# The receiver's name is the primary key, so the table never has more than one record for each receiver. The event receiver
-# gets a new name each time (facts: clients, test stream in a pair).
+# Prints the content of one artifact file of the test stream. Its table has the receiver node's name as the primary key, so it holds at
+# most one record per node. The event receiver artifact gets a new name each time (facts: clients, test stream in a pair).
 print_stream_file() { # PATH
     case $1 in
     eventstreams/*) cat <<FILE ;;

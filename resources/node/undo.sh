@@ -68,7 +68,8 @@ keep_current_file() { # BEFORE AFTER PATH
     printf '%s %s %s\n' "$1" "$current_hash" "$3" >>"$backup/list.tmp"
 }
 
-# The copy of this script is removed with the last backup, unless a whole bundle was unpacked there.
+# Deletes the copy of node.sh from the installation folder once no backup is left. The copy stays if das-setup/ contains other files,
+# as it does when a bundle was unzipped there.
 remove_script_copy() {
     rm -f -- "$home/das-setup/node.sh$staging_suffix"
     if has_no_backup && [ "$(ls -A -- "$home/das-setup" 2>/dev/null)" = node.sh ]; then
