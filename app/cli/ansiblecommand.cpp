@@ -14,7 +14,7 @@ void runAnsible(CommandContext &context)
         return;
     if (const Result<> deployable = checkAnsibleSupport(work->plan); !deployable)
         return context.reportError(ExitUsage, deployable.error());
-    const std::optional<PackSurveys> packs =
+    const std::optional<PackInspectionResults> packs =
         inspectNodeSources(bundleSources(*work), *work, context);
     if (!packs || !fetchMissingJars(*work, context))
         return;

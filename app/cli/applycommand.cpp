@@ -101,9 +101,10 @@ Result<QList<LocalFolder>> computeFolderChanges(const QList<NodeSource> &sources
 
 /// Returns true if no server runs in the installation folders, or if the user agrees to deploy
 /// anyway.
-bool confirmRunningServers(const PackSurveys &packs, bool hasYesOption, CommandContext &context)
+bool confirmRunningServers(const PackInspectionResults &packs, bool hasYesOption,
+                           CommandContext &context)
 {
-    const bool isRunning = std::ranges::any_of(packs.homes, &PackSurvey::isRunning);
+    const bool isRunning = std::ranges::any_of(packs.homes, &PackInspectionResult::isRunning);
     if (!isRunning || hasYesOption || context.askYesNo(Text::tr("Deploy anyway?")))
         return true;
     context.reportError(ExitUsage,
@@ -149,7 +150,7 @@ void runApply(CommandContext &context)
         return;
     if (!recoverInterruptedFolders(sources, context))
         return;
-    std::optional<PackSurveys> packs = inspectNodeSources(sources, *work, context);
+    std::optional<PackInspectionResults> packs = inspectNodeSources(sources, *work, context);
     if (!packs)
         return;
     const Result<QList<LocalFolder>> homes = computeFolderChanges(sources, *work, context);

@@ -27,7 +27,8 @@ void runBundle(CommandContext &context)
     const QList<NodeSource> nodeSources = bundleSources(*work);
     if (!loadPlanSecrets(*work, allNodesHavePasswords(nodeSources, *work->profile), context))
         return;
-    const std::optional<PackSurveys> packs = inspectNodeSources(nodeSources, *work, context);
+    const std::optional<PackInspectionResults> packs =
+        inspectNodeSources(nodeSources, *work, context);
     if (!packs || !fetchMissingJars(*work, context))
         return;
     const Interruption stopSignals;

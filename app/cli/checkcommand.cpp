@@ -36,13 +36,13 @@ void runCheck(CommandContext &context)
         jarSearchPaths.installationFolders.append(node.snapshotOrHomePath());
     for (const QString &jar : jarPathsOf(work->plan))
         jarSearchPaths.localPathByPlanPath.insert(jar, jar);
-    PackSurveys packs{
-        surveyPackAt(packPath, work->plan.product),
-        surveyInstallationFolders(jarSearchPaths.installationFolders, work->plan.product),
+    PackInspectionResults packs{
+        inspectPackAtPath(packPath, work->plan.product),
+        inspectInstallationFolders(jarSearchPaths.installationFolders, work->plan.product),
         scanForJars(jarSearchPaths)};
     if (hasKeystore)
-        packs.keystore = surveyKeystoreFile(work->plan.security.keystore,
-                                            work->secrets.value(kKeystorePasswordName));
+        packs.keystore = inspectKeystoreFile(work->plan.security.keystore,
+                                             work->secrets.value(kKeystorePasswordName));
     QList<Issue> issues = validate(work->plan, work->profile, packs);
     const qsizetype errorCount = std::ranges::count(issues, Severity::Error, &Issue::severity);
     const bool isPackMissing = !packs.source && !packPath.isEmpty();

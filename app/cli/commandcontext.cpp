@@ -197,12 +197,13 @@ std::unique_ptr<PackSource> openProductPack(const DeploymentInput &work, const Q
     return nullptr;
 }
 
-std::optional<PackSurveys> inspectNodeSources(const QList<NodeSource> &nodeSources,
-                                              const DeploymentInput &work, CommandContext &context)
+std::optional<PackInspectionResults> inspectNodeSources(const QList<NodeSource> &nodeSources,
+                                                        const DeploymentInput &work,
+                                                        CommandContext &context)
 {
-    PackSurveys packs;
+    PackInspectionResults packs;
     CachingPack packReadCache;
-    PackSurvey packSurvey;
+    PackInspectionResult packSurvey;
     for (const auto &[node, path] : nodeSources) {
         const bool startsFromProductPack = path == work.source && path != node.snapshotOrHomePath();
         if (startsFromProductPack ? packs.source.has_value() : packs.homes.contains(path))
@@ -213,7 +214,7 @@ std::optional<PackSurveys> inspectNodeSources(const QList<NodeSource> &nodeSourc
         if (packReadCache.setPack(*pack))
             packSurvey.isRunning = serverProcessId(*pack, *work.profile) != 0;
         else
-            packSurvey = surveyPack(packReadCache, *work.profile);
+            packSurvey = inspectPackFiles(packReadCache, *work.profile);
         if (startsFromProductPack)
             packs.source = packSurvey;
         else
@@ -224,12 +225,12 @@ std::optional<PackSurveys> inspectNodeSources(const QList<NodeSource> &nodeSourc
     for (const auto &[node, path] : nodeSources) {
         if (work.plan.cluster.membership == Membership::KeepExisting && path == work.source)
             packs.homes.insert(
-                surveyInstallationFolders({node.folderOnThisComputer()}, work.plan.product));
+                inspectInstallationFolders({node.folderOnThisComputer()}, work.plan.product));
     }
     return packs;
 }
 
-void printPackWarnings(const DeploymentInput &work, const PackSurveys &packs,
+void printPackWarnings(const DeploymentInput &work, const PackInspectionResults &packs,
                        const CommandContext &context)
 {
     for (const Issue &issue : validate(work.plan, work.profile, packs)) {

@@ -93,11 +93,12 @@ std::unique_ptr<PackSource> openProductPack(const DeploymentInput &work, const Q
 
 /// Reads the details that plan validation needs from the product pack (the zip from WSO2) and from
 /// the nodes' installation folders. Returns std::nullopt if the pack or a folder cannot be opened.
-std::optional<PackSurveys> inspectNodeSources(const QList<NodeSource> &nodeSources,
-                                              const DeploymentInput &work, CommandContext &context);
+std::optional<PackInspectionResults> inspectNodeSources(const QList<NodeSource> &nodeSources,
+                                                        const DeploymentInput &work,
+                                                        CommandContext &context);
 
 /// Prints the warnings about the product pack and the installation folders to standard error.
-void printPackWarnings(const DeploymentInput &work, const PackSurveys &packs,
+void printPackWarnings(const DeploymentInput &work, const PackInspectionResults &packs,
                        const CommandContext &context);
 
 /// Formats a validation issue as one line: severity, rule ID, affected plan field, message and

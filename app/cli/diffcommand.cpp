@@ -123,7 +123,8 @@ void runDiff(CommandContext &context)
         return selection;
     };
     const QList<NodeSource> nodeSources = createReview().sources();
-    const std::optional<PackSurveys> packs = inspectNodeSources(nodeSources, *work, context);
+    const std::optional<PackInspectionResults> packs =
+        inspectNodeSources(nodeSources, *work, context);
     if (!packs)
         return;
     work->isPreview = true;
@@ -143,7 +144,7 @@ void runDiff(CommandContext &context)
             context.printMessage(node.nodeId + u": "_s + note);
     };
     const auto createDiffTask = [&printDiffs]() -> NodeTask {
-        return [&printDiffs, nodeDiffs = std::make_shared<NodeDiffs>()](
+        return [&printDiffs, nodeDiffs = std::make_shared<NodeDiffCache>()](
                    int /*index*/, const NodeChanges &node,
                    const CancelCheck & /*isCancelled*/) -> Result<JobCompletion> {
             QList<FileDiff> diffs;

@@ -25,7 +25,7 @@ Result<QString> findManuallyDownloadedJar(const JarSource &jar, const Error &dow
                     .arg(Error{downloadError.message, replacement.name}.text(), replacement.page));
 }
 
-Result<> downloadMissingJars(ClusterPlan &plan, const PackSurveys &packs,
+Result<> downloadMissingJars(ClusterPlan &plan, const PackInspectionResults &packs,
                              const CommandContext &context)
 {
     const QList<JarSource> jars = missingJars(plan, packs);
@@ -66,7 +66,7 @@ bool fetchMissingJars(DeploymentInput &work, CommandContext &context)
 {
     if (!context.hasFlag(u"--fetch-jars"_s))
         return true;
-    const std::optional<PackSurveys> packs = inspectNodeSources(
+    const std::optional<PackInspectionResults> packs = inspectNodeSources(
         work.source.isEmpty() ? currentNodeSources(work) : bundleSources(work), work, context);
     if (!packs)
         return false;

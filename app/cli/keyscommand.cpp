@@ -135,7 +135,7 @@ void runKeys(CommandContext &context)
         return context.reportError(ExitUsage, password.error());
     const std::optional<ServerCertificate> previous =
         renewal == CertificateRenewal::Renew
-            ? surveyKeystoreFile(work->plan.security.keystore, *password).certificate
+            ? inspectKeystoreFile(work->plan.security.keystore, *password).certificate
             : std::nullopt;
     const Result<KeyPair> pair =
         ensureKeyPairExists(work->plan, work->planFile, *password, renewal);

@@ -25,13 +25,13 @@ void writeSample(ClusterPlan plan, const QString &folder, CommandContext &contex
     const QString planPath = folder + u"/sample.dasplan"_s;
     if (!context.write(planPath, planToJson(plan)))
         return;
-    if (!QFileInfo::exists(secretsFileBeside(planPath))) {
+    if (!QFileInfo::exists(secretsFilePathForPlan(planPath))) {
         if (const Result<> saved =
-                saveSecretBeside(planPath, kAdminPasswordName, generatePassword());
+                saveSecretForPlan(planPath, kAdminPasswordName, generatePassword());
             !saved)
             return context.reportError(ExitFailure, saved.error());
     }
-    context.printWrittenPaths({*zipPath, planPath, secretsFileBeside(planPath)});
+    context.printWrittenPaths({*zipPath, planPath, secretsFilePathForPlan(planPath)});
     context.printNextCommand(u"check"_s, planPath);
 }
 

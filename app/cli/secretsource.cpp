@@ -146,7 +146,7 @@ Result<Secrets> readStoredSecrets(const QString &secretsFile, const QStringList 
             secrets->insert(name, context.streams.environment.value(name));
         if (secrets->contains(name) || !isGeneratedPassword(plan, name))
             continue;
-        Result<Secrets> saved = readSecretsBeside(context.planFile());
+        Result<Secrets> saved = readSecretsFileOfPlan(context.planFile());
         if (!saved)
             return saved;
         if (saved->contains(name))
@@ -190,10 +190,10 @@ Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requi
 Result<QString> generateAndSavePassword(const QString &name, const CommandContext &context)
 {
     const QString password = generatePassword();
-    return saveSecretBeside(context.planFile(), name, password).map([&] {
+    return saveSecretForPlan(context.planFile(), name, password).map([&] {
         context.printMessage(Text::tr("%1 was generated and saved in %2. Keep this file private, "
                                       "and back it up")
-                                 .arg(name, secretsFileBeside(context.planFile())));
+                                 .arg(name, secretsFilePathForPlan(context.planFile())));
         return password;
     });
 }
@@ -232,7 +232,7 @@ Result<QString> obtainAdminPassword(const DeploymentInput &work, const CommandCo
         return *password;
     return fail(Text::tr("%1 is missing, and the cluster has one already. Restore %2, or use "
                          "--secrets FILE or %3")
-                    .arg(kAdminPasswordName, secretsFileBeside(context.planFile()),
+                    .arg(kAdminPasswordName, secretsFilePathForPlan(context.planFile()),
                          QLatin1StringView(kAdminPasswordVariable)));
 }
 

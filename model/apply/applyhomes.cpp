@@ -144,7 +144,7 @@ Result<QList<AppliedHome>> applyToHomes(const QList<HomeChanges> &homes, const Q
     QStringList homePaths;
     for (const HomeChanges &home : *changedHomes)
         homePaths.append(home.home);
-    const FolderOwnerScope ownerScope(homePaths);
+    const FolderOwnerScope actAsFolderOwner(homePaths);
     const auto fillBackup = [&](BackupSet &backup, qsizetype homeIndex) -> Result<> {
         const HomeChanges &home = changedHomes->at(homeIndex);
         if (progress && !progress(int(homeIndex)))

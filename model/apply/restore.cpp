@@ -63,7 +63,7 @@ Result<LocalDeployment> lastDeployment(const QStringList &homes)
 
 Result<QList<RestoredFile>> filesToRestore(const BackupSet &backup)
 {
-    const FolderOwnerScope ownerScope({backup.home});
+    const FolderOwnerScope actAsFolderOwner({backup.home});
     QList<RestoredFile> files;
     for (const BackupFileRecord &file : backup.files) {
         const Result<QString> currentHash =
@@ -80,7 +80,7 @@ Result<QList<RestoredFile>> filesToRestore(const BackupSet &backup)
 
 Result<FileChange> restoredFileChange(const QString &home, const RestoredFile &file)
 {
-    const FolderOwnerScope ownerScope({home});
+    const FolderOwnerScope actAsFolderOwner({home});
     const auto readIfPresent = [](const QString &hash, const QString &path) -> Result<QByteArray> {
         return hash.isEmpty() ? QByteArray() : readRegularFile(path);
     };

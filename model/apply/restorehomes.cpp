@@ -220,7 +220,7 @@ Result<QList<BackupSet>> lockAndFindBackupsToRestore(const QStringList &homes,
 
 Result<RestoreOutcome> restoreHomes(const QStringList &homes, EditedFilePolicy editedFilePolicy)
 {
-    const FolderOwnerScope ownerScope(homes);
+    const FolderOwnerScope actAsFolderOwner(homes);
     // Declared last, so that the locks are released while this thread still acts as the folders'
     // owner.
     std::vector<HomeLock> locks;
@@ -244,7 +244,7 @@ Result<RestoreOutcome> restoreHomes(const QStringList &homes, EditedFilePolicy e
 
 Result<QStringList> removeRestoredBackups(const QStringList &homes)
 {
-    const FolderOwnerScope ownerScope(homes);
+    const FolderOwnerScope actAsFolderOwner(homes);
     QStringList removedBackupPaths;
     for (const QString &home : homes) {
         const Result<HomeLock> lock = HomeLock::acquire(home);
@@ -264,7 +264,7 @@ Result<QStringList> removeRestoredBackups(const QStringList &homes)
 
 Result<QStringList> recoverInterruptedDeployments(const QStringList &homes)
 {
-    const FolderOwnerScope ownerScope(homes);
+    const FolderOwnerScope actAsFolderOwner(homes);
     const Result<QStringList> interruptedHomePaths = interruptedHomes(homes);
     if (!interruptedHomePaths)
         return interruptedHomePaths;

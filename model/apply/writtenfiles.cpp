@@ -65,7 +65,7 @@ Result<DeployedFile> readDeployedFile(const QList<DeployedFileChange> &revisions
 
 Result<QList<DeployedFile>> readDeployedFiles(const QString &home)
 {
-    const FolderOwnerScope ownerScope({home});
+    const FolderOwnerScope actAsFolderOwner({home});
     const Result<QList<BackupSet>> backups = listBackups(home);
     if (!backups)
         return tl::unexpected(backups.error());

@@ -87,7 +87,7 @@ Result<> checkVaultKeyIsUnchanged(const ProductProfile &profile, const PackSourc
     if (!isVaultEncrypted(profile, files))
         return {};
     const std::optional<ServerCertificate> installed =
-        surveyInstalledKeystore(pack, profile, files).survey.certificate;
+        inspectInstalledKeystore(pack, profile, files).survey.certificate;
     if (installed && installed->publicKey == certificate.publicKey)
         return {};
     return failAtPlanSetting(
@@ -107,7 +107,7 @@ Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const Secrets &secret
     if (!bytes)
         return failAtPlanSetting(kKeystorePlanKey, bytes.error());
     const QString password = secrets.value(kKeystorePasswordName);
-    const KeystoreSurvey survey = surveyKeystore(
+    const KeystoreInspectionResult survey = inspectKeystoreCached(
         *bytes, password.startsWith(kPasswordPlaceholderPrefix) ? QString() : password);
     QList<KeystoreDefect> defects = keystoreDefects(survey);
     if (const std::optional<KeystoreDefect> defect = vaultKeyDefect(survey);

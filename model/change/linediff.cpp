@@ -328,7 +328,7 @@ FileDiff unifiedDiff(const QString &nodeId, const FileChange &file,
                           [&] { return computeDiffHunks(file, passwordVisibility); });
 }
 
-FileDiff NodeDiffs::cachedUnifiedDiff(const QString &nodeId, const FileChange &file)
+FileDiff NodeDiffCache::cachedUnifiedDiff(const QString &nodeId, const FileChange &file)
 {
     return diffWithHeader(nodeId, file, {}, [&] {
         CachedDiff &cacheEntry = m_diffCacheByPath[file.path];

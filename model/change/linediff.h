@@ -33,9 +33,9 @@ FileDiff unifiedDiff(const QString &nodeId, const FileChange &file,
 
 /// Creates the diffs of configuration files for many nodes. Most nodes change a file in the same
 /// way, so the latest diff of each file is cached.
-class NodeDiffs {
+class NodeDiffCache {
 public:
-    explicit NodeDiffs(PasswordVisibility passwordVisibility = PasswordVisibility::Masked)
+    explicit NodeDiffCache(PasswordVisibility passwordVisibility = PasswordVisibility::Masked)
         : m_passwordVisibility(passwordVisibility)
     {
     }

@@ -160,7 +160,8 @@ void replaceTemplateNodeAddresses(Snapshot &files, const ClusterPlan &plan,
 Result<Snapshot> readTemplateNodeFiles(const ProductProfile &profile, const ClusterPlan &plan,
                                        const NodePlan &templateNode, const NodePlan &node)
 {
-    const QString previousHome = PreviousHomeFinder(profile, plan).previousHomeOf(templateNode);
+    const QString previousHome =
+        PreviousInstallationFinder(profile, plan).previousInstallationFolderOf(templateNode);
     const QString folder =
         previousHome.isEmpty() ? templateNode.folderOnThisComputer() : previousHome;
     if (templateNode.snapshot.isEmpty() && !QFileInfo(folder).isDir())

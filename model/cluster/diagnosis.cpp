@@ -85,7 +85,7 @@ void describeRoles(const LogFacts &log, NodeDiagnosis &node)
         addDetail(log.haRole, isActive ? Text::tr("active receiver since %1")
                                        : Text::tr("standby receiver since %1"));
     }
-    if (log.sparkClient.isKnown() && !log.clusteringOff.isKnown()) {
+    if (log.sparkClient.isKnown() && !log.clusteringDisabled.isKnown()) {
         node.sparkDuty = Duty::Active;
         addDetail(log.sparkClient, Text::tr("Spark leader since %1"));
     } else if (log.sparkMaster.isKnown()) {

@@ -122,10 +122,10 @@ TopologyState observedTopologyState(const ClusterPlan &plan, const ClusterDiagno
         const NodeDiagnosis *node = diagnosis.find(plan.nodes[i].id);
         state.elements[boxIds[i]] = nodeCardState(node == nullptr ? NodeDiagnosis() : *node);
     }
-    state.elements[kPublishFlow].mark = statusMarkForEventStep(hops, HopKind::Send);
-    state.elements[kStoreFlow].mark = statusMarkForEventStep(hops, HopKind::Store);
-    state.elements[kIndexFlow].mark = statusMarkForEventStep(hops, HopKind::Index);
-    if (state.element(kStoreFlow).mark == Mark::Passed)
+    state.elements[kPublishArrowId].mark = statusMarkForEventStep(hops, HopKind::Send);
+    state.elements[kStoreArrowId].mark = statusMarkForEventStep(hops, HopKind::Store);
+    state.elements[kIndexArrowId].mark = statusMarkForEventStep(hops, HopKind::Index);
+    if (state.element(kStoreArrowId).mark == Mark::Passed)
         state.elements[eventStoreBox(plan)] = {Mark::Passed, Text::tr("Test event stored")};
     return state;
 }

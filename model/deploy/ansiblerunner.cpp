@@ -194,7 +194,7 @@ Result<> AnsibleRunner::startWave()
     // Check whether ansible-playbook has exited in the meantime. Without an event loop, QProcess
     // notices that only in waitForFinished().
     if (m_process.state() == QProcess::NotRunning || m_process.waitForFinished(0))
-        return writeAnsibleEngine(m_folder)
+        return writeAnsibleStepRunnerFiles(m_folder)
             .and_then(findAnsible)
             .and_then([this](const QString &program) { return startProcess(program); });
     m_process.readAllStandardError(); // Discards the warnings of earlier waves.

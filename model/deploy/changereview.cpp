@@ -132,7 +132,7 @@ std::optional<FolderMove> ChangeReview::move(qsizetype index) const
     case Baseline::Folder:
         return localFolderMove(m_sources[index], m_work.plan);
     case Baseline::Snapshot:
-        return moveSinceSnapshot(node);
+        return plannedFolderMove(node);
     case Baseline::LastDeployment:
         if (const QString &from = lastDeploymentOf(node)->plan.node(node.id)->home;
             from != node.home)

@@ -89,7 +89,7 @@ Result<> takeSnapshots(DeploymentRun &run, const QStringList &nodes, bool withSe
         if (!snapshots || snapshots->isEmpty())
             return fail(Text::tr("not all nodes returned a snapshot"), nodes[i]);
         NodeState state = *run.state.find(nodes[i]);
-        state.snapshot = withKnownSecrets(snapshots->first(), salt, run.work.secrets);
+        state.snapshot = withKnownPasswordsUnmasked(snapshots->first(), salt, run.work.secrets);
         run.state.update(state);
     }
     return {};
@@ -418,7 +418,7 @@ Result<> diagnoseCluster(DeploymentRun &run)
     };
     inspectAndDiagnose();
     const auto isDroppedIndexer = [](const NodeDiagnosis &node) {
-        return node.hasIssue(kDroppedIndexerIssue);
+        return node.hasIssue(kDroppedIndexerIssueId);
     };
     if (run.schedule.waves.isEmpty() ||
         std::ranges::none_of(run.result.diagnosis.nodes, isDroppedIndexer))
@@ -434,7 +434,7 @@ Result<> checkCluster(DeploymentRun &run)
         return {};
     for (const NodeDiagnosis &node : std::as_const(run.result.diagnosis.nodes)) {
         for (const Issue &issue : node.issues) {
-            if (issue.id == kDroppedIndexerIssue || issue.id == kUnownedShardsIssue)
+            if (issue.id == kDroppedIndexerIssueId || issue.id == kUnownedShardsIssueId)
                 run.fail(node.node, {issue.message, issue.fix.label});
         }
     }

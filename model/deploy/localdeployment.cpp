@@ -96,7 +96,7 @@ Result<> moveLocalNode(const DeploymentInput &work, const LocalFolder &folder, Q
         return tl::unexpected(output.error());
     for (const QString &file : porcelainValues(*output, "update_notes"_L1))
         notes.append(node.id + u": "_s + updateNotesMessage(file));
-    const FolderOwnerScope ownerScope({node.home});
+    const FolderOwnerScope actAsFolderOwner({node.home});
     const QList<BackupSet> backups = listAppliedBackups(node.home);
     return backups.isEmpty()
                ? Result<>()
@@ -114,7 +114,7 @@ struct LastMove {
 /// and also changes files leaves two backups with the same plan, so both are examined.
 std::optional<LastMove> lastMoveTo(const QString &home)
 {
-    const FolderOwnerScope ownerScope({home});
+    const FolderOwnerScope actAsFolderOwner({home});
     QList<BackupSet> backups = listAppliedBackups(home);
     const auto readBackupFile = [](const BackupSet &backup, const QString &name) {
         return readRegularFile(backup.folder() + u'/' + name).value_or(QByteArray());

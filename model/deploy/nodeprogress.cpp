@@ -25,13 +25,13 @@ void NodeProgress::fail(const NodeFailure &failure)
     if (knownError != facts.errors.end()) {
         message = knownError->known->translatedMeaning();
         remedy = knownError->known->translatedFix();
-    } else if (!facts.waitingTasks.isEmpty()) {
+    } else if (!facts.awaitedTaskTypes.isEmpty()) {
         // A server that waits for the task server has survived any earlier errors, so report the
         // wait instead.
         const Issue waiting = taskServerWaitIssue(facts);
         message = waiting.message;
         remedy = waiting.fix.label;
-    } else if (!facts.unknownErrors.isEmpty() && !facts.leaderWait.isKnown()) {
+    } else if (!facts.unknownErrors.isEmpty() && !facts.groupLeaderWaitLine.isKnown()) {
         message = facts.unknownErrors.last().text();
     }
 }

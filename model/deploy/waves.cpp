@@ -152,7 +152,7 @@ AnsibleStep createAnsibleStep(DeploymentRun &run, const QString &node, const Act
         return step;
     }
     const NodeChanges &changes = run.pending[node].bundle;
-    step.bundle = installedFilesOf(changes);
+    step.bundle = bundleFilesToInstall(changes);
     step.bundle.append({kNodeScriptPath, run.inspector.script(node, changes)});
     if (stateAtReview.needsPack)
         step.pack = run.work.source;
@@ -405,7 +405,7 @@ QString findDroppedIndexer(DeploymentRun &run, const QStringList &witnesses)
     });
     const ClusterState state{run.inspector.observe(nodes)};
     for (const NodeDiagnosis &node : diagnose(*run.work.profile, run.work.plan, state).nodes) {
-        if (node.hasIssue(kDroppedIndexerIssue))
+        if (node.hasIssue(kDroppedIndexerIssueId))
             return node.node;
     }
     return {};

@@ -96,7 +96,7 @@ QList<BundleFile> bundleWithPlaceholders(NodeBundles &bundles, const NodePlan &n
 
 class AnsibleExport {
 public:
-    AnsibleExport(const DeploymentInput &work, const QString &folder, OtherPlanFiles otherPlan)
+    AnsibleExport(const DeploymentInput &work, const QString &folder, ForeignExportPolicy otherPlan)
         : m_profile(*work.profile),
           m_plan(work.plan),
           m_stagedOutput(folder, work, otherPlan),
@@ -207,7 +207,7 @@ private:
     QStringList m_hosts = ansibleHosts(m_plan);
     StagedFolder m_stagedOutput;
     NodeBundles m_bundles;
-    NodeDiffs m_diffs;
+    NodeDiffCache m_diffs;
     Zip m_previousZip;
     QList<NodeChanges> m_changes;
 };
@@ -227,7 +227,7 @@ Result<> checkAnsibleSupport(const ClusterPlan &plan)
         "password on each host; create bundles and follow the runbook, or turn Secure Vault off"));
 }
 
-Result<> writeAnsibleEngine(const QString &folder)
+Result<> writeAnsibleStepRunnerFiles(const QString &folder)
 {
     initAnsibleResources();
     for (const QString &name :
@@ -242,7 +242,7 @@ Result<> writeAnsibleEngine(const QString &folder)
 }
 
 Result<ExportResult> writeAnsible(const DeploymentInput &work, const QString &folder,
-                                  const Progress &progress, OtherPlanFiles otherPlan)
+                                  const Progress &progress, ForeignExportPolicy otherPlan)
 {
     if (const Result<> supported = checkAnsibleSupport(work.plan); !supported)
         return tl::unexpected(supported.error());

@@ -20,10 +20,10 @@ Result<> checkAnsibleSupport(const ClusterPlan &plan);
 /// the same plan are kept.
 Result<ExportResult> writeAnsible(const DeploymentInput &work, const QString &folder,
                                   const Progress &progress = {},
-                                  OtherPlanFiles otherPlan = OtherPlanFiles::Refuse);
+                                  ForeignExportPolicy otherPlan = ForeignExportPolicy::Refuse);
 
 /// Writes the files that run one step of node.sh on many hosts: ansible.cfg, step.yml and the two
 /// plugins. It creates `folder` if necessary. The caller adds the inventory and the step files.
-Result<> writeAnsibleEngine(const QString &folder);
+Result<> writeAnsibleStepRunnerFiles(const QString &folder);
 
 } // namespace das

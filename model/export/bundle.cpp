@@ -107,7 +107,7 @@ QStringList folderMoveNotes(const ClusterPlan &plan)
 {
     QStringList notes;
     for (const NodePlan &node : plan.nodes) {
-        if (const std::optional<FolderMove> move = moveSinceSnapshot(node))
+        if (const std::optional<FolderMove> move = plannedFolderMove(node))
             notes.append(node.id + u": "_s + move->description());
     }
     return notes;
@@ -127,7 +127,7 @@ QStringList notesOfNodes(const QList<NodeChanges> &changes)
 
 Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &folder,
                                   const Progress &progress, BundleKind kind,
-                                  OtherPlanFiles otherPlan)
+                                  ForeignExportPolicy otherPlan)
 {
     std::optional<WholePack> pack;
     if (kind == BundleKind::WholePack) {

@@ -51,7 +51,7 @@ private:
 };
 
 /// Returns the files of a bundle that node.sh installs, at their paths in the bundle.
-QList<BundleFile> installedFilesOf(const NodeChanges &changes);
+QList<BundleFile> bundleFilesToInstall(const NodeChanges &changes);
 
 /// Returns the files of one node's bundle. For several nodes, NodeBundles is faster.
 QList<BundleFile> nodeBundle(const ProductProfile &profile, const ClusterPlan &plan,
@@ -83,6 +83,6 @@ enum class BundleKind : quint8 { ChangedFiles, WholePack };
 Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &folder,
                                   const Progress &progress = {},
                                   BundleKind kind = BundleKind::ChangedFiles,
-                                  OtherPlanFiles otherPlan = OtherPlanFiles::Refuse);
+                                  ForeignExportPolicy otherPlan = ForeignExportPolicy::Refuse);
 
 } // namespace das

@@ -76,7 +76,7 @@ QList<NetworkEndpoint> serviceEndpoints(const ProductProfile &profile, const Clu
     return connections;
 }
 
-QList<NetworkEndpoint> peerEndpoints(const ClusterPlan &plan, const FreePorts &ports,
+QList<NetworkEndpoint> peerEndpoints(const ClusterPlan &plan, const PortAllocator &ports,
                                      const NodePlan &node)
 {
     QSet<QString> ownClusterPortIds;

@@ -23,7 +23,7 @@ QList<NetworkEndpoint> serviceEndpoints(const ProductProfile &profile, const Clu
 /// Returns the ports of other nodes to which `node` connects. These are the cluster ports that both
 /// nodes open: HA between receivers, Spark between analyzers, and Hazelcast between all nodes
 /// (facts: ports, port list). Only the first 20 other nodes are included.
-QList<NetworkEndpoint> peerEndpoints(const ClusterPlan &plan, const FreePorts &ports,
+QList<NetworkEndpoint> peerEndpoints(const ClusterPlan &plan, const PortAllocator &ports,
                                      const NodePlan &node);
 
 } // namespace das

@@ -132,7 +132,7 @@ QString logFile(const ProductProfile &profile)
     return (folder.isEmpty() ? QString() : folder + u'/') + u"repository/logs/wso2carbon.log"_s;
 }
 
-QList<BundleFile> installedFilesOf(const NodeChanges &changes)
+QList<BundleFile> bundleFilesToInstall(const NodeChanges &changes)
 {
     // Files that still contain placeholders go into a subfolder of the bundle. Otherwise, unzipping
     // the bundle into an installation folder would overwrite working files with them.
@@ -155,7 +155,7 @@ QList<BundleFile> NodeBundles::filesFor(const NodePlan &node, const NodeChanges 
                                         const std::optional<QString> &topFolder)
 {
     const EnglishTextScope english;
-    QList<BundleFile> files = installedFilesOf(changes);
+    QList<BundleFile> files = bundleFilesToInstall(changes);
     files += {
         {u"das-setup/README.md"_s,
          nodeReadme(m_profile, m_plan, node, changes, m_hosts, topFolder).toUtf8()},

@@ -236,7 +236,7 @@ QString updateSteps(const NodePlan &node, const FolderMove &move)
 QString installSteps(const NodePlan &node, const NodeChanges &changes,
                      const std::optional<QString> &topFolder)
 {
-    if (const std::optional<FolderMove> move = moveSinceSnapshot(node))
+    if (const std::optional<FolderMove> move = plannedFolderMove(node))
         return updateSteps(node, *move);
     const QString folder = node.home.isEmpty() ? u"`$DAS_HOME`"_s : markdownCode(node.home);
     QString preparationStepText =

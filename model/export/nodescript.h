@@ -39,7 +39,7 @@ private:
 
     const ProductProfile &m_profile;
     const ClusterPlan &m_plan;
-    FreePorts m_ports;
+    PortAllocator m_ports;
     QList<NetworkEndpoint> m_serviceEndpoints;
     QList<NodePlan> m_firstNodes; ///< The first few nodes in the start order.
     QString m_clusterShellVariables;

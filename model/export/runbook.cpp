@@ -49,7 +49,7 @@ QString packUpdateNotice(const ClusterPlan &plan)
 {
     QStringList movingNodeIds;
     for (const NodePlan &node : plan.nodes) {
-        if (moveSinceSnapshot(node))
+        if (plannedFolderMove(node))
             movingNodeIds.append(markdownText(node.id));
     }
     if (movingNodeIds.isEmpty())

@@ -193,7 +193,7 @@ CreatedFolder::~CreatedFolder()
 }
 
 StagedFolder::StagedFolder(const QString &target, const DeploymentInput &work,
-                           OtherPlanFiles otherPlan)
+                           ForeignExportPolicy otherPlan)
     : m_target(QDir::cleanPath(QFileInfo(target).absoluteFilePath())),
       m_createdTarget(m_target),
       m_stagingFolder(m_target + u"/.das-setup-XXXXXX"_s),
@@ -212,7 +212,7 @@ StagedFolder::StagedFolder(const QString &target, const DeploymentInput &work,
     const QJsonObject recordedPlan = recordedPlanIdentity(readExportRecord(m_target));
     if (!m_state || recordedPlan.isEmpty() || isSamePlan(owner, recordedPlan))
         return;
-    m_replacesOtherPlan = otherPlan == OtherPlanFiles::Replace;
+    m_replacesOtherPlan = otherPlan == ForeignExportPolicy::Replace;
     if (m_replacesOtherPlan)
         return;
     const QString file = recordedPlan[u"file"_s].toString();

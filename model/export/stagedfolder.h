@@ -18,7 +18,7 @@
 namespace das {
 
 /// Selects how an export treats a folder that already contains the export of another plan.
-enum class OtherPlanFiles : quint8 {
+enum class ForeignExportPolicy : quint8 {
     Refuse,
     Replace, ///< Export anyway, and keep each replaced file as a renamed copy.
 };
@@ -54,7 +54,7 @@ class StagedFolder {
 public:
     /// Creates `target` if it does not exist. Call check() to find out whether that succeeded.
     StagedFolder(const QString &target, const DeploymentInput &work,
-                 OtherPlanFiles otherPlan = OtherPlanFiles::Refuse);
+                 ForeignExportPolicy otherPlan = ForeignExportPolicy::Refuse);
 
     /// Returns the first error that occurred while preparing the folder or in add().
     const Result<> &check() const { return m_state; }

@@ -75,7 +75,7 @@ SnapshotOrigin snapshotOriginOf(const QString &path)
     return {lines[1].section(u' ', 1), lines[2].section(u' ', 1)};
 }
 
-std::optional<FolderMove> moveSinceSnapshot(const NodePlan &node)
+std::optional<FolderMove> plannedFolderMove(const NodePlan &node)
 {
     const QString from = snapshotOriginOf(node.snapshot).home;
     if (from.isEmpty() || node.home.isEmpty() || !node.templateNodeId.isEmpty() ||
@@ -104,13 +104,14 @@ QString findFolderMovedTo(const ProductProfile &profile, const QString &home)
     return visitedFolders.size() > 1 ? visitedFolders.last() : QString();
 }
 
-PreviousHomeFinder::PreviousHomeFinder(const ProductProfile &profile, const ClusterPlan &plan)
+PreviousInstallationFinder::PreviousInstallationFinder(const ProductProfile &profile,
+                                                       const ClusterPlan &plan)
     : m_profile(profile),
       m_plan(plan)
 {
 }
 
-QString PreviousHomeFinder::previousHomeOf(const NodePlan &node)
+QString PreviousInstallationFinder::previousInstallationFolderOf(const NodePlan &node)
 {
     if (!node.localFolder.isEmpty() || !node.home.startsWith(u'/'))
         return {};
@@ -129,8 +130,8 @@ QString PreviousHomeFinder::previousHomeOf(const NodePlan &node)
     return {};
 }
 
-QStringList PreviousHomeFinder::candidateFoldersFor(const NodePlan &node,
-                                                    const QString &snapshotHome)
+QStringList PreviousInstallationFinder::candidateFoldersFor(const NodePlan &node,
+                                                            const QString &snapshotHome)
 {
     const auto hasNoUsedInstallation = [this](const QString &folder) {
         return folder.isEmpty() || !isUsedInstallationFolder(m_profile, folder);
@@ -153,7 +154,7 @@ QStringList PreviousHomeFinder::candidateFoldersFor(const NodePlan &node,
     return preferredCandidateFolders + m_installationsByParentFolder[parent.path()];
 }
 
-bool PreviousHomeFinder::isInstallationOfNode(const NodePlan &node, const QString &folder)
+bool PreviousInstallationFinder::isInstallationOfNode(const NodePlan &node, const QString &folder)
 {
     if (!m_clusterMemberIdentityByFolder.contains(folder))
         m_clusterMemberIdentityByFolder.insert(folder,

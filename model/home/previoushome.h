@@ -41,7 +41,7 @@ SnapshotOrigin snapshotOriginOf(const QString &path);
 ///
 /// A node moves if its configuration was saved from a different folder than the planned one
 /// (NodePlan::home). A new node that copies the settings of another node never moves.
-std::optional<FolderMove> moveSinceSnapshot(const NodePlan &node);
+std::optional<FolderMove> plannedFolderMove(const NodePlan &node);
 
 /// Returns the installation folder to which the node in `home` has moved, or an empty string if it
 /// has not moved.
@@ -50,9 +50,9 @@ QString findFolderMovedTo(const ProductProfile &profile, const QString &home);
 /// Finds a node's old installation folder on this computer after the user has entered a new folder
 /// in the plan, as for a product update. Each folder is read only once. The profile and the plan
 /// must outlive this object.
-class PreviousHomeFinder {
+class PreviousInstallationFinder {
 public:
-    PreviousHomeFinder(const ProductProfile &profile, const ClusterPlan &plan);
+    PreviousInstallationFinder(const ProductProfile &profile, const ClusterPlan &plan);
 
     /// Returns the installation folder that `node` must move from, or an empty string if there is
     /// none.
@@ -61,7 +61,7 @@ public:
     /// target of Spark's symbolic link, and the sibling folders of `home`. A candidate matches if
     /// it is configured with the node's cluster domain, address and port. A node with a
     /// `localFolder` never moves, because that folder is only a copy.
-    QString previousHomeOf(const NodePlan &node);
+    QString previousInstallationFolderOf(const NodePlan &node);
 
 private:
     QStringList candidateFoldersFor(const NodePlan &node, const QString &snapshotHome);

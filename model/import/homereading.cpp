@@ -113,7 +113,7 @@ Result<HomeReading> readHomeForImport(const OpenedHome &opened, const ProductPro
         return tl::unexpected(*files.error());
     home.endpoint = u"%1:%2"_s.arg(home.names.address)
                         .arg(home.settingValue(u"clustering.port"_s).text.toInt());
-    home.survey = surveyPack(*opened.pack, profile);
+    home.survey = inspectPackFiles(*opened.pack, profile);
     home.survey.path = opened.path;
     home.applications = readApplications(*opened.pack, profile);
     return home;

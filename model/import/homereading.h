@@ -32,7 +32,7 @@ struct HomeReading : Home {
     /// The roles that the node gets in the plan. They are based on `declaredRoles` if that is set.
     Roles roles = {};
     bool rolesAreKnown = true; ///< False if `roles` was guessed from the configuration.
-    PackSurvey survey = {};
+    PackInspectionResult survey = {};
     /// The node's deployed artifacts, or nullopt if they could not be listed.
     std::optional<Applications> applications = {};
 

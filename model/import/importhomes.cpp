@@ -74,11 +74,11 @@ void omitTieBreakerServer(ImportState &state)
 /// removed from `state.homes`.
 ///
 /// Returns what an inspection found in each folder, which validate() needs.
-PackSurveys addNodes(ImportState &state)
+PackInspectionResults addNodes(ImportState &state)
 {
     assignNodeIds(state.homes);
     state.plan.pattern = assignRoles(state.homes, state.profile);
-    PackSurveys folderInspections;
+    PackInspectionResults folderInspections;
     for (HomeReading &home : state.homes) {
         home.nodeIndex = state.plan.nodes.size();
         NodePlan &node = state.plan.nodes.emplaceBack();
@@ -103,7 +103,7 @@ PackSurveys addNodes(ImportState &state)
 
 /// Adds the issues that validate() finds, each with the file and line that its value came from.
 /// Issues that the import has already reported in more detail are skipped.
-void addValidationIssues(ImportState &state, const PackSurveys &folderInspections)
+void addValidationIssues(ImportState &state, const PackInspectionResults &folderInspections)
 {
     const QList<Issue> alreadyReportedIssues = state.issues;
     for (Issue &issue : validate(state.plan, &state.profile, folderInspections)) {
@@ -226,7 +226,7 @@ Result<ImportedCluster> importHomes(const OpenedHomes &opened)
     }
     state.plan.security.hasCustomAdminPassword = planCache.plan.security.hasCustomAdminPassword;
     omitTieBreakerServer(state);
-    const PackSurveys folderInspections = addNodes(state);
+    const PackInspectionResults folderInspections = addNodes(state);
     if (!state.homes.isEmpty()) {
         importSettings(state);
         importPublicName(state);

@@ -122,18 +122,18 @@ bool conflictsWithDriverClass(const ClusterPlan &plan, const JarSource &jar)
 /// Inspects the product pack and the nodes' files to find out which jars they contain. The jars in
 /// `downloadedNames` are left out of the nodes' results, so that they count as missing and are
 /// still packaged for deployment even if an earlier deployment has installed them.
-PackSurveys inspectPacksIgnoringJars(const ClusterPlan &plan, const QString &packPath,
-                                     const QStringList &downloadedNames)
+PackInspectionResults inspectPacksIgnoringJars(const ClusterPlan &plan, const QString &packPath,
+                                               const QStringList &downloadedNames)
 {
     QStringList nodePaths;
     for (const NodePlan &node : plan.nodes)
         nodePaths.append(node.snapshotOrHomePath());
-    PackSurveys packs{surveyPackAt(packPath, plan.product),
-                      surveyInstallationFolders(nodePaths, plan.product)};
+    PackInspectionResults packs{inspectPackAtPath(packPath, plan.product),
+                                inspectInstallationFolders(nodePaths, plan.product)};
     packs.homes.removeIf(
-        [](QHash<QString, PackSurvey>::iterator home) { return !home->isUsable(); });
+        [](QHash<QString, PackInspectionResult>::iterator home) { return !home->isUsable(); });
     const auto isDownloaded = [&](const QString &name) { return downloadedNames.contains(name); };
-    for (PackSurvey &home : packs.homes) {
+    for (PackInspectionResult &home : packs.homes) {
         home.installedJarNames.removeIf(isDownloaded);
         home.driverJarByDatabaseType.clear();
         for (const QString &name : std::as_const(home.installedJarNames)) {
@@ -151,11 +151,11 @@ bool needsJars(const ClusterPlan &plan)
     return !plan.source.endsWith(kSamplePackFileName);
 }
 
-QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs)
+QList<JarSource> missingJars(const ClusterPlan &plan, const PackInspectionResults &packs)
 {
     if (!needsJars(plan))
         return {};
-    QList<PackSurvey> packInspections = packs.homes.values();
+    QList<PackInspectionResult> packInspections = packs.homes.values();
     const auto startsFromExistingInstallation = [&packs](const NodePlan &node) {
         return packs.homes.contains(node.snapshotOrHomePath()) || !node.templateNodeId.isEmpty();
     };
@@ -167,7 +167,7 @@ QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs)
     };
     QList<JarSource> jars;
     for (const DatabaseConnection &connection : connectionsWithoutDriver(plan)) {
-        if (isMissingFromAnyPack([&](const PackSurvey &pack) {
+        if (isMissingFromAnyPack([&](const PackInspectionResult &pack) {
                 return !pack.driverJarByDatabaseType.contains(connection.type->name);
             }))
             jars.append(connection.type->recommendedDriver);
@@ -176,7 +176,7 @@ QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs)
         return jars;
     const QStringList &svnClientJars = plan.deploymentSync.clientJars;
     for (const JarSource &jar : missingSvnJars(svnClientJars)) {
-        if (isMissingFromAnyPack([&](const PackSurvey &pack) {
+        if (isMissingFromAnyPack([&](const PackInspectionResult &pack) {
                 return jarFileNames(missingSvnJars(svnClientJars + pack.installedJarNames))
                     .contains(jar.name);
             }))
@@ -187,7 +187,7 @@ QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs)
 
 JarSource jarForManualDownload(const JarSource &jar)
 {
-    return jar.page.isEmpty() ? kSvnKit : jar;
+    return jar.page.isEmpty() ? kSvnKitBundleJar : jar;
 }
 
 bool isJarDownloaded(const JarSource &jar)

@@ -16,7 +16,7 @@ bool needsJars(const ClusterPlan &plan);
 
 /// Returns the JDBC drivers and SVN client libraries that the nodes need but that are neither in
 /// the plan nor in the product pack or installation folders.
-QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs);
+QList<JarSource> missingJars(const ClusterPlan &plan, const PackInspectionResults &packs);
 
 /// Downloads the `jars` that are not in jarDownloadFolder() yet, and returns the path or the error
 /// of each jar, in the same order. One run of Maven does the download, so the user's mirrors and

@@ -122,7 +122,7 @@ QList<JarSource> missingSvnJars(const QStringList &jars)
     if (std::ranges::none_of(jars, [](const QString &jar) {
             return identifyJarByFileName(jar).kind == JarKind::Trilead;
         }))
-        missingClientJars.append(kTrilead);
+        missingClientJars.append(kTrileadSshJar);
     return missingClientJars;
 }
 

@@ -24,7 +24,7 @@ struct ClusterPlan;
 enum class JarKind : quint8 { Other, ConnectorJ, MariaDbDriver, SvnKit, Trilead };
 
 /// WSO2's OSGi bundle that contains SVNKit and its dependencies.
-inline constexpr JarSource kSvnKit{
+inline constexpr JarSource kSvnKitBundleJar{
     "svnkit-all-1.8.7.wso2v1.jar"_L1,
     {},
     {},
@@ -51,7 +51,7 @@ inline constexpr std::array kSvnKitMavenJars{
               "org.antlr:antlr-runtime:3.4"_L1,
               "5b7cf53b7b30b034023f58030c8147c433f2bee0fe7dec8fae6bebf3708c5a63"_L1,
               {}}};
-inline constexpr JarSource kTrilead{
+inline constexpr JarSource kTrileadSshJar{
     "trilead-ssh2-1.0.0-build215.jar"_L1, "com.trilead:trilead-ssh2:1.0.0-build215"_L1,
     "b87252c3ff5c52c2e4582d95fd2e97089c0e489aee06790226a822fbf56de9a7"_L1,
     "https://svnkit.com/download.php"_L1};

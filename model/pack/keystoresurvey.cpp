@@ -15,7 +15,7 @@ namespace das {
 
 namespace {
 
-void readKeyEntries(const QByteArray &jksBytes, KeystoreSurvey &survey)
+void readKeyEntries(const QByteArray &jksBytes, KeystoreInspectionResult &survey)
 {
     const std::optional<QList<KeystoreEntry>> entries = readJksEntries(jksBytes);
     if (!entries) {
@@ -35,7 +35,8 @@ void readKeyEntries(const QByteArray &jksBytes, KeystoreSurvey &survey)
         survey.problem = Text::tr("The certificate of the key %1 is damaged").arg(survey.alias);
 }
 
-void readPkcs12Entries(const QByteArray &keystore, const QString &password, KeystoreSurvey &survey)
+void readPkcs12Entries(const QByteArray &keystore, const QString &password,
+                       KeystoreInspectionResult &survey)
 {
     const Result<QByteArray> jksBytes = convertedToJks(keystore, password);
     if (!jksBytes) {
@@ -48,7 +49,8 @@ void readPkcs12Entries(const QByteArray &keystore, const QString &password, Keys
     survey.keyHasKeystorePassword = true;
 }
 
-void testJksPasswords(const QByteArray &keystore, const QString &password, KeystoreSurvey &survey)
+void testJksPasswords(const QByteArray &keystore, const QString &password,
+                      KeystoreInspectionResult &survey)
 {
     if (!hasJksPassword(keystore, password)) {
         survey.problem = wrongKeystorePasswordMessage();
@@ -63,10 +65,10 @@ void testJksPasswords(const QByteArray &keystore, const QString &password, Keyst
         survey.keyHasKeystorePassword = *hasSamePassword;
 }
 
-KeystoreSurvey inspectKeystore(const QByteArray &keystore, const QString &password,
-                               const QString &alias)
+KeystoreInspectionResult inspectKeystore(const QByteArray &keystore, const QString &password,
+                                         const QString &alias)
 {
-    KeystoreSurvey survey{.isPkcs12 = isPkcs12(keystore), .alias = alias};
+    KeystoreInspectionResult survey{.isPkcs12 = isPkcs12(keystore), .alias = alias};
     if (!survey.isPkcs12)
         readKeyEntries(keystore, survey);
     if (password.isEmpty() || !survey.problem.isEmpty() || isStrippedOfPrivateKeys(keystore))
@@ -121,27 +123,27 @@ bool hasKeystoreFile(const ClusterPlan &plan)
     return !plan.security.keystore.isEmpty() && plan.security.keystore != kKeystoreToBeCreated;
 }
 
-KeystoreSurvey surveyKeystore(const QByteArray &keystore, const QString &password,
-                              const QString &alias)
+KeystoreInspectionResult inspectKeystoreCached(const QByteArray &keystore, const QString &password,
+                                               const QString &alias)
 {
     static QMutex cacheMutex;
-    static QHash<QString, KeystoreSurvey> inspectionCache;
+    static QHash<QString, KeystoreInspectionResult> inspectionCache;
     const QString cacheKey = sha256Of(keystore) + sha256Of(password.toUtf8()) + alias;
     const QMutexLocker locker(&cacheMutex);
     if (const auto cachedSurvey = inspectionCache.constFind(cacheKey);
         cachedSurvey != inspectionCache.cend())
         return *cachedSurvey;
-    const KeystoreSurvey survey = inspectKeystore(keystore, password, alias);
+    const KeystoreInspectionResult survey = inspectKeystore(keystore, password, alias);
     if (survey.keyHasKeystorePassword && survey.problem.isEmpty())
         inspectionCache.insert(cacheKey, survey);
     return survey;
 }
 
-KeystoreSurvey surveyKeystoreFile(const QString &path, const QString &password)
+KeystoreInspectionResult inspectKeystoreFile(const QString &path, const QString &password)
 {
     const Result<QByteArray> bytes = readRegularFile(path);
-    return bytes ? surveyKeystore(*bytes, password)
-                 : KeystoreSurvey{.problem = bytes.error().message};
+    return bytes ? inspectKeystoreCached(*bytes, password)
+                 : KeystoreInspectionResult{.problem = bytes.error().message};
 }
 
 QString KeystoreDefect::text() const
@@ -149,7 +151,7 @@ QString KeystoreDefect::text() const
     return message + u". "_s + fix;
 }
 
-QList<KeystoreDefect> keystoreDefects(const KeystoreSurvey &survey)
+QList<KeystoreDefect> keystoreDefects(const KeystoreInspectionResult &survey)
 {
     if (!survey.problem.isEmpty())
         return {{Text::tr("The keystore cannot be read: %1").arg(survey.problem),
@@ -181,7 +183,7 @@ QList<KeystoreDefect> keystoreDefects(const KeystoreSurvey &survey)
     return defects;
 }
 
-std::optional<KeystoreDefect> vaultKeyDefect(const KeystoreSurvey &survey)
+std::optional<KeystoreDefect> vaultKeyDefect(const KeystoreInspectionResult &survey)
 {
     if (survey.certificate && !survey.certificate->hasRsaKey)
         return KeystoreDefect{Text::tr("Secure Vault needs an RSA key, and the keystore has none"),
@@ -196,8 +198,8 @@ std::optional<KeystoreDefect> vaultKeyDefect(const KeystoreSurvey &survey)
     return std::nullopt;
 }
 
-InstalledKeystore surveyInstalledKeystore(const PackSource &pack, const ProductProfile &profile,
-                                          PackFiles &files)
+InstalledKeystore inspectInstalledKeystore(const PackSource &pack, const ProductProfile &profile,
+                                           PackFiles &files)
 {
     const QString location = files.value(u"keystore.location"_s).text;
     InstalledKeystore installedKeystore{.filesWithOtherKeystore =
@@ -207,8 +209,8 @@ InstalledKeystore surveyInstalledKeystore(const PackSource &pack, const ProductP
     if (!keystore)
         return installedKeystore;
     installedKeystore.survey =
-        surveyKeystore(keystore->bytes, visiblePassword(files.value(u"keystore.password"_s)),
-                       files.value(u"keystore.alias"_s).text.trimmed());
+        inspectKeystoreCached(keystore->bytes, visiblePassword(files.value(u"keystore.password"_s)),
+                              files.value(u"keystore.alias"_s).text.trimmed());
     const std::optional<QList<KeystoreEntry>> truststoreEntries =
         readJksEntries(readKeystoreAt(pack, profile, files.value(u"truststore.location"_s).text)
                            .value_or(PackFile())

@@ -23,7 +23,7 @@ inline constexpr QLatin1StringView kKeystoreToBeCreated{"new"};
 bool hasKeystoreFile(const ClusterPlan &plan);
 
 /// The result of inspecting a keystore. It contains neither passwords nor private keys.
-struct KeystoreSurvey {
+struct KeystoreInspectionResult {
     /// The reason why the keystore cannot be read, such as a wrong password. Empty if there is
     /// none.
     QString problem = {};
@@ -36,18 +36,18 @@ struct KeystoreSurvey {
     /// tested.
     std::optional<bool> keyHasKeystorePassword = {};
 
-    bool operator==(const KeystoreSurvey &) const = default;
+    bool operator==(const KeystoreInspectionResult &) const = default;
 };
 
 /// Inspects a JKS or PKCS #12 keystore. With an empty `alias`, it selects the first key.
 ///
 /// `password` is empty if it is unknown. With a password, the function runs keytool, but only once
 /// for each keystore in the life of the process. It is thread-safe.
-KeystoreSurvey surveyKeystore(const QByteArray &keystore, const QString &password,
-                              const QString &alias = {});
+KeystoreInspectionResult inspectKeystoreCached(const QByteArray &keystore, const QString &password,
+                                               const QString &alias = {});
 /// Reads and inspects the keystore file at `path`. A read error is reported in
-/// KeystoreSurvey::problem.
-KeystoreSurvey surveyKeystoreFile(const QString &path, const QString &password);
+/// KeystoreInspectionResult::problem.
+KeystoreInspectionResult inspectKeystoreFile(const QString &path, const QString &password);
 
 /// The translated texts that describe what is wrong with a keystore.
 struct KeystoreDefect {
@@ -61,15 +61,15 @@ struct KeystoreDefect {
 
 /// Returns the problems of a keystore that would stop a server from starting, or make it present
 /// the wrong certificate.
-QList<KeystoreDefect> keystoreDefects(const KeystoreSurvey &survey);
+QList<KeystoreDefect> keystoreDefects(const KeystoreInspectionResult &survey);
 /// Returns the reason why Secure Vault cannot encrypt passwords with the keystore's key, or nullopt
 /// if it can.
-std::optional<KeystoreDefect> vaultKeyDefect(const KeystoreSurvey &survey);
+std::optional<KeystoreDefect> vaultKeyDefect(const KeystoreInspectionResult &survey);
 
 /// Describes the keystore of an installation folder, and whether the configuration files and the
 /// truststore match it.
 struct InstalledKeystore {
-    KeystoreSurvey survey = {};
+    KeystoreInspectionResult survey = {};
     /// The names of the configuration files that refer to a different keystore than carbon.xml.
     QStringList filesWithOtherKeystore = {};
     /// True if the truststore was read and does not accept the server's own certificate.
@@ -81,8 +81,8 @@ struct InstalledKeystore {
 
 /// Inspects the keystore that carbon.xml names. The result contains no keystore details if the file
 /// is missing or outside the installation folder.
-InstalledKeystore surveyInstalledKeystore(const PackSource &pack, const ProductProfile &profile,
-                                          PackFiles &files);
+InstalledKeystore inspectInstalledKeystore(const PackSource &pack, const ProductProfile &profile,
+                                           PackFiles &files);
 
 /// Returns true if ciphertool.sh has encrypted passwords in the installation folder.
 bool isVaultEncrypted(const ProductProfile &profile, PackFiles &files);

@@ -111,11 +111,11 @@ QString mailSenderAndHost(PackFiles &files)
 
 /// Records whether the default passwords are still in use, and inspects the keystore.
 void inspectCredentials(const PackSource &pack, const ProductProfile &profile, PackFiles &files,
-                        PackSurvey &survey)
+                        PackInspectionResult &survey)
 {
     survey.hasDefaultAdminPassword = files.value(u"admin.password"_s).text == "admin"_L1;
     survey.hasDefaultKeystorePassword = files.value(u"keystore.password"_s).text == "wso2carbon"_L1;
-    survey.keystore = surveyInstalledKeystore(pack, profile, files);
+    survey.keystore = inspectInstalledKeystore(pack, profile, files);
 }
 
 /// Returns the process ID in wso2carbon.pid, 0 if it is not a number, or std::nullopt if the file
@@ -133,10 +133,10 @@ qint64 serverProcessId(const PackSource &pack, const ProductProfile &profile)
     return readServerPid(pack.describe(pathInServerFolder(profile, u"wso2carbon.pid"_s)));
 }
 
-PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile)
+PackInspectionResult inspectPackFiles(const PackSource &pack, const ProductProfile &profile)
 {
     PackFiles files(pack, profile);
-    PackSurvey survey;
+    PackInspectionResult survey;
     survey.productId = profile.id;
     survey.missingFiles = missingFiles(pack, profile);
     survey.editedFiles = files.editedFiles();
@@ -173,7 +173,7 @@ PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile)
         u"\\Asvnkit(?!_.*_1\\.0\\.0\\.jar).*\\.jar\\z"_s,
         QRegularExpression::CaseInsensitiveOption);
     if (!pack.fileNames(profile.osgiBundleFolder).filter(svnKitJarPattern).isEmpty())
-        survey.installedJarNames.append(kSvnKit.name);
+        survey.installedJarNames.append(kSvnKitBundleJar.name);
     return survey;
 }
 
@@ -200,11 +200,11 @@ bool hasEditedSettings(const QString &path, const ProductProfile &profile)
     return pack && !PackFiles(**pack, profile).editedFiles().isEmpty();
 }
 
-std::optional<PackSurvey> surveyPackAt(const QString &path, const QString &product)
+std::optional<PackInspectionResult> inspectPackAtPath(const QString &path, const QString &product)
 {
     if (path.isEmpty() || !QFileInfo::exists(path))
         return std::nullopt;
-    PackSurvey survey;
+    PackInspectionResult survey;
     const Result<std::unique_ptr<PackSource>> pack = openPack(path);
     if (!pack) {
         survey.problem = pack.error().text();
@@ -214,21 +214,21 @@ std::optional<PackSurvey> surveyPackAt(const QString &path, const QString &produ
     } else if (recognisedPack->profile == nullptr) {
         survey.problem = recognisedPack->errorMessage;
     } else {
-        survey = surveyPack(**pack, *recognisedPack->profile);
+        survey = inspectPackFiles(**pack, *recognisedPack->profile);
     }
     survey.path = path;
     return survey;
 }
 
-QHash<QString, PackSurvey> surveyInstallationFolders(const QStringList &homes,
-                                                     const QString &product)
+QHash<QString, PackInspectionResult> inspectInstallationFolders(const QStringList &homes,
+                                                                const QString &product)
 {
-    QHash<QString, PackSurvey> surveys;
+    QHash<QString, PackInspectionResult> surveys;
     for (const QString &home : homes) {
         if (home.isEmpty() || surveys.contains(home) ||
             !(QFileInfo(home).isDir() || isSnapshotFile(home)))
             continue;
-        if (const std::optional<PackSurvey> survey = surveyPackAt(home, product))
+        if (const std::optional<PackInspectionResult> survey = inspectPackAtPath(home, product))
             surveys.insert(home, *survey);
     }
     return surveys;

@@ -40,7 +40,7 @@ struct NodeIdFile {
 
 /// The result of inspecting a product pack or installation folder. It is computed once, so that
 /// the validation rules can run after every plan change without reading files.
-struct PackSurvey {
+struct PackInspectionResult {
     QString path;
     /// Explains why `path` is not a pack of a supported product. Empty if it is one.
     QString problem;
@@ -90,28 +90,28 @@ struct PackSurvey {
     /// bundle if it is installed. The list is used to detect missing SVN client libraries.
     QStringList installedJarNames;
 
-    bool operator==(const PackSurvey &) const = default;
+    bool operator==(const PackInspectionResult &) const = default;
     bool isUsable() const { return problem.isEmpty(); }
 };
 
 /// The inspection results for a plan's product pack and its accessible installation folders.
-struct PackSurveys {
-    std::optional<PackSurvey> source;
+struct PackInspectionResults {
+    std::optional<PackInspectionResult> source;
     /// The inspection result for each node's installation folder or saved configuration, keyed by
     /// its path.
-    QHash<QString, PackSurvey> homes;
+    QHash<QString, PackInspectionResult> homes;
     JarInventory jars{}; ///< The jars on this computer.
     /// The keystore that the plan names, if it was inspected.
-    std::optional<KeystoreSurvey> keystore = {};
+    std::optional<KeystoreInspectionResult> keystore = {};
 
-    bool operator==(const PackSurveys &) const = default;
+    bool operator==(const PackInspectionResults &) const = default;
 };
 
 /// Returns the process ID of the server that runs from this installation folder, or 0 if none does.
 qint64 serverProcessId(const PackSource &pack, const ProductProfile &profile);
 
 /// Inspects a pack of a known product. It blocks on file access, so avoid it in the GUI thread.
-PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile);
+PackInspectionResult inspectPackFiles(const PackSource &pack, const ProductProfile &profile);
 
 /// Returns the names of the user stores that differ from the product's default, a single JDBC store
 /// in the plan's user database. The list contains the class name of a customized primary store,
@@ -123,11 +123,11 @@ bool hasEditedSettings(const QString &path, const ProductProfile &profile);
 
 /// Opens, recognizes and inspects the pack at `path`. If several product profiles match, the one
 /// with the ID `product` is used. Returns std::nullopt if `path` does not exist. Other failures are
-/// reported in PackSurvey::problem.
-std::optional<PackSurvey> surveyPackAt(const QString &path, const QString &product);
+/// reported in PackInspectionResult::problem.
+std::optional<PackInspectionResult> inspectPackAtPath(const QString &path, const QString &product);
 
 /// Inspects each path in `homes` that is a local folder or snapshot file. The keys are the paths.
-QHash<QString, PackSurvey> surveyInstallationFolders(const QStringList &homes,
-                                                     const QString &product);
+QHash<QString, PackInspectionResult> inspectInstallationFolders(const QStringList &homes,
+                                                                const QString &product);
 
 } // namespace das

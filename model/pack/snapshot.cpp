@@ -191,7 +191,8 @@ Result<Snapshot> openSnapshot(const QString &path)
                 path);
 }
 
-Snapshot withKnownSecrets(Snapshot snapshot, const QByteArray &salt, const Secrets &secrets)
+Snapshot withKnownPasswordsUnmasked(Snapshot snapshot, const QByteArray &salt,
+                                    const Secrets &secrets)
 {
     const QSet<QString> placeholdersWithDigest(snapshot.digests.keyBegin(),
                                                snapshot.digests.keyEnd());

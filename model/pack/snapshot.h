@@ -64,7 +64,8 @@ Result<Snapshot> openSnapshot(const QString &path);
 ///
 /// Use the result to find out whether a deployment changes a password. Do not create a bundle from
 /// it, because the node compares a bundle with its fully masked files. `bytes` is left unchanged.
-Snapshot withKnownSecrets(Snapshot snapshot, const QByteArray &salt, const Secrets &secrets);
+Snapshot withKnownPasswordsUnmasked(Snapshot snapshot, const QByteArray &salt,
+                                    const Secrets &secrets);
 
 /// Returns the placeholders, such as "__kept_1_2__", in the file content `file`.
 /// snapshot.sh inserts them when it copies a node's files, in place of all text that may be secret.

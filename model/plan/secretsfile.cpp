@@ -80,30 +80,30 @@ QStringList generatedPasswordNames(const ClusterPlan &plan)
     return names;
 }
 
-QString secretsFileBeside(const QString &planFile)
+QString secretsFilePathForPlan(const QString &planFile)
 {
     const QFileInfo plan(planFile);
     return QDir::cleanPath(plan.dir().filePath(plan.completeBaseName() + u".secrets.json"_s));
 }
 
-Result<Secrets> readSecretsBeside(const QString &planFile)
+Result<Secrets> readSecretsFileOfPlan(const QString &planFile)
 {
-    if (planFile.isEmpty() || !QFileInfo::exists(secretsFileBeside(planFile)))
+    if (planFile.isEmpty() || !QFileInfo::exists(secretsFilePathForPlan(planFile)))
         return Secrets();
-    return readSecretsFile(secretsFileBeside(planFile));
+    return readSecretsFile(secretsFilePathForPlan(planFile));
 }
 
-Result<> saveSecretBeside(const QString &planFile, const QString &name, const QString &password)
+Result<> saveSecretForPlan(const QString &planFile, const QString &name, const QString &password)
 {
     if (!QFileInfo(planFile).isFile())
         return fail(Text::tr("is not a regular file, so %1 cannot be saved beside it").arg(name),
                     planFile);
-    return readSecretsBeside(planFile).and_then([&](const Secrets &savedSecrets) {
+    return readSecretsFileOfPlan(planFile).and_then([&](const Secrets &savedSecrets) {
         QJsonObject secretsObject;
         for (const auto &[savedName, savedPassword] : savedSecrets.asKeyValueRange())
             secretsObject.insert(savedName, savedPassword);
         secretsObject.insert(name, password);
-        return writeFile(secretsFileBeside(planFile), QJsonDocument(secretsObject).toJson(),
+        return writeFile(secretsFilePathForPlan(planFile), QJsonDocument(secretsObject).toJson(),
                          kPrivateFileMode);
     });
 }

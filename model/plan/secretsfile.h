@@ -24,14 +24,14 @@ QStringList generatedPasswordNames(const ClusterPlan &plan);
 
 /// Returns the path of the secrets file that belongs to a plan file: "orders.secrets.json" for
 /// "orders.dasplan", in the same folder.
-QString secretsFileBeside(const QString &planFile);
+QString secretsFilePathForPlan(const QString &planFile);
 
 /// Returns the passwords in the secrets file next to `planFile`. The result is empty if `planFile`
 /// is empty or there is no such file. Fails as readSecretsFile() does.
-Result<Secrets> readSecretsBeside(const QString &planFile);
+Result<Secrets> readSecretsFileOfPlan(const QString &planFile);
 
 /// Atomically adds or replaces a password in the secrets file next to `planFile`, and gives that
 /// file the mode 0600. Fails without changing anything if the file cannot be read or written.
-Result<> saveSecretBeside(const QString &planFile, const QString &name, const QString &password);
+Result<> saveSecretForPlan(const QString &planFile, const QString &name, const QString &password);
 
 } // namespace das

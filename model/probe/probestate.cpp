@@ -100,7 +100,7 @@ void applyQuorumReports(TopologyState &state, const QList<TargetReports> &zooKee
         return worstStatus(member.reports) == ProbeStatus::Failed;
     };
     const auto failedServerCount = std::ranges::count_if(zooKeeperServers, hasFailedCheck);
-    ElementState &hbaseElement = state.elements[kHBaseBox];
+    ElementState &hbaseElement = state.elements[kHBaseCardId];
     for (const TargetReports &member : zooKeeperServers) {
         ProbeReport worstTargetReport = *worstReport(member.reports);
         // Only problems are shown on the HBase box, because a working ZooKeeper server does not
@@ -127,9 +127,9 @@ QString diagramElementId(const ProbeReport &report, const ClusterPlan &plan,
     if (report.probe == "zookeeper"_L1)
         return quorumKey(hostWithoutPort(report.target));
     if (report.probe == "hbase"_L1)
-        return kHBaseBox;
+        return kHBaseCardId;
     if (report.probe == "hdfs"_L1)
-        return kHdfsBox;
+        return kHdfsCardId;
     if (report.where.startsWith("nodes/"_L1))
         return nodeIds.value(report.where.section(u'/', 1, 1).toInt());
     return boxIdForPlanKey(report.where, plan);

@@ -34,13 +34,13 @@ QList<EffectivePort> effectivePorts(const ProductProfile &profile, const Cluster
     return ports;
 }
 
-FreePorts::FreePorts(ClusterPlan plan, const ProductProfile *profile)
+PortAllocator::PortAllocator(ClusterPlan plan, const ProductProfile *profile)
     : m_plan(std::move(plan)),
       m_profile(profile)
 {
 }
 
-QList<EffectivePort> FreePorts::portsOf(const NodePlan &node) const
+QList<EffectivePort> PortAllocator::portsOf(const NodePlan &node) const
 {
     if (m_profile == nullptr)
         return {{u"hazelcast"_s, node.port, {}, {}, false}};
@@ -59,7 +59,7 @@ QList<EffectivePort> FreePorts::portsOf(const NodePlan &node) const
     return ports;
 }
 
-QSet<int> FreePorts::portsOfOtherNodesOnHost(qsizetype nodeIndex) const
+QSet<int> PortAllocator::portsOfOtherNodesOnHost(qsizetype nodeIndex) const
 {
     QSet<int> occupiedPorts;
     const QString host = m_plan.nodes[nodeIndex].ip.trimmed();
@@ -72,7 +72,7 @@ QSet<int> FreePorts::portsOfOtherNodesOnHost(qsizetype nodeIndex) const
     return occupiedPorts;
 }
 
-std::optional<int> FreePorts::findFreeClusterPort(qsizetype nodeIndex) const
+std::optional<int> PortAllocator::findFreeClusterPort(qsizetype nodeIndex) const
 {
     const NodePlan &node = m_plan.nodes[nodeIndex];
     QSet<int> occupiedPorts = portsOfOtherNodesOnHost(nodeIndex);
@@ -84,7 +84,7 @@ std::optional<int> FreePorts::findFreeClusterPort(qsizetype nodeIndex) const
     return isValidPortNumber(candidatePort) ? std::optional(candidatePort) : std::nullopt;
 }
 
-std::optional<int> FreePorts::findFreePortOffset(qsizetype nodeIndex) const
+std::optional<int> PortAllocator::findFreePortOffset(qsizetype nodeIndex) const
 {
     const QSet<int> occupiedPorts = portsOfOtherNodesOnHost(nodeIndex);
     NodePlan node = m_plan.nodes[nodeIndex];
@@ -105,7 +105,7 @@ std::optional<int> FreePorts::findFreePortOffset(qsizetype nodeIndex) const
     return std::nullopt;
 }
 
-void FreePorts::assignPorts(NodePlan &node)
+void PortAllocator::assignPorts(NodePlan &node)
 {
     node.port = kDefaultHazelcastPort;
     node.portOffset = defaultPortOffset();
@@ -118,7 +118,7 @@ void FreePorts::assignPorts(NodePlan &node)
     node = addedNode;
 }
 
-int FreePorts::defaultPortOffset() const
+int PortAllocator::defaultPortOffset() const
 {
     return m_profile == nullptr ? 0 : m_profile->traits.portOffset;
 }
@@ -127,7 +127,7 @@ QList<QList<EffectivePort>> effectivePortsPerNode(const ClusterPlan &plan,
                                                   const ProductProfile *profile)
 {
     QList<QList<EffectivePort>> ports(plan.nodes.size());
-    const FreePorts freePorts(plan, profile);
+    const PortAllocator freePorts(plan, profile);
     if (profile != nullptr)
         std::ranges::transform(plan.nodes, ports.begin(), [&freePorts](const NodePlan &node) {
             return freePorts.portsOf(node);

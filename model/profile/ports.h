@@ -38,9 +38,9 @@ QList<EffectivePort> effectivePorts(const ProductProfile &profile, const Cluster
 
 /// Tracks the ports that the nodes of a plan open on each host, and finds free ones
 /// (facts: ports, port list). If the profile is null, only the Hazelcast ports are considered.
-class FreePorts {
+class PortAllocator {
 public:
-    FreePorts(ClusterPlan plan, const ProductProfile *profile);
+    PortAllocator(ClusterPlan plan, const ProductProfile *profile);
 
     /// Returns all ports that `node` opens. The result is cached for nodes with the same roles.
     QList<EffectivePort> portsOf(const NodePlan &node) const;

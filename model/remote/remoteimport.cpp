@@ -210,16 +210,16 @@ QList<RemoteResult> RemoteImport::takeSnapshots(const CancelCheck &isCancelled)
 
 bool RemoteImport::trustKeysOrAskUser(const QList<HostKey> &keys)
 {
-    QStringList subjects;
+    QStringList hostsInQuestion;
     for (const HostKey &key : keys) {
         const QString subject = key.host + u"  "_s + key.fingerprint;
         if (!m_trustedKeys.contains(subject))
-            subjects.append(subject);
+            hostsInQuestion.append(subject);
     }
-    subjects.sort();
-    if (!subjects.isEmpty())
-        ask(Question::HostKeys, subjects);
-    return subjects.isEmpty();
+    hostsInQuestion.sort();
+    if (!hostsInQuestion.isEmpty())
+        ask(Question::HostKeys, hostsInQuestion);
+    return hostsInQuestion.isEmpty();
 }
 
 Result<> RemoteImport::addSnapshots(const Host &host, const RemoteResult &result)
@@ -286,10 +286,10 @@ void RemoteImport::findMembers()
         ask(Question::Members, names);
 }
 
-void RemoteImport::ask(Question question, const QStringList &subjects)
+void RemoteImport::ask(Question question, const QStringList &hostsInQuestion)
 {
     m_question = question;
-    m_hostsInQuestion = subjects;
+    m_hostsInQuestion = hostsInQuestion;
 }
 
 } // namespace das

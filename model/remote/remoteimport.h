@@ -30,7 +30,7 @@ public:
     Question question() const { return m_question; }
     bool asksForPassword() const;
     /// Returns the hosts that the question is about. A host key's fingerprint follows its host.
-    const QStringList &subjects() const { return m_hostsInQuestion; }
+    const QStringList &hostsInQuestion() const { return m_hostsInQuestion; }
     /// Answers the question with no, so that its hosts are skipped.
     void decline();
     /// Answers the question for the SSH password or the sudo password.
@@ -54,7 +54,7 @@ private:
     bool trustKeysOrAskUser(const QList<HostKey> &keys);
     Result<> addSnapshots(const Host &host, const RemoteResult &result);
     void findMembers();
-    void ask(Question question, const QStringList &subjects);
+    void ask(Question question, const QStringList &hostsInQuestion);
 
     SshAccess m_access;
     /// The host keys that the user has accepted, each as host and fingerprint.

@@ -161,7 +161,7 @@ Result<> Sandbox::addJars()
     if (!m_packContainsServer)
         return {};
     const QList<JarSource> jars =
-        missingJars(m_work.plan, {surveyPack(**pack, *m_work.profile), {}});
+        missingJars(m_work.plan, {inspectPackFiles(**pack, *m_work.profile), {}});
     if (!std::ranges::all_of(jars, isJarDownloaded))
         m_options.reportStep(
             Text::tr("Downloading the JDBC driver and the SVN client libraries..."));
@@ -197,7 +197,7 @@ Result<> Sandbox::writePlanAndSecrets()
             const auto password = m_work.secrets.constFind(kAdminPasswordName);
             if (password == m_work.secrets.cend())
                 return {};
-            return saveSecretBeside(m_work.planFile, kAdminPasswordName, *password);
+            return saveSecretForPlan(m_work.planFile, kAdminPasswordName, *password);
         });
 }
 

@@ -139,7 +139,7 @@ void addCard(TopologyDiagram &diagram, const Card &card, CardStyle style, const 
     const CardMetrics &metrics = cardMetrics(style);
     diagram.boxes.append(cardBox(card, rect));
     const Mark mark = card.state.mark;
-    addIcon(diagram, card.boxId, mark == Mark::None ? card.icon : markIcon(mark),
+    addIcon(diagram, card.boxId, mark == Mark::None ? card.icon : statusMarkIconName(mark),
             {rect.left() + metrics.textIndent / 2 + 1, rect.center().y()}, metrics.iconSize,
             statusMarkColour(mark));
 

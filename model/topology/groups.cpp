@@ -133,7 +133,7 @@ void addServiceCards(ClusterGroups &groups, const ClusterPlan &plan, const Produ
                   .state = state.element(service.boxId)};
         if (!service.detail.isEmpty())
             card.state.badges.append({service.detail});
-        const bool storesEvents = service.boxId == eventStoreCardId || service.boxId == kHdfsBox;
+        const bool storesEvents = service.boxId == eventStoreCardId || service.boxId == kHdfsCardId;
         (storesEvents ? groups.eventStore : groups.sharedServices).cards.append(card);
     }
     if (plan.eventStore.kind == EventStoreKind::HBase)
@@ -161,12 +161,12 @@ ClusterGroups clusterGroups(const ClusterPlan &plan, const ProductProfile *profi
     retitleGroupWithAllRoles(groups.receivers, plan);
     addServiceCards(groups, plan, profile, state);
     if (!plan.cluster.publicName.isEmpty())
-        groups.loadBalancer = Card{.boxId = kBalancerBox,
+        groups.loadBalancer = Card{.boxId = kLoadBalancerCardId,
                                    .where = u"cluster/publicName"_s,
                                    .icon = u"balancer"_s,
                                    .name = Text::tr("Load balancer"),
                                    .address = plan.cluster.publicName,
-                                   .state = state.element(kBalancerBox)};
+                                   .state = state.element(kLoadBalancerCardId)};
     return groups;
 }
 

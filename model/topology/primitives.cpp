@@ -39,11 +39,11 @@ void addArrow(TopologyDiagram &diagram, const QString &id, const QLineF &line, M
                            .colour = hasStatus ? statusMarkColour(mark) : ColourRole::Link,
                            .width = hasStatus ? 2.6 : 1.6});
     if (hasStatus)
-        addIcon(diagram, {}, markIcon(mark), line.center() + normal * 15, 14,
+        addIcon(diagram, {}, statusMarkIconName(mark), line.center() + normal * 15, 14,
                 statusMarkColour(mark));
 }
 
-QString markIcon(Mark mark)
+QString statusMarkIconName(Mark mark)
 {
     switch (mark) {
     case Mark::None:

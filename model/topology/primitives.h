@@ -29,7 +29,7 @@ void addArrow(TopologyDiagram &diagram, const QString &id, const QLineF &line,
 
 /// Returns the name of the icon for a status such as Mark::Error, or an empty string for
 /// Mark::None.
-QString markIcon(Mark mark);
+QString statusMarkIconName(Mark mark);
 /// Returns the colour for a status such as Mark::Error. Mark::None and Mark::Unknown are grey.
 ColourRole statusMarkColour(Mark mark);
 

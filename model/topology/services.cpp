@@ -58,7 +58,7 @@ TopologyService databaseService(const ClusterPlan &plan, const QString &boxId,
 TopologyService hBaseService(const ClusterPlan &plan, const TopologyState &state)
 {
     TopologyService service =
-        newService(kHBaseBox, u"eventStore"_s, u"quorum"_s, u"HBase"_s, state);
+        newService(kHBaseCardId, u"eventStore"_s, u"quorum"_s, u"HBase"_s, state);
     service.host = plan.eventStore.hbaseMaster.section(u':', 0, 0);
     service.link = protocolAndPortLabel(u"ZooKeeper"_s, plan.eventStore.zookeeperPort);
     return service;
@@ -68,7 +68,7 @@ TopologyService hdfsService(const ClusterPlan &plan, const TopologyState &state)
 {
     const QUrl url(plan.eventStore.hdfs);
     TopologyService service =
-        newService(kHdfsBox, u"eventStore/hdfs"_s, u"disks"_s, u"HDFS"_s, state);
+        newService(kHdfsCardId, u"eventStore/hdfs"_s, u"disks"_s, u"HDFS"_s, state);
     service.host = url.host();
     service.link = protocolAndPortLabel(u"RPC"_s, url.port());
     return service;
@@ -89,7 +89,7 @@ TopologyService subversionService(const ClusterPlan &plan, const TopologyState &
 {
     const QUrl url(plan.deploymentSync.url);
     TopologyService service =
-        newService(kSubversionBox, u"deploymentSync"_s, u"branch"_s, u"Subversion"_s, state);
+        newService(kSubversionCardId, u"deploymentSync"_s, u"branch"_s, u"Subversion"_s, state);
     service.host = url.host();
     if (!plan.deploymentSync.autoCommitNode.isEmpty())
         service.detail = Text::tr("%1 commits").arg(plan.deploymentSync.autoCommitNode);

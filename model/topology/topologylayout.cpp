@@ -121,7 +121,7 @@ void addPublishers(TopologyDiagram &diagram, const CardGroup &group, const QRect
     const QLineF line(x, rect.top() - kClientArrowLength, x, rect.top());
     addClient(diagram, u"client:publishers"_s, u"publisher"_s, Text::tr("Publishers"),
               line.p1() - QPointF(0, kClientHeight / 2));
-    addArrow(diagram, kPublishFlow, line, mark);
+    addArrow(diagram, kPublishArrowId, line, mark);
     addPortLabel(diagram, line, u"Thrift"_s, group.thriftPort);
 }
 
@@ -158,10 +158,10 @@ void addReceiverArrows(TopologyDiagram &diagram, const ClusterGroups &groups,
     const qreal right = arrangement.storeRect.left();
     const bool readsEvents = groups.receivers.roles != Role::Receiver;
     const qreal y = readsEvents ? kArrowOffset : 0;
-    addArrow(diagram, kStoreFlow, {left, y, right, y}, state.element(kStoreFlow).mark);
+    addArrow(diagram, kStoreArrowId, {left, y, right, y}, state.element(kStoreArrowId).mark);
     if (readsEvents)
         addArrow(diagram, u"flow:read"_s, {right, -y, left, -y},
-                 arrangement.indexers.isEmpty() ? state.element(kIndexFlow).mark : Mark::None);
+                 arrangement.indexers.isEmpty() ? state.element(kIndexArrowId).mark : Mark::None);
 }
 
 void addEventFlowArrows(TopologyDiagram &diagram, const ClusterGroups &groups,
@@ -171,7 +171,7 @@ void addEventFlowArrows(TopologyDiagram &diagram, const ClusterGroups &groups,
     const qreal x = store.center().x();
     if (!arrangement.receivers.isEmpty()) {
         addPublishers(diagram, groups.receivers, arrangement.receiversRect,
-                      state.element(kPublishFlow).mark);
+                      state.element(kPublishArrowId).mark);
         addReceiverArrows(diagram, groups, arrangement, state);
     }
     if (!arrangement.analyzers.isEmpty()) {
@@ -180,8 +180,8 @@ void addEventFlowArrows(TopologyDiagram &diagram, const ClusterGroups &groups,
         addArrow(diagram, u"flow:results"_s, {x + kArrowOffset, y, x + kArrowOffset, store.top()});
     }
     if (!arrangement.indexers.isEmpty())
-        addArrow(diagram, kIndexFlow, {x, store.bottom(), x, arrangement.indexersRect.top()},
-                 state.element(kIndexFlow).mark);
+        addArrow(diagram, kIndexArrowId, {x, store.bottom(), x, arrangement.indexersRect.top()},
+                 state.element(kIndexArrowId).mark);
     if (!arrangement.dashboards.isEmpty()) {
         addArrow(diagram, u"flow:query"_s,
                  {store.right(), 0, arrangement.dashboardsRect.left(), 0});

@@ -21,16 +21,16 @@ QString findBoxForKey(const QString &where, const ClusterPlan &plan, const QStri
     if (keys.first() == "connections"_L1)
         return databaseCardId(plan, key);
     if (keys.first() == "databases"_L1)
-        return kDatabaseBox;
+        return kDatabaseCardId;
     if (keys.first() == "deploymentSync"_L1)
-        return kSubversionBox;
+        return kSubversionCardId;
     if (where == "cluster/publicName"_L1)
-        return kBalancerBox;
+        return kLoadBalancerCardId;
     if (keys.first() != "eventStore"_L1)
         return {};
     if (plan.eventStore.kind == EventStoreKind::Database)
         return eventStoreBox(plan);
-    return key == "hdfs"_L1 || key == "dfsDataDir"_L1 ? kHdfsBox : kHBaseBox;
+    return key == "hdfs"_L1 || key == "dfsDataDir"_L1 ? kHdfsCardId : kHBaseCardId;
 }
 
 Mark markForSeverity(Severity severity)
@@ -48,13 +48,13 @@ QString databaseCardId(const ClusterPlan &plan, const QString &connection)
     const auto found = std::ranges::find(allConnections, connection, &DatabaseConnection::name);
     const bool isAdditionalConnection =
         found != allConnections.begin() && found != allConnections.end();
-    return isAdditionalConnection ? u"service:database-"_s + connection : QString(kDatabaseBox);
+    return isAdditionalConnection ? u"service:database-"_s + connection : QString(kDatabaseCardId);
 }
 
 QString eventStoreBox(const ClusterPlan &plan)
 {
     if (plan.eventStore.kind == EventStoreKind::HBase)
-        return kHBaseBox;
+        return kHBaseCardId;
     return databaseCardId(plan, withConnectionsForUrls(plan).databases.eventStore.connection);
 }
 
@@ -91,7 +91,7 @@ TopologyState topologyState(const ClusterPlan &plan, const QList<Issue> &issues)
     const ClusterPlan allConnections = withConnectionsForUrls(plan);
     for (const DatabaseConnection &connection : allConnections.connections)
         state.elements[databaseCardId(plan, connection.name)].mark = Mark::Unknown;
-    for (const QLatin1StringView service : {kHBaseBox, kHdfsBox, kSubversionBox})
+    for (const QLatin1StringView service : {kHBaseCardId, kHdfsCardId, kSubversionCardId})
         state.elements[service].mark = Mark::Unknown;
     for (const QString &host : plan.eventStore.zookeeperQuorum)
         state.elements[quorumKey(host)].mark = Mark::Unknown;

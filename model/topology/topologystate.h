@@ -46,19 +46,19 @@ struct TopologyState {
     ElementState element(const QString &id) const { return elements.value(id); }
 };
 
-inline constexpr QLatin1StringView kDatabaseBox{"service:mysql"};
-inline constexpr QLatin1StringView kHBaseBox{"service:hbase"};
-inline constexpr QLatin1StringView kHdfsBox{"service:hdfs"};
-inline constexpr QLatin1StringView kBalancerBox{"service:load-balancer"};
-inline constexpr QLatin1StringView kSubversionBox{"service:svn"};
+inline constexpr QLatin1StringView kDatabaseCardId{"service:mysql"};
+inline constexpr QLatin1StringView kHBaseCardId{"service:hbase"};
+inline constexpr QLatin1StringView kHdfsCardId{"service:hdfs"};
+inline constexpr QLatin1StringView kLoadBalancerCardId{"service:load-balancer"};
+inline constexpr QLatin1StringView kSubversionCardId{"service:svn"};
 
 // The IDs of the arrows along an event's path: to a receiver, into the event store, and into the
 // index.
-inline constexpr QLatin1StringView kPublishFlow{"flow:publish"};
-inline constexpr QLatin1StringView kStoreFlow{"flow:store"};
-inline constexpr QLatin1StringView kIndexFlow{"flow:index"};
+inline constexpr QLatin1StringView kPublishArrowId{"flow:publish"};
+inline constexpr QLatin1StringView kStoreArrowId{"flow:store"};
+inline constexpr QLatin1StringView kIndexArrowId{"flow:index"};
 
-/// Returns the ID of the card of a database connection. The first connection has kDatabaseBox.
+/// Returns the ID of the card of a database connection. The first connection has kDatabaseCardId.
 QString databaseCardId(const ClusterPlan &plan, const QString &connection);
 /// Returns the ID of the card of the service that stores the events.
 QString eventStoreBox(const ClusterPlan &plan);

@@ -278,7 +278,7 @@ void checkMinimumHaRoles(const RuleInput &input, Issues &issues)
 void checkSplitBrainRisk(const RuleInput &input, Issues &issues)
 {
     if (input.plan.pattern == Pattern::MinimumHa && input.plan.nodes.size() == 2 &&
-        std::ranges::none_of(input.packs.homes, &PackSurvey::isQuorumEnabled))
+        std::ranges::none_of(input.packs.homes, &PackInspectionResult::isQuorumEnabled))
         issues.add(u"pattern"_s, Text::tr("Two nodes risk a split brain"),
                    Text::tr("If the network between them fails, both become active and publish "
                             "each event twice."),

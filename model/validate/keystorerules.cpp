@@ -14,7 +14,8 @@ const QString kKeystoreSettingKey = u"security/keystore"_s;
 
 using KeystoreDefects = QList<KeystoreDefect>;
 /// A function that checks a keystore for one kind of problem.
-using DefectFinder = KeystoreDefects (*)(const RuleInput &input, const KeystoreSurvey &survey);
+using DefectFinder = KeystoreDefects (*)(const RuleInput &input,
+                                         const KeystoreInspectionResult &survey);
 
 QString createKeyPairInstruction()
 {
@@ -29,18 +30,20 @@ QString defaultKeyConsequence()
         "Anyone with a product pack could decrypt the traffic or impersonate a server.");
 }
 
-KeystoreDefects findStartupDefects(const RuleInput & /*input*/, const KeystoreSurvey &survey)
+KeystoreDefects findStartupDefects(const RuleInput & /*input*/,
+                                   const KeystoreInspectionResult &survey)
 {
     return keystoreDefects(survey);
 }
 
-KeystoreDefects findVaultDefects(const RuleInput &input, const KeystoreSurvey &survey)
+KeystoreDefects findVaultDefects(const RuleInput &input, const KeystoreInspectionResult &survey)
 {
     const std::optional<KeystoreDefect> defect = vaultKeyDefect(survey);
     return defect && input.plan.cluster.secureVault ? KeystoreDefects{*defect} : KeystoreDefects();
 }
 
-KeystoreDefects findFormatDefects(const RuleInput & /*input*/, const KeystoreSurvey &survey)
+KeystoreDefects findFormatDefects(const RuleInput & /*input*/,
+                                  const KeystoreInspectionResult &survey)
 {
     if (!survey.isPkcs12)
         return {};
@@ -51,7 +54,8 @@ KeystoreDefects findFormatDefects(const RuleInput & /*input*/, const KeystoreSur
          Text::tr("With this keystore in the plan, run `das-setup keys` to convert it to JKS")}};
 }
 
-KeystoreDefects findExpiryDefects(const RuleInput & /*input*/, const KeystoreSurvey &survey)
+KeystoreDefects findExpiryDefects(const RuleInput & /*input*/,
+                                  const KeystoreInspectionResult &survey)
 {
     const QDateTime now = QDateTime::currentDateTimeUtc();
     if (!survey.certificate || survey.certificate->expiryTime > now.addDays(kExpiryWarningDays))
@@ -65,10 +69,12 @@ KeystoreDefects findExpiryDefects(const RuleInput & /*input*/, const KeystoreSur
              renewalInstruction(*survey.certificate)}};
 }
 
-KeystoreDefects findMissingHostNameDefects(const RuleInput &input, const KeystoreSurvey &survey)
+KeystoreDefects findMissingHostNameDefects(const RuleInput &input,
+                                           const KeystoreInspectionResult &survey)
 {
-    const QStringList names =
-        survey.certificate ? namesMissingFrom(*survey.certificate, input.plan) : QStringList();
+    const QStringList names = survey.certificate
+                                  ? hostNamesMissingFromCertificate(*survey.certificate, input.plan)
+                                  : QStringList();
     if (names.isEmpty())
         return {};
     return {{Text::tr("The certificate lacks these names: %1").arg(joinFirstFewNames(names)),
@@ -77,7 +83,8 @@ KeystoreDefects findMissingHostNameDefects(const RuleInput &input, const Keystor
              renewalInstruction(*survey.certificate)}};
 }
 
-KeystoreDefects findSkippedKeystoreChecks(const RuleInput & /*input*/, const KeystoreSurvey &survey)
+KeystoreDefects findSkippedKeystoreChecks(const RuleInput & /*input*/,
+                                          const KeystoreInspectionResult &survey)
 {
     if (survey.keyHasKeystorePassword || !keystoreDefects(survey).isEmpty())
         return {};
@@ -108,7 +115,7 @@ void checkKeyPairIsCreated(const RuleInput &input, Issues &issues)
 
 /// Returns the inspection result for the installation folder of the node at `index`. Returns
 /// nullptr if the folder was not inspected or contains another product.
-const PackSurvey *inspectedNodeFolder(const RuleInput &input, qsizetype index)
+const PackInspectionResult *inspectedNodeFolder(const RuleInput &input, qsizetype index)
 {
     const auto home = input.packs.homes.constFind(input.plan.nodes[index].snapshotOrHomePath());
     const bool isInspected = input.profile != nullptr && home != input.packs.homes.constEnd() &&
@@ -121,7 +128,7 @@ const PackSurvey *inspectedNodeFolder(const RuleInput &input, qsizetype index)
 /// that replaces the nodes' keystores.
 void addKeystoreIssuesForNodes(
     const RuleInput &input, Issues &issues,
-    const std::function<KeystoreDefects(const PackSurvey &)> &findDefects)
+    const std::function<KeystoreDefects(const PackInspectionResult &)> &findDefects)
 {
     if (!input.plan.security.keystore.isEmpty())
         return;
@@ -132,7 +139,7 @@ void addKeystoreIssuesForNodes(
     };
     QList<SharedDefect> sharedDefects;
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
-        const PackSurvey *home = inspectedNodeFolder(input, i);
+        const PackInspectionResult *home = inspectedNodeFolder(input, i);
         for (const KeystoreDefect &defect :
              home == nullptr ? KeystoreDefects() : findDefects(*home)) {
             auto sharedDefect =
@@ -152,7 +159,7 @@ void addKeystoreIssuesForNodes(
 
 void checkInstalledKeystores(const RuleInput &input, Issues &issues)
 {
-    addKeystoreIssuesForNodes(input, issues, [&input](const PackSurvey &home) {
+    addKeystoreIssuesForNodes(input, issues, [&input](const PackInspectionResult &home) {
         const InstalledKeystore &keystore = home.keystore;
         KeystoreDefects defects =
             keystoreDefects(keystore.survey) + findFormatDefects(input, keystore.survey);
@@ -179,7 +186,7 @@ void checkInstalledKeystores(const RuleInput &input, Issues &issues)
 
 void checkInstalledVaultKeys(const RuleInput &input, Issues &issues)
 {
-    addKeystoreIssuesForNodes(input, issues, [&input](const PackSurvey &home) {
+    addKeystoreIssuesForNodes(input, issues, [&input](const PackInspectionResult &home) {
         return home.keystore.isVaultEncrypted ? KeystoreDefects()
                                               : findVaultDefects(input, home.keystore.survey);
     });
@@ -187,12 +194,12 @@ void checkInstalledVaultKeys(const RuleInput &input, Issues &issues)
 
 void checkInstalledCertificates(const RuleInput &input, Issues &issues)
 {
-    addKeystoreIssuesForNodes(input, issues, [&input](const PackSurvey &home) {
+    addKeystoreIssuesForNodes(input, issues, [&input](const PackInspectionResult &home) {
         return findExpiryDefects(input, home.keystore.survey);
     });
 }
 
-bool hasDefaultKey(const KeystoreSurvey &survey)
+bool hasDefaultKey(const KeystoreInspectionResult &survey)
 {
     return survey.certificate && survey.certificate->isWso2Default;
 }
@@ -201,7 +208,7 @@ bool hasDefaultKey(const KeystoreSurvey &survey)
 /// private key.
 bool installsDefaultKey(const RuleInput &input)
 {
-    const std::optional<PackSurvey> &pack = input.packs.source;
+    const std::optional<PackInspectionResult> &pack = input.packs.source;
     if (!pack || !pack->isUsable() ||
         (pack->keystore.survey.certificate && !hasDefaultKey(pack->keystore.survey)))
         return false;
@@ -221,11 +228,11 @@ void checkDefaultPrivateKey(const RuleInput &input, Issues &issues)
         issues.add(kKeystoreSettingKey, message, defaultKeyConsequence(),
                    manualFix(createKeyPairInstruction()));
     if (hasKeystoreFile(input.plan) &&
-        hasDefaultKey(input.packs.keystore.value_or(KeystoreSurvey())))
+        hasDefaultKey(input.packs.keystore.value_or(KeystoreInspectionResult())))
         issues.add(
             kKeystoreSettingKey, message, defaultKeyConsequence(),
             manualFix(Text::tr("Remove this keystore from the plan, and create a key pair")));
-    addKeystoreIssuesForNodes(input, issues, [](const PackSurvey &home) {
+    addKeystoreIssuesForNodes(input, issues, [](const PackInspectionResult &home) {
         if (!hasDefaultKey(home.keystore.survey))
             return KeystoreDefects();
         return KeystoreDefects{{Text::tr("The server still has WSO2's default private key"),
@@ -235,7 +242,7 @@ void checkDefaultPrivateKey(const RuleInput &input, Issues &issues)
 
 void checkDefaultKeystorePassword(const RuleInput &input, Issues &issues)
 {
-    addKeystoreIssuesForNodes(input, issues, [](const PackSurvey &home) {
+    addKeystoreIssuesForNodes(input, issues, [](const PackInspectionResult &home) {
         if (!home.hasDefaultKeystorePassword || hasDefaultKey(home.keystore.survey))
             return KeystoreDefects();
         return KeystoreDefects{{Text::tr("The keystore still has the default password, wso2carbon"),

@@ -418,7 +418,8 @@ void checkMissingTemplateNode(const RuleInput &input, Issues &issues)
     const auto inspectedFolderOf = [&input](const NodePlan &node) {
         return input.packs.homes.value(node.snapshotOrHomePath());
     };
-    const QStringList userStoresOfPack = input.packs.source.value_or(PackSurvey()).customUserStores;
+    const QStringList userStoresOfPack =
+        input.packs.source.value_or(PackInspectionResult()).customUserStores;
     QList<NodePlan> existingNodes = input.plan.nodes;
     existingNodes.removeIf([&](const NodePlan &node) {
         const QStringList userStores = inspectedFolderOf(node).customUserStores;

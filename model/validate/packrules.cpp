@@ -15,7 +15,7 @@ namespace {
 /// The contents of a product pack or installation folder, together with the name and the setting
 /// path (such as "nodes/1/home") to use when reporting its issues.
 struct InspectedPackOrHome {
-    const PackSurvey &contents;
+    const PackInspectionResult &contents;
     QString planKey;
     /// The name to use in messages, such as "The product pack" or "The installation folder of
     /// receiver1".
@@ -33,8 +33,9 @@ std::vector<InspectedPackOrHome> inspectedPacksAndHomes(const RuleInput &input)
     std::vector<InspectedPackOrHome> packs;
     if (input.profile == nullptr)
         return packs;
-    const auto addIfMatchesProduct = [&](const PackSurvey &packSurvey, const QString &planKey,
-                                         const QString &name, qsizetype nodeIndex) {
+    const auto addIfMatchesProduct = [&](const PackInspectionResult &packSurvey,
+                                         const QString &planKey, const QString &name,
+                                         qsizetype nodeIndex) {
         if (packSurvey.isUsable() && packSurvey.productId == input.profile->id)
             packs.push_back({packSurvey, planKey, name, nodeIndex});
     };
@@ -66,7 +67,7 @@ void checkUnusableProductPack(const RuleInput &input, Issues &issues)
 
 void checkPackMatchesProduct(const RuleInput &input, Issues &issues)
 {
-    const std::optional<PackSurvey> &source = input.packs.source;
+    const std::optional<PackInspectionResult> &source = input.packs.source;
     if (!source || !source->isUsable() || source->productId == input.plan.product ||
         input.plan.product.isEmpty())
         return;
@@ -251,7 +252,7 @@ void checkMissingMembershipSettings(const RuleInput &input, Issues &issues)
 void checkUnplannedSplitBrainArbiter(const RuleInput &input, Issues &issues)
 {
     if (input.plan.nodes.size() == 2 &&
-        std::ranges::any_of(input.packs.homes, &PackSurvey::isQuorumEnabled))
+        std::ranges::any_of(input.packs.homes, &PackInspectionResult::isQuorumEnabled))
         issues.add(
             u"cluster/domain"_s,
             Text::tr("The server that counts for the quorum is not in the plan"), {},
@@ -263,7 +264,7 @@ void checkUnplannedSplitBrainArbiter(const RuleInput &input, Issues &issues)
 /// (facts: registry, changed mounts).
 void checkIgnoredConfigRegistryDatabase(const RuleInput &input, Issues &issues)
 {
-    const auto remembersCurrentRegistryMount = [](const PackSurvey &home) {
+    const auto remembersCurrentRegistryMount = [](const PackInspectionResult &home) {
         return home.registryMountsShareInstance && (home.nodeId || home.processId);
     };
     if (input.plan.databases.configRegistry.isPlanned() &&

@@ -76,7 +76,8 @@ QList<int> distinctPortNumbers(const QList<PortCollision> &collisions)
 
 Fix unusedClusterPortFix(const RuleInput &input, qsizetype index)
 {
-    const std::optional<int> port = FreePorts(input.plan, input.profile).findFreeClusterPort(index);
+    const std::optional<int> port =
+        PortAllocator(input.plan, input.profile).findFreeClusterPort(index);
     if (!port)
         return manualFix(Text::tr("Choose a free port"));
     return nodeFix(
@@ -87,7 +88,7 @@ Fix unusedClusterPortFix(const RuleInput &input, qsizetype index)
 Fix unusedPortOffsetFix(const RuleInput &input, qsizetype index)
 {
     const std::optional<int> offset =
-        FreePorts(input.plan, input.profile).findFreePortOffset(index);
+        PortAllocator(input.plan, input.profile).findFreePortOffset(index);
     if (!offset)
         return manualFix(Text::tr("Move the nodes to different hosts"));
     return nodeFix(Text::tr("Use port offset %1 for %2")
@@ -137,7 +138,7 @@ void checkPortOffsetRange(const RuleInput &input, Issues &issues)
             continue;
         const int defaultOffset = input.profile == nullptr ? 0 : input.profile->traits.portOffset;
         const int suggestedOffset =
-            FreePorts(input.plan, input.profile).findFreePortOffset(i).value_or(defaultOffset);
+            PortAllocator(input.plan, input.profile).findFreePortOffset(i).value_or(defaultOffset);
         issues.add(
             nodePlanKey(i, "portOffset"_L1),
             Text::tr("Port offset %1 is not valid").arg(node.portOffset),

@@ -22,7 +22,7 @@ public:
 
 private:
     friend QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
-                                 const PackSurveys &packs);
+                                 const PackInspectionResults &packs);
 
     /// If a setting is reported for containing an IPv6 address, removes the other issues of that
     /// setting. They would misleadingly call the address an invalid host name.
@@ -40,7 +40,7 @@ struct RuleInput {
     const ProductProfile *profile = nullptr;
     /// One list of ports for each node, in plan order. Each list is empty if `profile` is null.
     QList<QList<EffectivePort>> ports;
-    const PackSurveys &packs;
+    const PackInspectionResults &packs;
     QList<PlanValue> values;
 
     /// Returns true if the contents of the product pack, or of all installation folders, are known.

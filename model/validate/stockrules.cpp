@@ -40,7 +40,7 @@ Fix customAdminPasswordFix()
 /// Reports a plan in which all nodes are new and would keep the administrator's default password.
 void checkPlanKeepsDefaultAdminPassword(const RuleInput &input, Issues &issues)
 {
-    const auto isUnconfiguredWithDefaultPassword = [](const PackSurvey &pack) {
+    const auto isUnconfiguredWithDefaultPassword = [](const PackInspectionResult &pack) {
         return pack.hasDefaultAdminPassword && pack.editedFiles.isEmpty();
     };
     const auto getsDefaultPassword = [&](const NodePlan &node) {
@@ -64,7 +64,7 @@ void checkDefaultAdminPassword(const RuleInput &input, Issues &issues)
 {
     addIssueForAffectedNodes(
         input, issues,
-        [](const PackSurvey &home) {
+        [](const PackInspectionResult &home) {
             return home.hasDefaultAdminPassword && !home.editedFiles.isEmpty();
         },
         Text::tr("user-mgt.xml contains the default administrator password, admin, on %1"),

@@ -101,7 +101,7 @@ JarInfo RuleInput::jar(const QString &path) const
 
 bool RuleInput::areInstalledJarsKnown() const
 {
-    const auto containsProduct = [this](const PackSurvey &survey) {
+    const auto containsProduct = [this](const PackInspectionResult &survey) {
         return survey.isUsable() && survey.productId == plan.product;
     };
     if (packs.source && containsProduct(*packs.source))
@@ -113,7 +113,7 @@ bool RuleInput::areInstalledJarsKnown() const
 }
 
 QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
-                      const PackSurveys &packs)
+                      const PackInspectionResults &packs)
 {
     const RuleInput input{plan, profile, effectivePortsPerNode(plan, profile), packs,
                           allPlanValues(plan)};

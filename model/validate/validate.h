@@ -20,7 +20,7 @@ namespace das {
 /// `profile` is null if the plan's product is not supported. `packs` describes the product pack and
 /// those installation folders that could be inspected.
 QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
-                      const PackSurveys &packs = {});
+                      const PackInspectionResults &packs = {});
 
 /// Returns true if the rule `ruleId` is about the contents of a product pack
 /// or installation folder.

@@ -199,7 +199,7 @@ const LogMember *ClusterMembershipGraph::lastLineAbout(qsizetype a, qsizetype b)
     if (!other.first.isKnown() &&
         m_processObservations.value(b)) // The new run has not logged anything yet.
         return nullptr;
-    const bool hasOtherMemberId = other.localId.value != line->id;
+    const bool hasOtherMemberId = other.localMemberId.value != line->id;
     return hasOtherMemberId && line->fact.time < other.run.time ? nullptr : line;
 }
 

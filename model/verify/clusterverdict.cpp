@@ -22,7 +22,7 @@ void addLoggedErrors(const VerdictInput &input, const QList<LoggedError> &errors
     const LogFacts &facts = input.facts();
     ServerRunTimes times{.started = {},
                          .now = secondsOfLogTime(facts.last.time),
-                         .areStoresUp = facts.storesUp.isKnown()};
+                         .areStoresUp = facts.eventStoresStarted.isKnown()};
     if (facts.started.isKnown() || !facts.run.isKnown())
         times.started = secondsOfLogTime(facts.started.time);
     // The errors of a stopped server are evaluated at the time of its last log line, because they
@@ -134,7 +134,7 @@ QList<NodeVerdict> evaluateClusterLogs(const ProductProfile &profile, const Clus
     return verdicts;
 }
 
-QStringList verdictIds()
+QStringList logCheckIds()
 {
     QStringList ids;
     for (const std::span<const Check> checks : allChecks()) {

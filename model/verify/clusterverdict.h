@@ -15,8 +15,8 @@
 namespace das {
 
 /// The IDs of the search index issues that the deployment code looks for on the nodes.
-inline constexpr QLatin1StringView kDroppedIndexerIssue{"index.dropped"};
-inline constexpr QLatin1StringView kUnownedShardsIssue{"index.shards"};
+inline constexpr QLatin1StringView kDroppedIndexerIssueId{"index.dropped"};
+inline constexpr QLatin1StringView kUnownedShardsIssueId{"index.shards"};
 
 /// The conclusions from the logs about one node.
 struct NodeVerdict {
@@ -33,6 +33,6 @@ QList<NodeVerdict> evaluateClusterLogs(const ProductProfile &profile, const Clus
                                        const ProcessObservations &processes = {});
 
 /// Returns the issue IDs of all log checks. The IDs of known error messages are not included.
-QStringList verdictIds();
+QStringList logCheckIds();
 
 } // namespace das

@@ -164,8 +164,8 @@ void checkShardOwnersArePlanned(const VerdictInput &input)
 
 constexpr Check kIndexChecks[] = {
     {"index.role", Severity::Error, checkIndexingMatchesRole},
-    {kDroppedIndexerIssue.data(), Severity::Error, checkIndexerIsInGroup},
-    {kUnownedShardsIssue.data(), Severity::Error, checkShardsHaveOwners, true},
+    {kDroppedIndexerIssueId.data(), Severity::Error, checkIndexerIsInGroup},
+    {kUnownedShardsIssueId.data(), Severity::Error, checkShardsHaveOwners, true},
     {"index.former-owner", Severity::Warning, checkShardOwnersArePlanned},
 };
 

@@ -67,7 +67,7 @@ void recordGroupMemberLeft(LogFacts &facts, const LogEvent &, const Match &match
 
 void recordLocalMember(LogFacts &facts, const LogEvent &event, const Match &match)
 {
-    facts.localId = factFromEvent(event, match.captured(1));
+    facts.localMemberId = factFromEvent(event, match.captured(1));
     facts.localMember = factFromEvent(event, match.captured(2) + u':' + match.captured(3));
 }
 
@@ -85,14 +85,14 @@ void recordHaPeer(LogFacts &facts, const LogEvent &event, const Match &match)
 void recordTaskServerWait(LogFacts &facts, const LogEvent &event, const Match &match)
 {
     // Keep the first line, because its time shows how long the server has waited.
-    if (!facts.waitingTasks.contains(match.captured(2)))
-        insertBounded(facts.waitingTasks, match.captured(2),
+    if (!facts.awaitedTaskTypes.contains(match.captured(2)))
+        insertBounded(facts.awaitedTaskTypes, match.captured(2),
                       factFromEvent(event, match.captured(1)));
 }
 
 void clearTaskServerWait(LogFacts &facts, const LogEvent &, const Match &match)
 {
-    facts.waitingTasks.remove(match.captured(1));
+    facts.awaitedTaskTypes.remove(match.captured(1));
 }
 
 void recordSentRequest(LogFacts &facts, const LogEvent &event, const Match &match)
@@ -110,13 +110,14 @@ void recordReceivedRequest(LogFacts &facts, const LogEvent &, const Match &match
 /// startup the line is ignored, because it is then logged whenever a member leaves.
 void recordLeaderWait(LogFacts &facts, const LogEvent &event, const Match &)
 {
-    if (!facts.leaderWait.isKnown() && !facts.storesUp.isKnown() && !facts.indexing.isKnown())
-        facts.leaderWait = factFromEvent(event, {});
+    if (!facts.groupLeaderWaitLine.isKnown() && !facts.eventStoresStarted.isKnown() &&
+        !facts.indexing.isKnown())
+        facts.groupLeaderWaitLine = factFromEvent(event, {});
 }
 
 void clearLeaderWait(LogFacts &facts, const LogEvent &, const Match &)
 {
-    facts.leaderWait = {};
+    facts.groupLeaderWaitLine = {};
 }
 
 /// Parses a shard mapping such as "{0={ID=Member [10.0.0.5]:4000 this, ID=null}, 1={...}}".
@@ -188,7 +189,7 @@ const LogLinePattern kLogLinePatterns[] = {
     {"ClusterGroupCommunicator TaskServiceImpl", "^All task servers activated for \\[([^\\]]*)\\]",
      nullptr, clearTaskServerWait},
 
-    {"ClusterBuilder", "^Clustering has been disabled", &LogFacts::clusteringOff},
+    {"ClusterBuilder", "^Clustering has been disabled", &LogFacts::clusteringDisabled},
     {kHazelcastLogger, "^Loading hazelcast configuration from (.*)$", &LogFacts::configuration},
     {kHazelcastLogger, "^Using (\\w+) based membership management scheme", &LogFacts::scheme},
     {kHazelcastLogger, "^Cluster domain: (.*)$", &LogFacts::domain},
@@ -209,7 +210,7 @@ const LogLinePattern kLogLinePatterns[] = {
 
     {kSparkLogger, "Starting SPARK in the LOCAL mode", &LogFacts::sparkStartedInLocalMode},
     {kSparkLogger, "Started SPARK MASTER in (\\S+)", &LogFacts::sparkMaster},
-    {kSparkLogger, "Started SPARK WORKER in (\\S+)", &LogFacts::sparkWorker},
+    {kSparkLogger, "Started SPARK WORKER in (\\S+)", &LogFacts::sparkWorkerStarted},
     {kSparkLogger, "Started Spark CLIENT in the cluster", &LogFacts::sparkClient},
 
     {"ManagementModeConfigurationLoader",
@@ -218,12 +219,13 @@ const LogLinePattern kLogLinePatterns[] = {
     {"HAManager", "^Became CEP HA (Active|Passive|Backup) Member", &LogFacts::haRole},
     // The active receiver stores the events of both receivers (facts: event store, who stores).
     {"CarbonEventSinkManagementService", "^This (has become|node will not) the leader",
-     &LogFacts::eventSink},
+     &LogFacts::eventStoringStatus},
     {"EventHandler", "^CEP sync publisher (initiated|disconnected) (?:to|from) Member '([^']*)'",
      nullptr, recordHaPeer},
 
-    {kDataServiceLogger, "^Data purging is (?:enabled|disabled) in this node", &LogFacts::storesUp},
-    {kDataServiceLogger, "^Current Node Data Purging: ", &LogFacts::storesUp},
+    {kDataServiceLogger, "^Data purging is (?:enabled|disabled) in this node",
+     &LogFacts::eventStoresStarted},
+    {kDataServiceLogger, "^Current Node Data Purging: ", &LogFacts::eventStoresStarted},
     {kDataServiceLogger, "^Data purging is ", nullptr, clearLeaderWait},
     {kDataServiceLogger, "^Current Node Data Purging: ", nullptr, clearLeaderWait},
     {kIndexerLogger, "^My Analytics Node ID: (\\S+)", &LogFacts::indexId},
@@ -326,7 +328,7 @@ void collectError(LogFacts &facts, const LogEvent &event)
 
 bool storesEvents(const LogFacts &facts)
 {
-    return facts.eventSink.value != "node will not"_L1 &&
+    return facts.eventStoringStatus.value != "node will not"_L1 &&
            (!facts.haRole.isKnown() || facts.haRole.value == "Active"_L1);
 }
 

@@ -49,33 +49,33 @@ struct LogFacts {
     LogFact awaitedServices; ///< The OSGi services that the startup last waited for.
     /// Set while the server's startup waits for the leader of an analytics cluster group (facts:
     /// clustering, lost leader flag).
-    LogFact leaderWait;
+    LogFact groupLeaderWaitLine;
     QMap<QString, int> ports; ///< The ports that the server has opened, by EffectivePort::id.
 
-    LogFact clusteringOff;
+    LogFact clusteringDisabled;
     LogFact configuration; ///< The source of Hazelcast's configuration.
     LogFact scheme;        ///< The membership scheme, such as "wka".
     LogFact domain;
     LogFact localMember; ///< The "host:port" that Hazelcast has really bound.
-    LogFact localId;
+    LogFact localMemberId;
     LogFact coordinator;
     LogFact groupLeader;              ///< The address of the data service group's leader.
     QMap<QString, LogMember> members; ///< The other cluster members, by address.
 
     LogFact sparkStartedInLocalMode;
     LogFact sparkMaster; ///< The start of the Spark master. The value is "spark://host:port".
-    LogFact sparkWorker;
+    LogFact sparkWorkerStarted;
     LogFact sparkClient; ///< The start of the Spark client, which only the leading analyzer logs.
 
     LogFact singleNodeEventProcessing; ///< The event processor runs in single mode although
                                        ///< clustering is on.
     LogFact haRole; ///< The high-availability role: "Active", "Passive" or "Backup".
     /// The last line that says whether this receiver stores events. See storesEvents().
-    LogFact eventSink;
+    LogFact eventStoringStatus;
     /// The event sync connections by "host:port". The value is "initiated" or "disconnected".
     QMap<QString, LogFact> eventSyncConnections;
 
-    LogFact storesUp;
+    LogFact eventStoresStarted;
     LogFact indexing;                ///< The value is "No" if this node does not index.
     LogFact indexId;                 ///< The index node ID of this node.
     LogFact shardMapping;            ///< The line from which `shards` was read.
@@ -89,7 +89,7 @@ struct LogFacts {
     QStringList receivedRequestIds;
     /// The types of scheduled tasks for which the startup waits until enough servers have joined.
     /// Each value is the number of required servers.
-    QMap<QString, LogFact> waitingTasks;
+    QMap<QString, LogFact> awaitedTaskTypes;
 
     QList<LoggedError> errors;        ///< The known errors, in the order of their first lines.
     QList<LoggedError> unknownErrors; ///< All other errors, with one entry for each message.

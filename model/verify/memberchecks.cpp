@@ -24,8 +24,8 @@ bool isMembershipLeftToNodes(const VerdictInput &input)
 
 void checkClusteringIsOn(const VerdictInput &input)
 {
-    if (input.facts().clusteringOff.isKnown() && !isStandalone(input.plan))
-        input.addIssue(input.facts().clusteringOff.place, Text::tr("Clustering is off"),
+    if (input.facts().clusteringDisabled.isKnown() && !isStandalone(input.plan))
+        input.addIssue(input.facts().clusteringDisabled.place, Text::tr("Clustering is off"),
                        compareWithPlanHint());
 }
 

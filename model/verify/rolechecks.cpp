@@ -31,7 +31,7 @@ void checkSparkStarted(const VerdictInput &input)
 {
     if (!input.isComplete() || !isAnalyzer(input) ||
         input.facts().sparkStartedInLocalMode.isKnown() || input.facts().sparkMaster.isKnown() ||
-        input.facts().sparkWorker.isKnown() || input.facts().sparkClient.isKnown())
+        input.facts().sparkWorkerStarted.isKnown() || input.facts().sparkClient.isKnown())
         return;
     input.addIssue(
         input.facts().started.place, Text::tr("Spark did not start"),
@@ -162,7 +162,7 @@ void checkHaPeerConnected(const VerdictInput &input)
 
 void checkStoresStarted(const VerdictInput &input)
 {
-    if (!input.isComplete() || input.facts().storesUp.isKnown())
+    if (!input.isComplete() || input.facts().eventStoresStarted.isKnown())
         return;
     const auto isSevereError = [](const LoggedError &error) {
         return error.known->severity == Severity::Error;

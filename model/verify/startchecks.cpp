@@ -67,9 +67,9 @@ void checkServerNotStopped(const VerdictInput &input)
 
 bool isStuckWaitingForGroupLeader(const VerdictInput &input)
 {
-    return input.isStarting() && input.facts().leaderWait.isKnown() &&
+    return input.isStarting() && input.facts().groupLeaderWaitLine.isKnown() &&
            input.anyNode([](const VerdictInput &node) {
-               const LogFact &wait = node.facts().leaderWait;
+               const LogFact &wait = node.facts().groupLeaderWaitLine;
                return node.isStarting() && wait.isKnown() &&
                       node.ageOf(wait) > kMaxLeaderWaitSeconds;
            });
@@ -85,7 +85,7 @@ bool isStartupStuck(const VerdictInput &input)
     };
     return isStuckWaitingForGroupLeader(input) || input.ageOf(facts.run) > kMaxStartSeconds ||
            hasWaitedLong(facts.awaitedServices) ||
-           std::ranges::any_of(facts.waitingTasks, hasWaitedLong);
+           std::ranges::any_of(facts.awaitedTaskTypes, hasWaitedLong);
 }
 
 /// Adds an issue that names the OSGi services or task servers that the starting server is waiting
@@ -93,7 +93,7 @@ bool isStartupStuck(const VerdictInput &input)
 bool reportAwaitedServices(const VerdictInput &input)
 {
     const LogFacts &facts = input.facts();
-    if (!facts.waitingTasks.isEmpty()) {
+    if (!facts.awaitedTaskTypes.isEmpty()) {
         const Issue waiting = taskServerWaitIssue(facts);
         input.addIssue(waiting.place, waiting.message, waiting.fix.label);
     } else if (facts.awaitedServices.isKnown()) {
@@ -101,14 +101,14 @@ bool reportAwaitedServices(const VerdictInput &input)
                        Text::tr("The server waits for %1").arg(facts.awaitedServices.value),
                        Text::tr("Find the first error above this line"));
     }
-    return !facts.waitingTasks.isEmpty() || facts.awaitedServices.isKnown();
+    return !facts.awaitedTaskTypes.isEmpty() || facts.awaitedServices.isKnown();
 }
 
 void checkStartNotStuck(const VerdictInput &input)
 {
     if (isStuckWaitingForGroupLeader(input))
         input.addIssue(
-            input.facts().leaderWait.place,
+            input.facts().groupLeaderWaitLine.place,
             Text::tr("The start is stuck, because the cluster has lost the flag for which every "
                      "starting node waits"),
             Text::tr("Stop all nodes, then start them. Restarting only this node does not help"));
@@ -144,10 +144,10 @@ std::span<const Check> startChecks()
 
 Issue taskServerWaitIssue(const LogFacts &facts)
 {
-    const LogFact &waiting = facts.waitingTasks.first();
+    const LogFact &waiting = facts.awaitedTaskTypes.first();
     return {.id = {},
             .message = Text::tr("The server waits for %1 servers of task type %2")
-                           .arg(waiting.value, facts.waitingTasks.firstKey()),
+                           .arg(waiting.value, facts.awaitedTaskTypes.firstKey()),
             .fix = {Text::tr("Start the other nodes of this role. If they run, restart this one")},
             .place = waiting.place};
 }

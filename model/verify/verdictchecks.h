@@ -70,7 +70,7 @@ std::span<const Check> indexChecks();
 std::span<const Check> roleChecks();
 
 /// Returns the issue for a starting server that waits for other nodes to run scheduled tasks
-/// (facts: clustering, task servers). `facts.waitingTasks` must not be empty. The issue's ID is
+/// (facts: clustering, task servers). `facts.awaitedTaskTypes` must not be empty. The issue's ID is
 /// left empty.
 Issue taskServerWaitIssue(const LogFacts &facts);
 

@@ -171,14 +171,14 @@ bool needsUnpacking(const NodePlan &node)
 QList<NodeSource> currentNodeSources(const DeploymentInput &input)
 {
     QList<NodeSource> nodeSources = bundleSources(input);
-    std::optional<PreviousHomeFinder> previousHomeFinder;
+    std::optional<PreviousInstallationFinder> previousHomeFinder;
     if (input.profile != nullptr)
         previousHomeFinder.emplace(*input.profile, input.plan);
     for (auto &[node, path] : nodeSources) {
         if (needsUnpacking(node))
             continue;
         if (previousHomeFinder && node.localFolder.isEmpty())
-            node.localFolder = previousHomeFinder->previousHomeOf(node);
+            node.localFolder = previousHomeFinder->previousInstallationFolderOf(node);
         const bool prefersFolderOverSnapshot =
             node.snapshot.isEmpty() || !node.localFolder.isEmpty();
         if (prefersFolderOverSnapshot ? QFileInfo(node.folderOnThisComputer()).isDir()

@@ -16,7 +16,7 @@ QString newSnapshotFolder()
            QDateTime::currentDateTimeUtc().toString(u"yyyyMMdd'T'HHmmsszzz"_s);
 }
 
-Result<ClusterPlan> withSnapshotsBeside(const QString &planFile, ClusterPlan plan)
+Result<ClusterPlan> withSnapshotsCopiedNextToPlan(const QString &planFile, ClusterPlan plan)
 {
     const QDir planFolder = QFileInfo(planFile).absoluteDir();
     const QString snapshotFolderName = QFileInfo(planFile).completeBaseName() + u".snapshots"_s;

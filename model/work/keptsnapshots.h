@@ -13,6 +13,6 @@ QString newSnapshotFolder();
 ///
 /// Snapshots in the cache or outside the plan's folder are copied to NAME.snapshots/NODE.snapshot
 /// next to the plan file. Fails if a snapshot cannot be copied.
-Result<ClusterPlan> withSnapshotsBeside(const QString &planFile, ClusterPlan plan);
+Result<ClusterPlan> withSnapshotsCopiedNextToPlan(const QString &planFile, ClusterPlan plan);
 
 } // namespace das

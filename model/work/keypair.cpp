@@ -41,7 +41,7 @@ QString unusedKeystorePath(const QString &planFile)
 Result<QByteArray> renewedKeystore(const ClusterPlan &plan, const QByteArray &keystore,
                                    const QString &password)
 {
-    const KeystoreSurvey survey = surveyKeystore(keystore, {});
+    const KeystoreInspectionResult survey = inspectKeystoreCached(keystore, {});
     const ServerCertificate certificate = survey.certificate.value_or(ServerCertificate());
     if (!certificate.isSelfSigned())
         return fail(Text::tr("An authority has issued this certificate. Request a new one for the "
@@ -57,8 +57,8 @@ Result<QByteArray> renewedKeystore(const ClusterPlan &plan, const QByteArray &ke
 /// The keystore itself is not written.
 Result<KeyPair> exportCertificate(const QString &path, const QByteArray &keystore)
 {
-    const KeyPair keyPair{path,
-                          surveyKeystore(keystore, {}).certificate.value_or(ServerCertificate())};
+    const KeyPair keyPair{
+        path, inspectKeystoreCached(keystore, {}).certificate.value_or(ServerCertificate())};
     return writeFile(certificateFileOf(path), keyPair.certificate.toPem(), kPublicFileMode)
         .map([&keyPair] { return keyPair; });
 }
@@ -117,7 +117,8 @@ bool isValidCertificateName(const QString &name)
     return name.contains(hostNamePattern);
 }
 
-QStringList namesMissingFrom(const ServerCertificate &certificate, const ClusterPlan &plan)
+QStringList hostNamesMissingFromCertificate(const ServerCertificate &certificate,
+                                            const ClusterPlan &plan)
 {
     static const QRegularExpression address(uR"(\A[0-9.]+\z)"_s);
     QStringList names = validCertificateNames(plan);

@@ -28,7 +28,8 @@ bool isValidCertificateName(const QString &name);
 /// Returns the plan's host names and addresses that `certificate` does not cover. For a certificate
 /// from a certificate authority, it omits names that the servers do not need and that authorities
 /// do not certify, such as IP addresses.
-QStringList namesMissingFrom(const ServerCertificate &certificate, const ClusterPlan &plan);
+QStringList hostNamesMissingFromCertificate(const ServerCertificate &certificate,
+                                            const ClusterPlan &plan);
 
 /// Returns the path of the PEM file that contains a keystore's certificate, such as
 /// "orders-certificate.pem" for "orders.jks".

@@ -196,7 +196,8 @@ class TestKeysCommand : public QObject {
         QCOMPARE(fileContent(home() + kCarbonXml).count(kPassword), 2);
         QVERIFY(fileContent(home() + kTomcatXml).contains("keystorePass=\"" + kPassword + '"'));
         QVERIFY(fileContent(home() + kDataBridgeConfigXml).contains('>' + kPassword + '<'));
-        const KeystoreSurvey survey = surveyKeystore(expected, QString::fromUtf8(kPassword));
+        const KeystoreInspectionResult survey =
+            inspectKeystoreCached(expected, QString::fromUtf8(kPassword));
         QVERIFY(
             fileContent(home() + kCarbonXml).contains("<KeyAlias>" + survey.alias.toUtf8() + '<'));
         const QByteArray truststoreListing = describeKeystore(home() + kTruststore, "wso2carbon");
@@ -263,7 +264,7 @@ private slots:
         const CliRun keysRun = run(u"keys"_s);
         QVERIFY_EXIT(keysRun, ExitDone);
         const QByteArray password =
-            readSecretsBeside(planFile()).value().value(kKeystorePasswordName).toUtf8();
+            readSecretsFileOfPlan(planFile()).value().value(kKeystorePasswordName).toUtf8();
         QVERIFY(password.size() >= 20);
         QVERIFY(!(keysRun.out + keysRun.err + fileContent(planFile())).contains(password));
         QVERIFY(keysRun.err.contains("cannot contain no_name.example.com"));

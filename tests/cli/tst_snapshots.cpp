@@ -879,7 +879,7 @@ private slots:
             const auto profile =
                 std::ranges::find(builtInProfiles(), m_plan.product, &ProductProfile::id);
             return !computeChanges(*profile, m_plan, node, secrets,
-                                   withKnownSecrets(snapshot, salt, secrets))
+                                   withKnownPasswordsUnmasked(snapshot, salt, secrets))
                         .value()
                         .files.isEmpty();
         };

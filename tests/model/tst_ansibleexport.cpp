@@ -138,7 +138,7 @@ private slots:
 
     void ansible_engine_consists_of_four_files()
     {
-        QVERIFY_OK(writeAnsibleEngine(outputFolder()));
+        QVERIFY_OK(writeAnsibleStepRunnerFiles(outputFolder()));
         QCOMPARE(readAllFiles(outputFolder()).keys(),
                  (QStringList{u"action_plugins/das_node.py"_s, u"ansible.cfg"_s,
                               u"callback_plugins/das_progress.py"_s, u"step.yml"_s}));

@@ -286,7 +286,7 @@ private slots:
 
     void every_issue_id_has_a_test_row()
     {
-        for (const QString &id : verdictIds())
+        for (const QString &id : logCheckIds())
             QVERIFY2(m_reportedIssueIds.contains(id), qPrintable(id));
     }
 

@@ -27,8 +27,8 @@ NodeDiagnosis nodeWithState(ServerState state, std::optional<Severity> severity 
 QList<Mark> arrowMarks(const QList<EventHop> &hops)
 {
     const TopologyState state = observedTopologyState(twoNodePlan(), {}, hops);
-    return {state.element(kPublishFlow).mark, state.element(kStoreFlow).mark,
-            state.element(kIndexFlow).mark};
+    return {state.element(kPublishArrowId).mark, state.element(kStoreArrowId).mark,
+            state.element(kIndexArrowId).mark};
 }
 
 EventHop hop(HopKind kind, HopOutcome outcome)
@@ -69,7 +69,7 @@ private slots:
         QCOMPARE(overallClusterMark({}), Mark::Unknown);
         const TopologyState state = observedTopologyState(twoNodePlan(), {}, {});
         QCOMPARE(state.element(u"node:node2"_s).mark, Mark::Unknown);
-        QCOMPARE(state.element(kDatabaseBox).mark, Mark::None);
+        QCOMPARE(state.element(kDatabaseCardId).mark, Mark::None);
     }
 
     void only_a_running_node_shows_its_duty()

@@ -140,12 +140,12 @@ private slots:
 
     void public_svnkit_needs_all_its_dependencies()
     {
-        QStringList jars{u"/srv/svnkit-1.8.7.jar"_s, u"sqljet-1.1.10.jar"_s, kTrilead.name};
+        QStringList jars{u"/srv/svnkit-1.8.7.jar"_s, u"sqljet-1.1.10.jar"_s, kTrileadSshJar.name};
         QCOMPARE(jarFileNames(missingSvnJars(jars)).join(u' '),
                  u"svnkit-javahl16-1.8.9.jar sequence-library-1.0.3.jar antlr-runtime-3.4.jar"_s);
         QVERIFY(missingSvnJars(jars + jarFileNames(missingSvnJars(jars))).isEmpty());
-        QVERIFY(missingSvnJars({kSvnKit.name, kTrilead.name}).isEmpty());
-        QCOMPARE(missingSvnJars({u"svnkit-cli-1.8.9.jar"_s, kTrilead.name}).size(), 5);
+        QVERIFY(missingSvnJars({kSvnKitBundleJar.name, kTrileadSshJar.name}).isEmpty());
+        QCOMPARE(missingSvnJars({u"svnkit-cli-1.8.9.jar"_s, kTrileadSshJar.name}).size(), 5);
     }
 
     void unsuitable_jars_are_refused()
@@ -227,10 +227,11 @@ private slots:
             "#!/bin/sh\nprintf 'Configured Artifact: a\\nConfigured Artifact: b'; read -r never",
             kPublicFileMode | QFile::ExeOwner));
         int lastCount = 0;
-        downloadJars({kTrilead, kSvnKitMavenJars[0], kSvnKitMavenJars[1]}, [&lastCount](int count) {
-            lastCount = count;
-            return count == 0;
-        });
+        downloadJars({kTrileadSshJar, kSvnKitMavenJars[0], kSvnKitMavenJars[1]},
+                     [&lastCount](int count) {
+                         lastCount = count;
+                         return count == 0;
+                     });
         QCOMPARE(lastCount, 1);
     }
 

@@ -132,7 +132,7 @@ private slots:
 
     void cached_diff_is_shown_under_the_new_node_name()
     {
-        NodeDiffs diffs;
+        NodeDiffCache diffs;
         const FileChange change = makeFileChange("a\nb\n", "a\nc\n");
         QCOMPARE(diffs.cachedUnifiedDiff(u"n"_s, change).unified,
                  unifiedDiff(u"n"_s, change, PasswordVisibility::Masked).unified);

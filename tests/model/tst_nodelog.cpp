@@ -89,7 +89,7 @@ private slots:
                                  << &LogFacts::stopped << QString();
         QTest::newRow("no clustering")
             << infoLine(u"a.ClusterBuilder"_s, u"Clustering has been disabled"_s)
-            << &LogFacts::clusteringOff << QString();
+            << &LogFacts::clusteringDisabled << QString();
         QTest::newRow("other configuration")
             << infoLine(kHazelcastLogger,
                         u"Loading hazelcast configuration from default path: /x"_s)
@@ -104,7 +104,7 @@ private slots:
                      u"Local member: [id-1] - Host:10.0.0.5, Remote Host:null, Port: 4001, "
                      "HTTP:9763, HTTPS:9443, Domain: d, Sub-domain:worker, Active:true"_s);
         QTest::newRow("bound port") << local << &LogFacts::localMember << u"10.0.0.5:4001"_s;
-        QTest::newRow("own id") << local << &LogFacts::localId << u"id-1"_s;
+        QTest::newRow("own id") << local << &LogFacts::localMemberId << u"id-1"_s;
         QTest::newRow("coordinator")
             << infoLine(kHazelcastLogger, u"Elected this member [id-1] as the Coordinator node"_s)
             << &LogFacts::coordinator << u"id-1"_s;
@@ -128,14 +128,14 @@ private slots:
         QTest::newRow("worker")
             << infoLine(kSparkLogger,
                         u"Started SPARK WORKER in a:1 with webUI port 2 with Masters [x]"_s)
-            << &LogFacts::sparkWorker << u"a:1"_s;
+            << &LogFacts::sparkWorkerStarted << u"a:1"_s;
         QTest::newRow("passive") << infoLine(u"a.HAManager"_s, u"Became CEP HA Passive Member"_s)
                                  << &LogFacts::haRole << u"Passive"_s;
         QTest::newRow("stores events")
             << infoLine(
                    u"a.CarbonEventSinkManagementService"_s,
                    u"This has become the leader, hence this will be storing the incoming events."_s)
-            << &LogFacts::eventSink << u"has become"_s;
+            << &LogFacts::eventStoringStatus << u"has become"_s;
         QTest::newRow("indexing, 3.0.0")
             << infoLine(u"a.AnalyticsDataIndexer"_s, u"Analytics Indexing Mode: CLUSTERED"_s)
             << &LogFacts::indexing << u"CLUSTERED"_s;
@@ -167,8 +167,8 @@ private slots:
         for (const QString &text :
              {u"Data purging is enabled in this node"_s, u"Data purging is disabled in this node"_s,
               u"Current Node Data Purging: No"_s})
-            QVERIFY(
-                parseLogFacts(infoLine(u"a.AnalyticsDataServiceImpl"_s, text)).storesUp.isKnown());
+            QVERIFY(parseLogFacts(infoLine(u"a.AnalyticsDataServiceImpl"_s, text))
+                        .eventStoresStarted.isKnown());
     }
 
     void members_are_recorded_with_address_and_name()
@@ -208,12 +208,12 @@ private slots:
         const QByteArray waiting =
             infoLine(kTaskLogger, u"Waiting for 2 [ANALYTICS_SPARK] task executor nodes..."_s) +
             infoLine(kTaskLogger, u"Waiting for 2 [JMX_SERVICE_TASK] task executor nodes..."_s);
-        QCOMPARE(parseLogFacts(waiting).waitingTasks.size(), 2);
+        QCOMPARE(parseLogFacts(waiting).awaitedTaskTypes.size(), 2);
         const LogFacts facts = parseLogFacts(
             waiting +
             infoLine(kTaskLogger, u"All task servers activated for [JMX_SERVICE_TASK]."_s));
-        QCOMPARE(facts.waitingTasks.keys(), QStringList{u"ANALYTICS_SPARK"_s});
-        QCOMPARE(facts.waitingTasks.first().value, u"2"_s);
+        QCOMPARE(facts.awaitedTaskTypes.keys(), QStringList{u"ANALYTICS_SPARK"_s});
+        QCOMPARE(facts.awaitedTaskTypes.first().value, u"2"_s);
     }
 
     void only_the_last_run_counts()
@@ -352,7 +352,7 @@ private slots:
         }
         const LogFacts facts = parseLogFacts(log);
         QVERIFY(facts.members.size() < 5'000);
-        QVERIFY(facts.waitingTasks.size() < 5'000);
+        QVERIFY(facts.awaitedTaskTypes.size() < 5'000);
         QVERIFY(facts.receivedRequestIds.size() < 500);
         QCOMPARE(facts.receivedRequestIds.last(), u"19999"_s);
     }

@@ -21,7 +21,7 @@
 using namespace das;
 using namespace Qt::StringLiterals;
 
-using InputMutation = std::function<void(ClusterPlan &, PackSurveys &)>;
+using InputMutation = std::function<void(ClusterPlan &, PackInspectionResults &)>;
 
 namespace {
 
@@ -38,9 +38,9 @@ public:
             changes.files.append({file.key(), {}, file.value(), 0644, true, false, {}});
         m_pack = std::make_unique<test::OverlayPack>(*m_sample, changes);
     }
-    PackSurvey survey(const QString &product) const
+    PackInspectionResult survey(const QString &product) const
     {
-        return surveyPack(*m_pack, *profileById(product));
+        return inspectPackFiles(*m_pack, *profileById(product));
     }
 
 private:
@@ -48,14 +48,14 @@ private:
     std::unique_ptr<test::OverlayPack> m_pack;
 };
 
-/// Returns the result of inspecting a product pack (a PackSurvey) in which validation finds nothing
-/// wrong.
-PackSurvey faultlessSurvey()
+/// Returns the result of inspecting a product pack (a PackInspectionResult) in which validation
+/// finds nothing wrong.
+PackInspectionResult faultlessSurvey()
 {
-    PackSurvey survey;
+    PackInspectionResult survey;
     survey.productId = kProductId;
     survey.driverJarByDatabaseType = {{u"mysql"_s, u"mysql-connector-java-5.1.49-bin.jar"_s}};
-    survey.installedJarNames = QStringList{kSvnKit.name, kTrilead.name};
+    survey.installedJarNames = QStringList{kSvnKitBundleJar.name, kTrileadSshJar.name};
     survey.keystore.survey.certificate =
         ServerCertificate{QDateTime::currentDateTimeUtc().addYears(1)};
     return survey;
@@ -75,7 +75,7 @@ QStringList issueLines(const QList<Issue> &issues)
     return lines;
 }
 
-QList<Issue> validateWithPacks(const ClusterPlan &plan, const PackSurveys &packs)
+QList<Issue> validateWithPacks(const ClusterPlan &plan, const PackInspectionResults &packs)
 {
     QList<Issue> issues = validate(plan, profileById(plan.product), packs);
     // Each node has its own folder in these tests. tst_rules covers the hint about that.
@@ -122,12 +122,13 @@ void TestPackRules::original_pack_has_a_clean_survey_data()
 void TestPackRules::original_pack_has_a_clean_survey()
 {
     QFETCH(QString, packName);
-    PackSurvey survey;
+    PackInspectionResult survey;
     if (packName.isEmpty())
-        survey = surveyPack(*samplePack(), *profileById(kSamplePackProductId));
+        survey = inspectPackFiles(*samplePack(), *profileById(kSamplePackProductId));
     else
-        survey = surveyPackAt(test::unpackedPacksFolder() + u'/' + packName, {}).value_or(survey);
-    PackSurvey expectedSurvey;
+        survey =
+            inspectPackAtPath(test::unpackedPacksFolder() + u'/' + packName, {}).value_or(survey);
+    PackInspectionResult expectedSurvey;
     expectedSurvey.path = survey.path;
     expectedSurvey.productId = packName.isEmpty() ? kSamplePackProductId : packName;
     expectedSurvey.hasDefaultAdminPassword = true; // Every original pack has the default password.
@@ -170,7 +171,7 @@ void TestPackRules::traces_of_earlier_use_are_found()
     QFETCH(QString, product);
     QFETCH(QString, file);
     QFETCH(QString, found);
-    const PackSurvey survey = FakePack({{file, "7"}}).survey(product);
+    const PackInspectionResult survey = FakePack({{file, "7"}}).survey(product);
     QCOMPARE(survey.nodeId.has_value(), found == u"id"_s);
     QCOMPARE(!survey.hazelcastXml.isEmpty(), found == u"hazelcast"_s);
     QCOMPARE(survey.processId.has_value(), found == u"pid"_s);
@@ -186,7 +187,7 @@ void TestPackRules::configured_files_are_detected_data()
             QTest::newRow(qPrintable(packName)) << packName;
 }
 
-/// surveyPack() must list the files that a deployment has configured as edited files.
+/// inspectPackFiles() must list the files that a deployment has configured as edited files.
 void TestPackRules::configured_files_are_detected()
 {
     QFETCH(QString, packName);
@@ -207,7 +208,7 @@ void TestPackRules::configured_files_are_detected()
         NodeChanges singleChange;
         singleChange.files = {file};
         const QStringList edited =
-            surveyPack(test::OverlayPack(**opened, singleChange), profile).editedFiles;
+            inspectPackFiles(test::OverlayPack(**opened, singleChange), profile).editedFiles;
         QVERIFY2(edited.isEmpty() || edited == QStringList{file.path}, qPrintable(file.path));
         if (!edited.isEmpty())
             detectedFiles.insert(file.path.mid(profile.configuration.size() + 1));
@@ -290,13 +291,14 @@ void TestPackRules::jars_are_looked_for_in_the_folders_of_each_version()
         const QString driver = u"/mysql-connector-java-5.1.49-bin.jar"_s;
         const QString svnKit = u"/svnkit-all-1.8.7.wso2v1.jar"_s;
         const QString trilead = u"/trilead-ssh2-1.0.0-build215.jar"_s;
-        const PackSurvey surveyWithJarsInPlace = FakePack({{profile.driverFolder + driver, "j"},
-                                                           {profile.osgiBundleFolder + svnKit, "j"},
-                                                           {profile.driverFolder + trilead, "j"}})
-                                                     .survey(profile.id);
+        const PackInspectionResult surveyWithJarsInPlace =
+            FakePack({{profile.driverFolder + driver, "j"},
+                      {profile.osgiBundleFolder + svnKit, "j"},
+                      {profile.driverFolder + trilead, "j"}})
+                .survey(profile.id);
         QCOMPARE(u'/' + surveyWithJarsInPlace.driverJarByDatabaseType.value(u"mysql"_s), driver);
         QVERIFY(missingSvnJars(surveyWithJarsInPlace.installedJarNames).isEmpty());
-        const PackSurvey surveyWithMisplacedJars =
+        const PackInspectionResult surveyWithMisplacedJars =
             FakePack({{profile.osgiBundleFolder + driver, "j"},
                       {profile.osgiBundleFolder + u"/svnkit_1.8.9_1.0.0.jar"_s, "j"},
                       {profile.osgiBundleFolder + trilead, "j"},
@@ -311,19 +313,21 @@ void TestPackRules::jars_are_looked_for_in_the_folders_of_each_version()
 void TestPackRules::unusable_pack_reports_the_reason()
 {
     const QTemporaryDir folder;
-    QVERIFY(!surveyPackAt({}, {}));
-    QVERIFY(!surveyPackAt(folder.filePath(u"absent"_s), {}));
-    const std::optional<PackSurvey> emptyFolderSurvey = surveyPackAt(folder.path(), {});
+    QVERIFY(!inspectPackAtPath({}, {}));
+    QVERIFY(!inspectPackAtPath(folder.filePath(u"absent"_s), {}));
+    const std::optional<PackInspectionResult> emptyFolderSurvey =
+        inspectPackAtPath(folder.path(), {});
     QVERIFY(emptyFolderSurvey && !emptyFolderSurvey->isUsable());
     QVERIFY(QDir(folder.path()).mkpath(u"bin"_s));
     QVERIFY_OK(writeFile(folder.filePath(u"bin/version.txt"_s), "WSO2 Stream Processor v4.0.0",
                          kPublicFileMode));
-    const std::optional<PackSurvey> unsupportedPackSurvey = surveyPackAt(folder.path(), {});
+    const std::optional<PackInspectionResult> unsupportedPackSurvey =
+        inspectPackAtPath(folder.path(), {});
     QVERIFY(unsupportedPackSurvey &&
             unsupportedPackSurvey->problem.contains(u"WSO2 Stream Processor v4.0.0"_s));
     // An installation folder that is not on this computer is skipped.
-    QVERIFY(surveyInstallationFolders({{}, folder.filePath(u"absent"_s)}, {}).isEmpty());
-    QCOMPARE(surveyInstallationFolders({folder.path(), folder.path()}, {}).size(), 1);
+    QVERIFY(inspectInstallationFolders({{}, folder.filePath(u"absent"_s)}, {}).isEmpty());
+    QCOMPARE(inspectInstallationFolders({folder.path(), folder.path()}, {}).size(), 1);
 }
 
 void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
@@ -338,86 +342,91 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
             m_testedRuleIds.insert(line.section(u' ', 1, 1));
         QTest::newRow(name) << lines << text << spoil;
     };
-    const auto addHomeSurvey = [](ClusterPlan &plan, PackSurveys &packs,
-                                  qsizetype node) -> PackSurvey & {
+    const auto addHomeSurvey = [](ClusterPlan &plan, PackInspectionResults &packs,
+                                  qsizetype node) -> PackInspectionResult & {
         return *packs.homes.insert(plan.nodes[node].home, faultlessSurvey());
     };
 
-    addRow("good packs", {}, {}, [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+    addRow("good packs", {}, {}, [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
         addHomeSurvey(plan, packs, 0);
     });
-    addRow("no pack", {u"error pack.unusable source"_s}, u"cannot be used"_s,
-           [](ClusterPlan &, PackSurveys &packs) { packs.source->problem = u"no zip"_s; });
+    addRow(
+        "no pack", {u"error pack.unusable source"_s}, u"cannot be used"_s,
+        [](ClusterPlan &, PackInspectionResults &packs) { packs.source->problem = u"no zip"_s; });
     addRow("another version", {u"error pack.product source"_s},
            u"WSO2 DAS 3.0.1, but the plan is for WSO2 DAS 3.1.0"_s,
-           [](ClusterPlan &, PackSurveys &packs) { packs.source->productId = u"wso2das-3.0.1"_s; });
+           [](ClusterPlan &, PackInspectionResults &packs) {
+               packs.source->productId = u"wso2das-3.0.1"_s;
+           });
     addRow("file missing", {u"error pack.incomplete source"_s},
-           u"repository/conf/a.xml is missing"_s, [](ClusterPlan &, PackSurveys &packs) {
+           u"repository/conf/a.xml is missing"_s, [](ClusterPlan &, PackInspectionResults &packs) {
                packs.source->missingFiles = {kConfigurationFolder + u"a.xml"_s};
            });
     addRow("home is no pack", {u"warning pack.home nodes/1/home"_s}, u"intake2"_s,
-           [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
                addHomeSurvey(plan, packs, 1).problem = u"empty"_s;
            });
     addRow("home of another version", {u"warning pack.home nodes/1/home"_s}, u"WSO2 DAS 3.1.0"_s,
-           [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
                addHomeSurvey(plan, packs, 1).productId = u"wso2das-3.0.1"_s;
            });
     addRow("home incomplete", {u"warning pack.home nodes/1/home"_s}, u"intake2"_s,
-           [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
                addHomeSurvey(plan, packs, 1).missingFiles = {u"a"_s};
            });
     addRow("node id in the pack", {u"warning pack.node-id source"_s}, u"my-node-id.dat"_s,
-           [](ClusterPlan &, PackSurveys &packs) {
+           [](ClusterPlan &, PackInspectionResults &packs) {
                packs.source->nodeId = {u"my-node-id.dat"_s, "1"};
            });
     addRow("node ids of two homes", {u"warning pack.node-id nodes/3/home"_s},
            u"intake2 and evaluation2 have the same node ID"_s,
-           [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
                addHomeSurvey(plan, packs, 0).nodeId = {u"id"_s, "1"};
                addHomeSurvey(plan, packs, 1).nodeId = {u"id"_s, "2"};
                addHomeSurvey(plan, packs, 3).nodeId = {u"id"_s, "2"};
            });
     addRow("pid in the pack", {u"warning pack.pid source"_s}, u"wso2carbon.pid"_s,
-           [](ClusterPlan &, PackSurveys &packs) { packs.source->processId = 7; });
+           [](ClusterPlan &, PackInspectionResults &packs) { packs.source->processId = 7; });
     addRow("server runs in a home", {u"warning pack.pid nodes/2/home"_s},
            u"The installation folder of evaluation1 has a running server: process 7"_s,
-           [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
                addHomeSurvey(plan, packs, 1).processId =
                    6; // A server that has exited causes no issue.
-               PackSurvey &running = addHomeSurvey(plan, packs, 2);
+               PackInspectionResult &running = addHomeSurvey(plan, packs, 2);
                running.processId = 7;
                running.isRunning = true;
            });
     addRow("nothing is purged", {u"hint pack.purging eventStore/keepDays"_s},
            u"grows without limit"_s,
-           [](ClusterPlan &, PackSurveys &packs) { packs.source->isPurgingOff = true; });
+           [](ClusterPlan &, PackInspectionResults &packs) { packs.source->isPurgingOff = true; });
     addRow("mail server of one receiver", {u"warning pack.mail nodes/1/home"_s},
-           u"intake1 and intake2"_s, [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+           u"intake1 and intake2"_s,
+           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
                addHomeSurvey(plan, packs, 0).mailSenderAndHost = u"das@a.example, smtp.a.example"_s;
                addHomeSurvey(plan, packs, 1);
                addHomeSurvey(plan, packs, 2); // This node is not a receiver.
            });
     addRow("default password in configured folders", {u"hint pack.administrator nodes/0/home"_s},
            u"admin, on intake1, evaluation1"_s,
-           [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
                addHomeSurvey(plan, packs, 1);
                for (const int index : {0, 2}) {
-                   PackSurvey &configured = addHomeSurvey(plan, packs, index);
+                   PackInspectionResult &configured = addHomeSurvey(plan, packs, index);
                    configured.hasDefaultAdminPassword = true;
                    configured.editedFiles = QStringList{u"repository/conf/user-mgt.xml"_s};
                }
            });
     addRow("default password in a new plan",
            {u"warning security.admin-password security/ownAdminLogin"_s},
-           u"default administrator"_s,
-           [](ClusterPlan &, PackSurveys &packs) { packs.source->hasDefaultAdminPassword = true; });
+           u"default administrator"_s, [](ClusterPlan &, PackInspectionResults &packs) {
+               packs.source->hasDefaultAdminPassword = true;
+           });
     addRow("key store as it came",
            {u"warning pack.key nodes/1/home"_s, u"hint pack.key-password nodes/2/home"_s},
-           u"intake2"_s, [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+           u"intake2"_s, [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
                const QDateTime futureExpiry = QDateTime::currentDateTimeUtc().addYears(1);
                addHomeSurvey(plan, packs, 0).keystore.survey.certificate = {futureExpiry, false};
-               PackSurvey &defaultKeystore = addHomeSurvey(plan, packs, 1);
+               PackInspectionResult &defaultKeystore = addHomeSurvey(plan, packs, 1);
                defaultKeystore.keystore.survey.certificate = {futureExpiry, true};
                // This node's default keystore password gets no hint of its own, because the node
                // already gets the warning about the default key.
@@ -427,7 +436,7 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
     addRow("keystores with defects",
            {u"error pack.vault-key nodes/1/home"_s, u"warning pack.keystore nodes/0/home"_s,
             u"hint cluster.vault.executors cluster/secureVault"_s},
-           u"RSA key"_s, [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+           u"RSA key"_s, [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
                plan.cluster.secureVault = true;
                addHomeSurvey(plan, packs, 0).keystore.isMissingFromTruststore = true;
                addHomeSurvey(plan, packs, 1).keystore.survey.certificate = ServerCertificate{
@@ -436,14 +445,14 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
     addRow(
         "certificates that end",
         {u"warning pack.certificate nodes/1/home"_s, u"warning pack.certificate nodes/2/home"_s},
-        u"(on intake2)"_s, [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+        u"(on intake2)"_s, [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
             const QDateTime now = QDateTime::currentDateTimeUtc();
             addHomeSurvey(plan, packs, 0).keystore.survey.certificate = {now.addDays(100), false};
             addHomeSurvey(plan, packs, 1).keystore.survey.certificate = {now.addDays(-1), false};
             addHomeSurvey(plan, packs, 2).keystore.survey.certificate = {now.addDays(80), false};
         });
     addRow("older store queries", {u"warning pack.store-queries source"_s}, u"recordMergeQuery"_s,
-           [](ClusterPlan &, PackSurveys &packs) {
+           [](ClusterPlan &, PackInspectionResults &packs) {
                const FakePack pack({{kConfigurationFolder + u"analytics/rdbms-config.xml"_s,
                                      "<rdbms-configuration><database "
                                      "name='h2'><recordMergeQuery/></database><database "
@@ -453,25 +462,25 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
                QCOMPARE(packs.source->databasesWithoutInsertSql, {u"mysql"_s});
            });
     addRow("a scheme that only the nodes have", {u"warning pack.membership source"_s},
-           u"membership"_s, [](ClusterPlan &plan, PackSurveys &) {
+           u"membership"_s, [](ClusterPlan &plan, PackInspectionResults &) {
                plan.cluster.membership = Membership::KeepExisting;
            });
     addRow("a member that only counts", {u"hint pack.quorum cluster/domain"_s}, u"quorum"_s,
-           [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
                plan = test::samplePlanWithGuidePaths(Pattern::MinimumHa, plan.product);
                addHomeSurvey(plan, packs, 0).isQuorumEnabled = true;
            });
     addRow("a config registry for nodes that have run",
            {u"warning pack.mount databases/configRegistry/name"_s}, u"old database"_s,
-           [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
                plan.databases.configRegistry.name = u"configdb"_s;
-               PackSurvey &survey = addHomeSurvey(plan, packs, 0);
+               PackInspectionResult &survey = addHomeSurvey(plan, packs, 0);
                survey.registryMountsShareInstance = true;
                survey.processId = 1;
            });
     addRow("hazelcast.xml",
            {u"warning pack.hazelcast source"_s, u"warning pack.hazelcast nodes/0/home"_s},
-           u"hazelcast.xml"_s, [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+           u"hazelcast.xml"_s, [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
                packs.source->hazelcastXml = u"repository/conf/etc/hazelcast.xml"_s;
                addHomeSurvey(plan, packs, 0).hazelcastXml = packs.source->hazelcastXml;
            });
@@ -479,65 +488,70 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
            {u"warning pack.datasources source"_s, u"warning pack.datasources source"_s,
             u"warning pack.datasources nodes/0/home"_s},
            u"the server also loads a-datasources.xml, which defines A, B again"_s,
-           [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
                packs.source->invalidDatasourceFiles = {{u"a-datasources.xml"_s, {u"A"_s, u"B"_s}},
                                                        {u"b-datasources.xml"_s, {}}};
                addHomeSurvey(plan, packs, 0).invalidDatasourceFiles =
                    packs.source->invalidDatasourceFiles.first(1);
            });
     addRow("configured pack", {u"warning pack.configured source"_s}, u"a, b, c and 2 more"_s,
-           [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
                packs.source->editedFiles = {u"a"_s, u"b"_s, u"c"_s, u"d"_s, u"e"_s};
                // Edited files are reported for the product pack, but not for a node's installation
                // folder, where they are normal.
                addHomeSurvey(plan, packs, 0).editedFiles = {u"a"_s};
            });
     addRow("pack with a bundle", {u"warning pack.configured source"_s}, u"das-setup"_s,
-           [](ClusterPlan &, PackSurveys &packs) { packs.source->containsNodeBundle = true; });
-    addRow(
-        "no driver", {u"warning pack.driver connections/main/driverJar"_s}, u"no MySQL driver"_s,
-        [](ClusterPlan &, PackSurveys &packs) { packs.source->driverJarByDatabaseType.clear(); });
-    addRow("driver in the plan", {}, {}, [](ClusterPlan &plan, PackSurveys &packs) {
+           [](ClusterPlan &, PackInspectionResults &packs) {
+               packs.source->containsNodeBundle = true;
+           });
+    addRow("no driver", {u"warning pack.driver connections/main/driverJar"_s}, u"no MySQL driver"_s,
+           [](ClusterPlan &, PackInspectionResults &packs) {
+               packs.source->driverJarByDatabaseType.clear();
+           });
+    addRow("driver in the plan", {}, {}, [](ClusterPlan &plan, PackInspectionResults &packs) {
         packs.source->driverJarByDatabaseType.clear();
         plan.connection().driverJar = u"/srv/mysql-connector-java-5.1.49-bin.jar"_s;
     });
     addRow("the driver of another server", {u"warning pack.driver connections/second/driverJar"_s},
-           u"no PostgreSQL driver"_s, [](ClusterPlan &plan, PackSurveys &) {
+           u"no PostgreSQL driver"_s, [](ClusterPlan &plan, PackInspectionResults &) {
                plan.connections.append(plan.connection());
                plan.connections.last().name = plan.databases.metrics.connection = u"second"_s;
                changeDatabaseType(plan.connections.last(),
                                   *databaseTypeOfUrl(u"jdbc:postgresql:"_s));
            });
     addRow("no driver in a home", {u"warning pack.driver nodes/3/home"_s}, u"evaluation2"_s,
-           [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
                addHomeSurvey(plan, packs, 3).driverJarByDatabaseType.clear();
            });
     addRow("no driver in several homes is told once",
            {u"warning pack.driver connections/main/driverJar"_s},
            u"The installation folders of intake1, evaluation2 have no MySQL driver"_s,
-           [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
                addHomeSurvey(plan, packs, 0).driverJarByDatabaseType.clear();
                addHomeSurvey(plan, packs, 3).driverJarByDatabaseType.clear();
            });
     addRow("all homes have the driver that the pack lacks", {}, {},
-           [addHomeSurvey](ClusterPlan &plan, PackSurveys &packs) {
+           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
                packs.source->driverJarByDatabaseType.clear();
                for (qsizetype i = 0; i < plan.nodes.size(); ++i)
                    addHomeSurvey(plan, packs, i);
            });
     addRow("no SVNKit", {u"warning pack.svn-client deploymentSync/clientJars"_s},
-           u"needs SVN client libraries"_s, [](ClusterPlan &, PackSurveys &packs) {
+           u"needs SVN client libraries"_s, [](ClusterPlan &, PackInspectionResults &packs) {
                packs.source->installedJarNames.removeFirst();
            });
     addRow("no Trilead", {u"warning pack.svn-client deploymentSync/clientJars"_s},
-           u"needs SVN client libraries"_s,
-           [](ClusterPlan &, PackSurveys &packs) { packs.source->installedJarNames.removeLast(); });
-    addRow("plan and pack have one jar each", {}, {}, [](ClusterPlan &plan, PackSurveys &packs) {
-        packs.source->installedJarNames.removeLast();
-        plan.deploymentSync.clientJars = {u"/srv/trilead-ssh2-1.0.0-build215.jar"_s};
-    });
+           u"needs SVN client libraries"_s, [](ClusterPlan &, PackInspectionResults &packs) {
+               packs.source->installedJarNames.removeLast();
+           });
+    addRow("plan and pack have one jar each", {}, {},
+           [](ClusterPlan &plan, PackInspectionResults &packs) {
+               packs.source->installedJarNames.removeLast();
+               plan.deploymentSync.clientJars = {u"/srv/trilead-ssh2-1.0.0-build215.jar"_s};
+           });
     addRow("no Subversion", {u"hint sync.none deploymentSync/kind"_s}, {},
-           [](ClusterPlan &plan, PackSurveys &packs) {
+           [](ClusterPlan &plan, PackInspectionResults &packs) {
                packs.source->installedJarNames.removeFirst();
                plan.deploymentSync = {};
            });
@@ -549,7 +563,7 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue()
     QFETCH(QString, text);
     QFETCH(InputMutation, spoil);
     ClusterPlan changed = customPlan();
-    PackSurveys packs{faultlessSurvey(), {}};
+    PackInspectionResults packs{faultlessSurvey(), {}};
     spoil(changed, packs);
     QList<Issue> issues = validateWithPacks(changed, packs);
     // Ignore the general hints about missing jars, which have their own test.
@@ -575,7 +589,7 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue()
 /// its passwords with a new one.
 void TestPackRules::expired_certificate_is_renewed_with_the_same_key()
 {
-    PackSurveys packs{faultlessSurvey(), {}};
+    PackInspectionResults packs{faultlessSurvey(), {}};
     packs.homes.insert(customPlan().nodes[0].home, faultlessSurvey())->keystore.survey.certificate =
         ServerCertificate{.expiryTime = QDateTime::currentDateTimeUtc().addDays(-1)};
     const QList<Issue> issues = validateWithPacks(customPlan(), packs);
@@ -599,7 +613,7 @@ void TestPackRules::jars_in_the_pack_remove_the_missing_jar_hints()
                             u"hint sync.client-jars.missing deploymentSync/clientJars"_s};
     QCOMPARE(issueLines(validateWithPacks(customPlan(), {})), hints);
     QCOMPARE(issueLines(validateWithPacks(customPlan(), {faultlessSurvey(), {}})), QStringList());
-    PackSurveys homes;
+    PackInspectionResults homes;
     const ClusterPlan clusterPlan = customPlan();
     for (const NodePlan &node : clusterPlan.nodes) {
         // The hints about missing jars remain until the jars have been found in the installation
@@ -608,7 +622,7 @@ void TestPackRules::jars_in_the_pack_remove_the_missing_jar_hints()
         homes.homes.insert(node.home, faultlessSurvey());
     }
     QCOMPARE(issueLines(validateWithPacks(clusterPlan, homes)), QStringList());
-    PackSurvey otherVersionSurvey = faultlessSurvey();
+    PackInspectionResult otherVersionSurvey = faultlessSurvey();
     otherVersionSurvey.productId = u"wso2das-3.0.1"_s;
     QCOMPARE(issueLines(validateWithPacks(clusterPlan, {otherVersionSurvey, {}})).mid(1), hints);
 }

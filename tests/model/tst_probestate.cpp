@@ -100,7 +100,7 @@ private slots:
     void reports_mark_the_box_of_their_service()
     {
         QFETCH(const QList<ProbeReport>, reports);
-        const ElementState box = topologyWithReports(reports).element(kDatabaseBox);
+        const ElementState box = topologyWithReports(reports).element(kDatabaseCardId);
         QTEST(box.mark, "mark");
         QTEST(box.reachable, "reachable");
     }
@@ -112,9 +112,9 @@ private slots:
              makeReport(u"hdfs"_s, u"m:9000"_s, u"eventStore/hdfs"_s, Warned),
              makeReport(u"svn"_s, u"http://svn"_s, u"deploymentSync/url"_s, Failed),
              makeReport(u"hosts"_s, u"receiver2"_s, u"nodes/1/ip"_s, Warned)});
-        QVERIFY(state.element(kHBaseBox).mark == Mark::Passed);
-        QVERIFY(state.element(kHdfsBox).mark == Mark::Warning);
-        QVERIFY(state.element(kSubversionBox).mark == Mark::Error);
+        QVERIFY(state.element(kHBaseCardId).mark == Mark::Passed);
+        QVERIFY(state.element(kHdfsCardId).mark == Mark::Warning);
+        QVERIFY(state.element(kSubversionCardId).mark == Mark::Error);
         QVERIFY(state.element(u"node:receiver2"_s).mark == Mark::Warning);
         QVERIFY(state.element(u"node:receiver1"_s).mark == Mark::None);
     }
@@ -123,7 +123,7 @@ private slots:
     {
         const TopologyState state = topologyWithReports(
             {mySqlReport(Passed, {{u"version"_s, u"5.7.44"_s}}), mySqlReport(Passed)});
-        QCOMPARE(state.element(kDatabaseBox).version, u"5.7.44"_s);
+        QCOMPARE(state.element(kDatabaseCardId).version, u"5.7.44"_s);
     }
 
     void members_of_the_quorum_have_their_own_marks()
@@ -150,7 +150,7 @@ private slots:
     void quorum_state_marks_the_hbase_box()
     {
         QFETCH(const QList<ProbeStatus>, members);
-        const ElementState box = topologyWithReports(quorumReports(members)).element(kHBaseBox);
+        const ElementState box = topologyWithReports(quorumReports(members)).element(kHBaseCardId);
         QTEST(box.mark, "mark");
         QTEST(box.reachable, "reachable");
     }
@@ -160,12 +160,12 @@ private slots:
         Issue issue;
         issue.where = u"connections/main/driverClass"_s;
         issue.message = u"The class is wrong"_s;
-        QCOMPARE(topologyWithReports({mySqlReport(Failed)}, {issue}).element(kDatabaseBox).issue,
+        QCOMPARE(topologyWithReports({mySqlReport(Failed)}, {issue}).element(kDatabaseCardId).issue,
                  issue.message);
         issue.severity = Severity::Warning;
-        QCOMPARE(topologyWithReports({mySqlReport(Failed)}, {issue}).element(kDatabaseBox).issue,
+        QCOMPARE(topologyWithReports({mySqlReport(Failed)}, {issue}).element(kDatabaseCardId).issue,
                  u"databases failed"_s);
-        QVERIFY(topologyWithReports({mySqlReport(Passed)}, {issue}).element(kDatabaseBox).mark ==
+        QVERIFY(topologyWithReports({mySqlReport(Passed)}, {issue}).element(kDatabaseCardId).mark ==
                 Mark::Warning);
     }
 

@@ -139,7 +139,7 @@ QString firstLayoutViolation(const TopologyDiagram &diagram, const ClusterPlan &
                     return boxes[i].id + u" overlaps "_s + boxes[k].id;
     }
     for (const DiagramBox &card : cards)
-        if (card.id != kBalancerBox &&
+        if (card.id != kLoadBalancerCardId &&
             std::ranges::none_of(groups, [&card](const DiagramBox &group) {
                 return containsRect(group.rect, card.rect);
             }))
@@ -253,7 +253,7 @@ private slots:
             plan.cluster.publicName = u"das.example.com"_s;
             const TopologyDiagram diagram = layoutPlan(plan);
             QCOMPARE(firstLayoutViolation(diagram, plan), QString());
-            QVERIFY(hasText(diagram, kBalancerBox, plan.cluster.publicName));
+            QVERIFY(hasText(diagram, kLoadBalancerCardId, plan.cluster.publicName));
             QCOMPARE(eventFlows(diagram).last(), u"load-balancer > users"_s);
             plan.cluster.publicName = QString(200, u'w');
             QCOMPARE(firstLayoutViolation(layoutPlan(plan), plan), QString());
@@ -276,7 +276,7 @@ private slots:
         TopologyState state;
         state.elements[u"node:receiver1"_s] = {
             .mark = Mark::Passed, .status = u"Running"_s, .badges = {{u"Active"_s, true}}};
-        state.elements[kDatabaseBox] = {.product = u"MariaDB"_s, .version = u"10.11.19"_s};
+        state.elements[kDatabaseCardId] = {.product = u"MariaDB"_s, .version = u"10.11.19"_s};
         const TopologyDiagram diagram =
             layoutTopology(sevenNodePlan(), profileById(sevenNodePlan().product), state);
         QCOMPARE(firstLayoutViolation(diagram, sevenNodePlan()), QString());
@@ -285,7 +285,7 @@ private slots:
         QCOMPARE(boxNamed(diagram, u"node:receiver1"_s)->label, u"receiver1, Running, Active"_s);
         QCOMPARE(iconNamesInBox(diagram, u"node:receiver1"_s), u"ok"_s);
         QCOMPARE(iconNamesInBox(diagram, u"node:receiver2"_s), u"server"_s);
-        QVERIFY(hasText(diagram, kDatabaseBox, u"MariaDB 10.11.19"_s));
+        QVERIFY(hasText(diagram, kDatabaseCardId, u"MariaDB 10.11.19"_s));
         QVERIFY(hasText(diagram, {}, u"Thrift 7611"_s));
     }
 
@@ -312,10 +312,10 @@ private slots:
     {
         const ClusterPlan plan = sevenNodePlan();
         TopologyState state = topologyState(plan, {});
-        state.elements[kHBaseBox] = {.mark = Mark::Error, .reachable = false};
+        state.elements[kHBaseCardId] = {.mark = Mark::Error, .reachable = false};
         state.elements[quorumKey(plan.eventStore.zookeeperQuorum.first())].mark = Mark::Passed;
         const TopologyDiagram diagram = layoutTopology(plan, profileById(plan.product), state);
-        QVERIFY(hasText(diagram, kHBaseBox, u"No response"_s));
+        QVERIFY(hasText(diagram, kHBaseCardId, u"No response"_s));
         QVERIFY(hasText(diagram, u"group:event-store"_s, u"ZooKeeper: 1 of 3 responded"_s));
     }
 
@@ -366,10 +366,10 @@ private slots:
         QTest::addColumn<QString>("where");
         QTest::addColumn<QString>("box");
         QTest::newRow("node") << u"nodes/1/port"_s << u"node:receiver2"_s;
-        QTest::newRow("database") << u"connections/main/urlOptions"_s << QString(kDatabaseBox);
-        QTest::newRow("quorum") << u"eventStore/zookeeperQuorum"_s << QString(kHBaseBox);
-        QTest::newRow("file system") << u"eventStore/hdfs"_s << QString(kHdfsBox);
-        QTest::newRow("repository") << u"deploymentSync/url"_s << QString(kSubversionBox);
+        QTest::newRow("database") << u"connections/main/urlOptions"_s << QString(kDatabaseCardId);
+        QTest::newRow("quorum") << u"eventStore/zookeeperQuorum"_s << QString(kHBaseCardId);
+        QTest::newRow("file system") << u"eventStore/hdfs"_s << QString(kHdfsCardId);
+        QTest::newRow("repository") << u"deploymentSync/url"_s << QString(kSubversionCardId);
     }
 
     void issues_mark_their_box()

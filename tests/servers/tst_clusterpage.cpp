@@ -364,9 +364,9 @@ private slots:
                                                    : u"cluster-event-denied"_s);
         QVERIFY2(page.firstDetailTitle().startsWith(isPasswordRight ? "Index"_L1 : "Sign in"_L1),
                  qPrintable(page.firstDetailTitle()));
-        QCOMPARE(page.arrowColour(kPublishFlow),
+        QCOMPARE(page.arrowColour(kPublishArrowId),
                  isPasswordRight ? ColourRole::Passed : ColourRole::Error);
-        QCOMPARE(page.arrowColour(kIndexFlow),
+        QCOMPARE(page.arrowColour(kIndexArrowId),
                  isPasswordRight ? ColourRole::Passed : ColourRole::Link);
     }
 

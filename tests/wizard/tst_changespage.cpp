@@ -78,7 +78,7 @@ private slots:
     {
         QFETCH(QString, before);
         QFETCH(QString, after);
-        const WordMarks marks = wordMarks(before, after);
+        const LineHighlights marks = findChangedWords(before, after);
         QTEST(before.mid(marks.before.start, marks.before.length), "markedBefore");
         QTEST(after.mid(marks.after.start, marks.after.length), "markedAfter");
     }

@@ -72,7 +72,7 @@ private slots:
         QCOMPARE(planFromJson(readFile(session.filePath()).value(), {}).value().security.keystore,
                  u"orders.jks"_s);
         const QString password =
-            readSecretsBeside(session.filePath()).value().value(kKeystorePasswordName);
+            readSecretsFileOfPlan(session.filePath()).value().value(kKeystorePasswordName);
         QVERIFY(hasJksPassword(readFile(fixture.path(u"orders.jks"_s)).value(), password));
         QVERIFY(std::ranges::any_of(
             fixture.screen.page->findChildren<QLabel *>(), [](const QLabel *label) {
@@ -121,7 +121,7 @@ private slots:
         fixture.screen.click("chooseKeystoreButton");
         fixture.screen.fill("keystorePasswordEdit", u"wrong"_s);
         QTRY_VERIFY_WITH_TIMEOUT(fixture.hasIssue(u"keystore.unusable"_s), kKeytoolTimeoutMs);
-        QVERIFY(readSecretsBeside(fixture.screen.session.filePath()).value().isEmpty());
+        QVERIFY(readSecretsFileOfPlan(fixture.screen.session.filePath()).value().isEmpty());
         fixture.screen.fill("keystorePasswordEdit", u"Own-Secret"_s);
         QVERIFY(fixture.requestReview());
         QVERIFY(!fixture.hasIssue(u"keystore.unusable"_s));

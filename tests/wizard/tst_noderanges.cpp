@@ -158,7 +158,7 @@ void TestNodeRanges::node_id_is_replaced_in_text()
 void TestNodeRanges::nodes_on_one_host_get_free_ports()
 {
     const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
-    FreePorts ports(plan, profileById(plan.product));
+    PortAllocator ports(plan, profileById(plan.product));
     NodePlan node;
     node.roles = Role::Indexer;
     node.ip = u"192.0.2.25"_s; // This is the host of indexer2.

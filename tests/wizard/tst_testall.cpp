@@ -145,8 +145,8 @@ private slots:
         fixture.driver.click(u"testAllButton"_s);
         QTRY_COMPARE(fixture.statusText(), u"Testing 5 of 8. You can keep working."_s);
         QCOMPARE(fixture.tests().counts().runningCount, 3);
-        QVERIFY(fixture.cardLabel(kDatabaseBox).contains("Test passed"_L1));
-        QVERIFY(fixture.cardLabel(kSubversionBox).contains("No response"_L1));
+        QVERIFY(fixture.cardLabel(kDatabaseCardId).contains("Test passed"_L1));
+        QVERIFY(fixture.cardLabel(kSubversionCardId).contains("No response"_L1));
 
         // The window stays responsive while the tests run: the user can switch pages and edit a
         // value.
@@ -169,17 +169,17 @@ private slots:
         ReviewPageFixture fixture(sampleTasks());
         QCOMPARE(fixture.buttonText(), u"Test all"_s);
         QCOMPARE(fixture.statusText(), u"7 connections to 4 services"_s);
-        QVERIFY(fixture.cardLabel(kDatabaseBox).contains("Not tested"_L1));
+        QVERIFY(fixture.cardLabel(kDatabaseCardId).contains("Not tested"_L1));
         fixture.runAllTests();
-        QCOMPARE(fixture.cardLabel(kDatabaseBox), u"MySQL 5.7.44, Error, 11 databases"_s);
-        QCOMPARE(fixture.cardIssue(kDatabaseBox),
+        QCOMPARE(fixture.cardLabel(kDatabaseCardId), u"MySQL 5.7.44, Error, 11 databases"_s);
+        QCOMPARE(fixture.cardIssue(kDatabaseCardId),
                  u"The server allows 151, this cluster may open 2,100"_s);
-        QCOMPARE(fixture.cardLabel(kHBaseBox), u"HBase 1.1.2, Warning"_s);
-        QCOMPARE(fixture.cardIssue(kHdfsBox), u"hbase1.example.com:9000 is in safe mode"_s);
-        QVERIFY(fixture.cardLabel(kSubversionBox).contains("No response"_L1));
+        QCOMPARE(fixture.cardLabel(kHBaseCardId), u"HBase 1.1.2, Warning"_s);
+        QCOMPARE(fixture.cardIssue(kHdfsCardId), u"hbase1.example.com:9000 is in safe mode"_s);
+        QVERIFY(fixture.cardLabel(kSubversionCardId).contains("No response"_L1));
         QCOMPARE(fixture.driver.reason(), u"4 errors, 1 warning (you can continue)"_s);
         QVERIFY(fixture.driver.isNextEnabled());
-        QVERIFY(fixture.cardIssue(kSubversionBox).contains("refuses"_L1));
+        QVERIFY(fixture.cardIssue(kSubversionCardId).contains("refuses"_L1));
         fixture.driver.saveScreenshot(u"topology-tested"_s);
     }
 
@@ -213,8 +213,8 @@ private slots:
         fixture.runAllTests();
         fixture.driver.session().update(
             u"host"_s, [](ClusterPlan &plan) { plan.connection().host = u"db2"_s; });
-        QVERIFY(fixture.cardLabel(kDatabaseBox).contains("Not tested"_L1));
-        QVERIFY(fixture.cardLabel(kSubversionBox).contains("No response"_L1));
+        QVERIFY(fixture.cardLabel(kDatabaseCardId).contains("Not tested"_L1));
+        QVERIFY(fixture.cardLabel(kSubversionCardId).contains("No response"_L1));
         QVERIFY(fixture.statusText().startsWith("Changed since the test at"_L1));
     }
 
@@ -224,8 +224,8 @@ private slots:
         fixture.driver.session().setSecrets({{kSvnPasswordName, u"s3cret"_s}});
         fixture.driver.click(u"testAllButton"_s);
         QTRY_VERIFY(fixture.statusText().endsWith("Password missing: MySQL."_L1));
-        QVERIFY(fixture.cardLabel(kDatabaseBox).contains("Not tested"_L1));
-        QVERIFY(fixture.cardLabel(kHdfsBox).contains("Warning"_L1));
+        QVERIFY(fixture.cardLabel(kDatabaseCardId).contains("Not tested"_L1));
+        QVERIFY(fixture.cardLabel(kHdfsCardId).contains("Warning"_L1));
     }
 
     void password_is_requested_if_nothing_else_can_be_tested()

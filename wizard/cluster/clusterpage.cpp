@@ -200,7 +200,7 @@ void ClusterPage::showSummary()
         headline = tr("Checking the nodes...");
         detail.clear();
     }
-    m_icon->setIcon(markIcon(mark));
+    m_icon->setIcon(statusMarkIconName(mark));
     m_detail->setText(detail);
     if (headline != m_headline->text()) {
         m_headline->setText(headline);

@@ -38,10 +38,11 @@ QList<IssueRow> nodeDiagnosisRows(const NodeDiagnosis &node)
     for (const Issue &issue : node.issues)
         rows.append(toIssueRow(issue));
     if (node.state == ServerState::Unknown && rows.isEmpty())
-        return {plainRow(markIcon(Mark::Unknown), ClusterPanel::tr("The state is not known"))};
+        return {plainRow(statusMarkIconName(Mark::Unknown),
+                         ClusterPanel::tr("The state is not known"))};
     const QString details = node.details.join(u" · "_s);
     if (rows.isEmpty())
-        rows.append(plainRow(markIcon(nodeCardState(node).mark),
+        rows.append(plainRow(statusMarkIconName(nodeCardState(node).mark),
                              ClusterPanel::tr("No issues were found"), details));
     else if (!details.isEmpty())
         rows.append(plainRow(u"hint"_s, ClusterPanel::tr("Details"), details));
@@ -59,7 +60,7 @@ QList<IssueRow> testEventRows(QList<EventHop> hops)
     });
     QList<IssueRow> rows;
     for (const EventHop &hop : std::as_const(hops)) {
-        rows.append(plainRow(markIcon(markForHopOutcome(hop.outcome)),
+        rows.append(plainRow(statusMarkIconName(markForHopOutcome(hop.outcome)),
                              u"%1 (%2)"_s.arg(hopTitle(hop.kind), hop.node),
                              withAdvice(hop.message, {hop.remedy})));
     }

@@ -272,7 +272,7 @@ QString ServerRows::driverText(const DatabaseConnection &connection) const
     if (!connection.driverJar.isEmpty()) {
         return tr("Driver: %1").arg(QFileInfo(connection.driverJar).fileName());
     }
-    const std::optional<PackSurvey> &pack = m_session.packs().source;
+    const std::optional<PackInspectionResult> &pack = m_session.packs().source;
     if (pack && pack->driverJarByDatabaseType.contains(connection.type->name))
         return tr("JDBC driver included in the pack");
     return tr("No JDBC driver yet");

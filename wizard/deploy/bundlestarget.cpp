@@ -143,7 +143,8 @@ void BundlesTarget::confirm(const std::function<void(bool)> &answer)
 {
     const bool hasForeignFiles =
         containsForeignFiles(folder(), sessionDeploymentInput(session()), outputFileNames());
-    m_foreignFilePolicy = hasForeignFiles ? OtherPlanFiles::Replace : OtherPlanFiles::Refuse;
+    m_foreignFilePolicy =
+        hasForeignFiles ? ForeignExportPolicy::Replace : ForeignExportPolicy::Refuse;
     if (!hasForeignFiles)
         return answer(true);
     page().dialogs().confirm(

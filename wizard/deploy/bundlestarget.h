@@ -51,7 +51,7 @@ private:
     PlanTable *m_table;
     /// Whether start() may replace files in the output folder that this plan did not create.
     /// confirm() sets this value.
-    OtherPlanFiles m_foreignFilePolicy = OtherPlanFiles::Refuse;
+    ForeignExportPolicy m_foreignFilePolicy = ForeignExportPolicy::Refuse;
 };
 
 } // namespace das

@@ -135,7 +135,7 @@ void DiagramView::paintEvent(QPaintEvent * /*event*/)
               hasFocus() && selected.id.isEmpty());
     painter.setTransform(transform());
     const bool isBusy =
-        std::ranges::count(m_diagram.icons, markIcon(Mark::Busy), &DiagramIcon::name) > 0;
+        std::ranges::count(m_diagram.icons, statusMarkIconName(Mark::Busy), &DiagramIcon::name) > 0;
     DiagramPainter(painter,
                    {diagramPalette(palette()), font(), true, isBusy ? spinnerAngle(viewport()) : 0})
         .diagram(m_diagram, selected.id, palette().color(QPalette::Active, QPalette::Highlight));

@@ -123,7 +123,7 @@ void PlanDrawing::showSelection()
         m_panel->showBox(service->title + u"   "_s + service->host,
                          advice + tr("%1, used by all nodes.").arg(service->link),
                          tr("&Go to service"), issueOfSelection());
-    } else if (id == kBalancerBox) {
+    } else if (id == kLoadBalancerCardId) {
         m_panel->showBox(tr("Load balancer") + u"   "_s + plan.cluster.publicName,
                          tr("Publishes the dashboards on port 443. DAS Setup does not test it."),
                          tr("&Go to service"), issueOfSelection());
@@ -166,7 +166,7 @@ std::optional<Issue> PlanDrawing::testIssueOfSelection() const
     QList<ProbeReport> reports = m_tests.reports();
     reports.removeIf([this, &id](const ProbeReport &report) {
         const QString element = diagramElementId(report, m_session.plan());
-        return (element.startsWith(quorumKey({})) ? QString(kHBaseBox) : element) != id;
+        return (element.startsWith(quorumKey({})) ? QString(kHBaseCardId) : element) != id;
     });
     const ProbeReport *worstTestReport = worstReport(reports);
     if (worstTestReport == nullptr || (worstTestReport->status != ProbeStatus::Failed &&

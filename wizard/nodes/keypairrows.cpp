@@ -102,7 +102,8 @@ void KeyPairRows::refresh()
     m_checkBox->setEnabled(isKeyPairEnabled || !m_removedKeystore.isEmpty() ||
                            findKeytool().has_value());
     m_checkBoxRow->setExplanation(keyPairExplanation());
-    const KeystoreSurvey survey = m_session.packs().keystore.value_or(KeystoreSurvey());
+    const KeystoreInspectionResult survey =
+        m_session.packs().keystore.value_or(KeystoreInspectionResult());
     m_certificateRow->setVisible(hasKeystoreFile(m_session.plan()) && survey.certificate &&
                                  survey.keyHasKeystorePassword.value_or(false));
     m_exportButton->setText(survey.isPkcs12 ? tr("Convert to JKS") : tr("Export certificate"));
@@ -127,7 +128,7 @@ QString KeyPairRows::certificateExplanation() const
     if (m_clusterKeys.isBusy())
         return m_clusterKeys.reasonNotReady();
     const std::optional<ServerCertificate> certificate =
-        m_session.packs().keystore.value_or(KeystoreSurvey()).certificate;
+        m_session.packs().keystore.value_or(KeystoreInspectionResult()).certificate;
     if (!m_clusterKeys.errorText().isEmpty() || !certificate)
         return m_clusterKeys.errorText();
     const QString validUntilText =

@@ -109,7 +109,7 @@ int addNode(ClusterPlan &plan, const ProductProfile *profile, int row)
     const bool isValidRow = row >= 0 && row < plan.nodes.size();
     const int templateRow = isValidRow ? row : static_cast<int>(plan.nodes.size()) - 1;
     NodePlan node = suggestedNode(plan, templateRow < 0 ? nullptr : &plan.nodes[templateRow]);
-    FreePorts(plan, profile).assignPorts(node);
+    PortAllocator(plan, profile).assignPorts(node);
     plan.nodes.insert(templateRow + 1, node);
     return templateRow + 1;
 }
@@ -117,7 +117,7 @@ int addNode(ClusterPlan &plan, const ProductProfile *profile, int row)
 QList<int> duplicateRows(ClusterPlan &plan, const ProductProfile *profile, const QList<int> &rows)
 {
     const ClusterPlan originalPlan = plan;
-    FreePorts freePorts(originalPlan, profile);
+    PortAllocator freePorts(originalPlan, profile);
     QList<int> addedRows;
     for (const int row : rows) {
         const NodePlan &originalNode = originalPlan.nodes[row];
@@ -170,7 +170,7 @@ void setCellsDownwards(ClusterPlan &plan, const ProductProfile *profile, int fir
     for (int i = 0; i < existingCount; ++i)
         setCells(plan, {firstRow + i}, column, values[i]);
     const ClusterPlan existingPlan = plan;
-    FreePorts freePorts(existingPlan, profile);
+    PortAllocator freePorts(existingPlan, profile);
     for (const QString &value : values.sliced(existingCount)) {
         NodePlan node = suggestedNode(plan, &plan.nodes.constLast());
         setCellText(node, column, value);

@@ -261,7 +261,7 @@ void assignPortsToPasted(const ClusterPlan &plan, const ProductProfile *profile,
         else
             occupiedAddresses.insert(planWithAssignedPorts.nodes[i].ip);
     }
-    FreePorts freePorts(planWithAssignedPorts, profile);
+    PortAllocator freePorts(planWithAssignedPorts, profile);
     for (PastedNode *pastedNode : nodesNeedingPorts) {
         NodePlan nodeWithFreePorts = pastedNode->node;
         freePorts.assignPorts(nodeWithFreePorts);

@@ -60,9 +60,9 @@ void HomeWatch::startScan()
     m_scanWatcher.setFuture({}); // Discard the result of an earlier scan that is still running.
     m_scanWatcher.setFuture(
         QtConcurrent::run([searchPaths = *m_lastScannedPaths, product = m_lastScannedProductId] {
-            return PackSurveys{
+            return PackInspectionResults{
                 .source = {},
-                .homes = surveyInstallationFolders(searchPaths.installationFolders, product),
+                .homes = inspectInstallationFolders(searchPaths.installationFolders, product),
                 .jars = scanForJars(searchPaths)};
         }));
 }

@@ -36,7 +36,7 @@ private:
     /// The plan's product ID at the time of the last scan. A different ID triggers a new scan.
     QString m_lastScannedProductId;
     /// Delivers the result of the background scan of the installation folders and jars.
-    QFutureWatcher<PackSurveys> m_scanWatcher;
+    QFutureWatcher<PackInspectionResults> m_scanWatcher;
     /// Watches the Downloads folder for new jars. The watcher is not created until the first scan,
     /// so that the window opens sooner.
     QFileSystemWatcher *m_downloadsFolderWatcher = nullptr;

@@ -14,7 +14,7 @@ PackInspection unusablePackResult(const QString &path, const QString &reason,
                                   const QString &summary, const QString &advice,
                                   const Issue &problem)
 {
-    PackSurvey survey;
+    PackInspectionResult survey;
     survey.path = path;
     survey.problem = reason;
     return {.survey = survey,
@@ -73,7 +73,7 @@ PackInspection inspectPack(const QString &path, const QString &assumedProductId)
         return unreadablePackResult(path, recognisedPack.error());
     if (recognisedPack->profile == nullptr)
         return unrecognisedPackResult(path, *recognisedPack);
-    PackSurvey survey = surveyPack(**pack, *recognisedPack->profile);
+    PackInspectionResult survey = inspectPackFiles(**pack, *recognisedPack->profile);
     survey.path = path;
     return {recognisedPack->profile, survey};
 }

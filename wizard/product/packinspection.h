@@ -16,8 +16,9 @@ struct PackInspection {
     /// The profile of the product version found in the pack, or nullptr if it is not recognised.
     const ProductProfile *profile = nullptr;
     /// Information about the pack's files, used to validate the plan. It is std::nullopt if the
-    /// path does not exist. If the pack is unusable, PackSurvey::problem gives the reason.
-    std::optional<PackSurvey> survey = {};
+    /// path does not exist. If the pack is unusable, PackInspectionResult::problem gives the
+    /// reason.
+    std::optional<PackInspectionResult> survey = {};
 
     // The reason why the pack is not recognised. This member and the following ones are empty for a
     // recognised pack.

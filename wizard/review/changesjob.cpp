@@ -15,8 +15,8 @@ namespace {
 /// Returns a task that creates the diffs of a node and appends them to `preview`.
 NodeTask newDiffTask(ClusterPreview &preview, const ChangeReview &review)
 {
-    return [&preview, &review, maskedDiffs = NodeDiffs(PasswordVisibility::Masked),
-            unmaskedDiffs = NodeDiffs(PasswordVisibility::Shown)](
+    return [&preview, &review, maskedDiffs = NodeDiffCache(PasswordVisibility::Masked),
+            unmaskedDiffs = NodeDiffCache(PasswordVisibility::Shown)](
                int index, const NodeChanges &changes,
                const CancelCheck & /*isCancelled*/) mutable -> Result<JobCompletion> {
         NodePreview node{

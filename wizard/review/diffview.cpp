@@ -201,7 +201,8 @@ void DiffView::highlightChangedWords(int first, int end)
     while (middle < end && m_rows[middle].kind == RowKind::Removed)
         ++middle;
     for (int i = 0; first + i < middle && middle + i < end; ++i) {
-        const WordMarks marks = wordMarks(m_rows[first + i].text, m_rows[middle + i].text);
+        const LineHighlights marks =
+            findChangedWords(m_rows[first + i].text, m_rows[middle + i].text);
         highlightRange(first + i, marks.before.start, marks.before.length,
                        diffColour(DiffColour::RemovedWords, palette()));
         highlightRange(middle + i, marks.after.start, marks.after.length,

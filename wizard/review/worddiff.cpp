@@ -17,7 +17,7 @@ bool isInsideWord(const QString &line, qsizetype at)
     return at > 0 && at < line.size() && isWordCharacter(line[at - 1]) && isWordCharacter(line[at]);
 }
 
-WordMark trimmedTextRange(const QString &line)
+HighlightRange trimmedTextRange(const QString &line)
 {
     const qsizetype start =
         std::ranges::find_if_not(line, [](QChar c) { return c.isSpace(); }) - line.begin();
@@ -26,7 +26,7 @@ WordMark trimmedTextRange(const QString &line)
 
 } // namespace
 
-WordMarks wordMarks(const QString &before, const QString &after)
+LineHighlights findChangedWords(const QString &before, const QString &after)
 {
     if (before == after)
         return {};

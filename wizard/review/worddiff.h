@@ -6,23 +6,23 @@
 namespace das {
 
 /// A highlighted range of characters in a line.
-struct WordMark {
+struct HighlightRange {
     qsizetype start = 0;
     qsizetype length = 0;
 
-    bool operator==(const WordMark &) const = default;
+    bool operator==(const HighlightRange &) const = default;
 };
 
-struct WordMarks {
-    WordMark before;
-    WordMark after;
+struct LineHighlights {
+    HighlightRange before;
+    HighlightRange after;
 
-    bool operator==(const WordMarks &) const = default;
+    bool operator==(const LineHighlights &) const = default;
 };
 
 /// Returns the ranges to highlight in the old and new version of a line: the differing part,
 /// extended to whole words. If the versions have less than a third in common, the ranges cover the
 /// whole lines, except for leading and trailing spaces.
-WordMarks wordMarks(const QString &before, const QString &after);
+LineHighlights findChangedWords(const QString &before, const QString &after);
 
 } // namespace das

@@ -126,8 +126,8 @@ void ClusterKeys::scheduleInspectionIfChanged()
 void ClusterKeys::startKeystoreInspection()
 {
     if (hasKeystoreFile(m_session.plan()))
-        m_inspectionWatcher.setFuture(QtConcurrent::run(surveyKeystoreFile, m_inspectedKeystorePath,
-                                                        m_inspectedKeystorePassword));
+        m_inspectionWatcher.setFuture(QtConcurrent::run(
+            inspectKeystoreFile, m_inspectedKeystorePath, m_inspectedKeystorePassword));
 }
 
 void ClusterKeys::startKeytool(CertificateRenewal renewal)

@@ -56,7 +56,7 @@ private:
     QString m_errorText;
     bool m_isBusy = false;
     QTimer m_inspectionDelayTimer;
-    QFutureWatcher<KeystoreSurvey> m_inspectionWatcher;
+    QFutureWatcher<KeystoreInspectionResult> m_inspectionWatcher;
     QFutureWatcher<Result<KeyPair>> m_keytoolWatcher;
 };
 

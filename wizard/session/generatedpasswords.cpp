@@ -72,7 +72,7 @@ void GeneratedPasswords::saveThenCall(const std::function<void(const Result<> &)
     const auto finish = [this, name, password, onDone](const KeyringReply &reply) {
         const bool isInKeyring = reply.kind == KeyringReply::Done;
         const Result<> result =
-            isInKeyring ? Result<>() : saveSecretBeside(m_planFile, name, password);
+            isInKeyring ? Result<>() : saveSecretForPlan(m_planFile, name, password);
         if (result)
             m_savedPasswords.insert(name, {password, isInKeyring});
         m_errorText = result ? QString() : result.error().text();
@@ -84,7 +84,8 @@ void GeneratedPasswords::saveThenCall(const std::function<void(const Result<> &)
     };
     // The secrets file takes precedence over the keyring, so a password that the file contains must
     // be updated there.
-    if (m_keyring == nullptr || readSecretsBeside(m_planFile).value_or(Secrets()).contains(name))
+    if (m_keyring == nullptr ||
+        readSecretsFileOfPlan(m_planFile).value_or(Secrets()).contains(name))
         return finish({});
     m_keyring->write(generatedPasswordKey(m_planFile, name), password,
                      guardedByCurrentPlan(finish));
@@ -100,7 +101,7 @@ QString GeneratedPasswords::storageText(const QString &name) const
         return m_savedPasswords.value(name).isInKeyring
                    ? tr("The password is saved in the keyring, not in the plan.")
                    : tr("The password is saved in %1, which only you can read.")
-                         .arg(secretsFileBeside(m_planFile));
+                         .arg(secretsFilePathForPlan(m_planFile));
     if (!m_errorText.isEmpty())
         return m_errorText;
     return hasPassword ? tr("The password will be saved in the keyring, or else in a private file "
@@ -143,7 +144,7 @@ void GeneratedPasswords::saveAfterPlanSaved()
 
 void GeneratedPasswords::load(const QString &name, bool generatesIfAbsent)
 {
-    const Result<Secrets> fileSecrets = readSecretsBeside(m_planFile);
+    const Result<Secrets> fileSecrets = readSecretsFileOfPlan(m_planFile);
     if (!fileSecrets) {
         m_errorText = fileSecrets.error().text();
         emit changed();

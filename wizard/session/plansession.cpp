@@ -279,18 +279,18 @@ const ProductProfile *PlanSession::profile() const
     return profileById(m_plan.product);
 }
 
-void PlanSession::setProductPackSurvey(const std::optional<PackSurvey> &survey)
+void PlanSession::setProductPackSurvey(const std::optional<PackInspectionResult> &survey)
 {
     setPackSurveys({survey, m_packSurveys.homes, m_packSurveys.jars, m_packSurveys.keystore});
 }
 
-void PlanSession::setHomeAndJarSurveys(const QHash<QString, PackSurvey> &surveysByHomePath,
-                                       const JarInventory &jars)
+void PlanSession::setHomeAndJarSurveys(
+    const QHash<QString, PackInspectionResult> &surveysByHomePath, const JarInventory &jars)
 {
     setPackSurveys({m_packSurveys.source, surveysByHomePath, jars, m_packSurveys.keystore});
 }
 
-void PlanSession::setKeystoreSurvey(const std::optional<KeystoreSurvey> &survey)
+void PlanSession::setKeystoreSurvey(const std::optional<KeystoreInspectionResult> &survey)
 {
     setPackSurveys({m_packSurveys.source, m_packSurveys.homes, m_packSurveys.jars, survey});
 }
@@ -410,7 +410,7 @@ Result<> PlanSession::save(const QString &path)
         update(tr("domain named after the plan"), [&path](ClusterPlan &plan) {
             plan.cluster.domain = domainForName(QFileInfo(path).completeBaseName());
         });
-    Result<ClusterPlan> savedPlan = withSnapshotsBeside(absolutePath, m_plan);
+    Result<ClusterPlan> savedPlan = withSnapshotsCopiedNextToPlan(absolutePath, m_plan);
     if (!savedPlan)
         return tl::unexpected(savedPlan.error());
     relativizeKeystorePath(*savedPlan, QFileInfo(absolutePath).dir());
@@ -512,7 +512,7 @@ void PlanSession::translateIssues()
     emit issuesChanged();
 }
 
-void PlanSession::setPackSurveys(const PackSurveys &packs)
+void PlanSession::setPackSurveys(const PackInspectionResults &packs)
 {
     if (packs == m_packSurveys)
         return;

@@ -38,13 +38,13 @@ public:
     QUndoStack &undoStack() { return m_undoStack; }
 
     /// Returns the latest results of inspecting the product pack, installation folders and jars.
-    const PackSurveys &packs() const { return m_packSurveys; }
-    void setProductPackSurvey(const std::optional<PackSurvey> &survey);
+    const PackInspectionResults &packs() const { return m_packSurveys; }
+    void setProductPackSurvey(const std::optional<PackInspectionResult> &survey);
     /// Stores the results of inspecting the installation folders (keyed by path) and the jars.
-    void setHomeAndJarSurveys(const QHash<QString, PackSurvey> &surveysByHomePath,
+    void setHomeAndJarSurveys(const QHash<QString, PackInspectionResult> &surveysByHomePath,
                               const JarInventory &jars);
     /// Stores the result of inspecting the plan's keystore.
-    void setKeystoreSurvey(const std::optional<KeystoreSurvey> &survey);
+    void setKeystoreSurvey(const std::optional<KeystoreInspectionResult> &survey);
 
     /// Returns the validation issues, errors first. In a new plan, issues about fields that the
     /// user has not filled in yet are left out; missingValueIssues() returns those.
@@ -159,10 +159,10 @@ private:
     void fillInDiscoveredJars();
     bool canDeriveDomain() const;
     bool isMissingValueIssue(const Issue &issue) const;
-    void setPackSurveys(const PackSurveys &packs);
+    void setPackSurveys(const PackInspectionResults &packs);
 
     ClusterPlan m_plan;
-    PackSurveys m_packSurveys;
+    PackInspectionResults m_packSurveys;
     Secrets m_secrets;
     QUndoStack m_undoStack;
     QString m_filePath;

@@ -215,7 +215,7 @@ void ReadClusterPopover::finishImport()
 
 void ReadClusterPopover::showQuestion()
 {
-    const QStringList &hosts = m_remoteImport.subjects();
+    const QStringList &hosts = m_remoteImport.hostsInQuestion();
     const auto count = static_cast<int>(hosts.size());
     const bool needsPassword = m_remoteImport.asksForPassword();
     const QString passwordRequest = m_remoteImport.question() == RemoteImport::Question::SshPassword

@@ -320,7 +320,7 @@ void StartPage::choosePattern(Pattern pattern)
 void StartPage::startSandbox()
 {
     const QString folder = QDir::homePath() + u"/das-setup/sandbox-"_s;
-    const std::optional<PackSurvey> &pack = session().packs().source;
+    const std::optional<PackInspectionResult> &pack = session().packs().source;
     const QString packPath = session().resolvePath(plan().source);
     if (pack && pack->isUsable() && QFileInfo(packPath).isFile() && needsJars(plan()))
         SandboxRun::of(session()).start(folder + pack->productId, packPath);
