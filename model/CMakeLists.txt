@@ -43,7 +43,7 @@ set(sources
     document/xmlvalue.cpp
     profile/databasefacts.cpp
     profile/expand.cpp
-    profile/facts.cpp
+    profile/templatevariables.cpp
     profile/ports.cpp
     profile/productfacts.cpp
     profile/productprofile.cpp
@@ -59,9 +59,9 @@ set(sources
     pack/cachingpack.cpp
     pack/packsource.cpp
     pack/keystore.cpp
-    pack/keystoresurvey.cpp
+    pack/keystoreinspection.cpp
     pack/keytool.cpp
-    pack/packsurvey.cpp
+    pack/packinspection.cpp
     pack/snapshot.cpp
     pack/packfiles.cpp
     pack/unpack.cpp
@@ -79,7 +79,7 @@ set(sources
     change/linediff.cpp
     change/peerfiles.cpp
     apply/applyhomes.cpp
-    apply/asowner.cpp
+    apply/folderownerscope.cpp
     apply/backupset.cpp
     apply/homechanges.cpp
     apply/homelock.cpp
@@ -88,7 +88,7 @@ set(sources
     apply/restore.cpp
     apply/writesets.cpp
     apply/writtenfiles.cpp
-    work/clusterwork.cpp
+    work/deploymentinput.cpp
     work/jobrun.cpp
     work/keptsnapshots.cpp
     work/keypair.cpp

@@ -4,14 +4,14 @@
 /// Provides the helpers that all subcommands of das-setup share: access to the parsed arguments,
 /// output, error reporting, and loading of the plan file.
 #include "cli/cli.h"
+#include "pack/packinspection.h"
 #include "pack/packsource.h"
-#include "pack/packsurvey.h"
 #include "plan/clusterplan.h"
 #include "plan/secrets.h"
 #include "profile/productprofile.h"
 #include "support/result.h"
 #include "validate/validate.h"
-#include "work/clusterwork.h"
+#include "work/deploymentinput.h"
 
 #include <QHash>
 #include <QJsonArray>

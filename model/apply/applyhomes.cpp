@@ -1,6 +1,6 @@
 #include "apply/applyhomes.h"
 
-#include "apply/asowner.h"
+#include "apply/folderownerscope.h"
 #include "apply/switchfiles.h"
 #include "apply/writesets.h"
 #include "support/posixfile.h"

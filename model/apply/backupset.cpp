@@ -1,6 +1,6 @@
 #include "apply/backupset.h"
 
-#include "apply/asowner.h"
+#include "apply/folderownerscope.h"
 #include "support/fileio.h"
 #include "support/posixfile.h"
 #include "support/text.h"

@@ -1,7 +1,7 @@
 #include "apply/homelock.h"
 
-#include "apply/asowner.h"
 #include "apply/backupset.h"
+#include "apply/folderownerscope.h"
 #include "support/posixfile.h"
 #include "support/text.h"
 

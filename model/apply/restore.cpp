@@ -1,6 +1,6 @@
 #include "apply/restore.h"
 
-#include "apply/asowner.h"
+#include "apply/folderownerscope.h"
 #include "apply/switchfiles.h"
 #include "support/fileio.h"
 #include "support/posixfile.h"

@@ -1,6 +1,6 @@
 #include "apply/restorehomes.h"
 
-#include "apply/asowner.h"
+#include "apply/folderownerscope.h"
 #include "apply/homelock.h"
 #include "apply/switchfiles.h"
 #include "support/fileio.h"

@@ -1,7 +1,7 @@
 #include "apply/writtenfiles.h"
 
-#include "apply/asowner.h"
 #include "apply/backupset.h"
+#include "apply/folderownerscope.h"
 #include "apply/switchfiles.h"
 #include "support/fileio.h"
 #include "support/posixfile.h"

@@ -6,7 +6,7 @@
 
 #include "change/nodechanges.h"
 #include "pack/packfiles.h"
-#include "profile/homenames.h"
+#include "profile/installedsettings.h"
 
 namespace das {
 

@@ -5,7 +5,7 @@
 #include "document/propertiesedit.h"
 #include "document/secretvalues.h"
 #include "pack/packsource.h"
-#include "profile/facts.h"
+#include "profile/templatevariables.h"
 #include "support/text.h"
 
 #include <pugixml.hpp>

@@ -5,8 +5,8 @@
 /// node. resources/profiles/parts/keystore.xml has the edits that go with them.
 
 #include "change/nodechanges.h"
-#include "pack/keystoresurvey.h"
-#include "profile/facts.h"
+#include "pack/keystoreinspection.h"
+#include "profile/templatevariables.h"
 
 namespace das {
 

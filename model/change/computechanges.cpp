@@ -8,7 +8,7 @@
 #include "home/home.h"
 #include "pack/jars.h"
 #include "pack/packfiles.h"
-#include "pack/packsurvey.h"
+#include "pack/packinspection.h"
 #include "pack/snapshot.h"
 #include "plan/databases.h"
 #include "profile/startline.h"

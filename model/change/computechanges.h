@@ -10,7 +10,7 @@
 #include "change/nodechanges.h"
 #include "pack/cachingpack.h"
 #include "plan/secrets.h"
-#include "profile/facts.h"
+#include "profile/templatevariables.h"
 #include "support/result.h"
 
 #include <QMap>

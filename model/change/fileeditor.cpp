@@ -2,7 +2,7 @@
 
 #include "document/ciphertext.h"
 #include "document/secretvalues.h"
-#include "profile/facts.h"
+#include "profile/templatevariables.h"
 #include "support/text.h"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 
 #include "change/nodechanges.h"
 #include "pack/packsource.h"
-#include "profile/facts.h"
+#include "profile/templatevariables.h"
 
 namespace das {
 

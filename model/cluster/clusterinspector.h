@@ -5,7 +5,7 @@
 #include "cluster/remotelog.h"
 #include "export/nodescript.h"
 #include "remote/sshsession.h"
-#include "work/clusterwork.h"
+#include "work/deploymentinput.h"
 
 namespace das {
 

@@ -6,7 +6,7 @@
 
 #include "deploy/deploymentrecords.h"
 #include "home/previoushome.h"
-#include "work/clusterwork.h"
+#include "work/deploymentinput.h"
 
 namespace das {
 

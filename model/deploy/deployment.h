@@ -7,7 +7,7 @@
 #include "cluster/diagnosis.h"
 #include "deploy/nodeprogress.h"
 #include "remote/sshsession.h"
-#include "work/clusterwork.h"
+#include "work/deploymentinput.h"
 
 #include <functional>
 

@@ -1,9 +1,9 @@
 #include "deploy/localdeployment.h"
 
-#include "apply/asowner.h"
+#include "apply/folderownerscope.h"
 #include "cluster/clusterinspector.h"
+#include "pack/packinspection.h"
 #include "pack/packproduct.h"
-#include "pack/packsurvey.h"
 #include "pack/unpack.h"
 #include "plan/planjson.h"
 #include "profile/profilecatalog.h"

@@ -8,7 +8,7 @@
 #include "apply/applyhomes.h"
 #include "apply/restorehomes.h"
 #include "home/previoushome.h"
-#include "work/clusterwork.h"
+#include "work/deploymentinput.h"
 
 namespace das {
 

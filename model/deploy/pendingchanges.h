@@ -2,7 +2,7 @@
 
 #include "cluster/clusterstate.h"
 #include "home/previoushome.h"
-#include "work/clusterwork.h"
+#include "work/deploymentinput.h"
 
 namespace das {
 

@@ -13,7 +13,7 @@
 #include "profile/ports.h"
 #include "support/longwork.h"
 #include "support/result.h"
-#include "work/clusterwork.h"
+#include "work/deploymentinput.h"
 
 #include <QByteArray>
 #include <QList>

@@ -1,6 +1,6 @@
 #include "export/clientsteps.h"
 
-#include "pack/keystoresurvey.h"
+#include "pack/keystoreinspection.h"
 #include "plan/databases.h"
 #include "profile/ports.h"
 #include "support/text.h"

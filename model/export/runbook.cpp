@@ -6,7 +6,7 @@
 #include "export/runbooksteps.h"
 #include "export/vaultsteps.h"
 #include "home/previoushome.h"
-#include "pack/keystoresurvey.h"
+#include "pack/keystoreinspection.h"
 #include "pack/keytool.h"
 #include "plan/databaseservers.h"
 #include "profile/purging.h"

@@ -6,7 +6,7 @@
 
 #include "support/posixfile.h"
 #include "support/result.h"
-#include "work/clusterwork.h"
+#include "work/deploymentinput.h"
 
 #include <QByteArray>
 #include <QFileDevice>

@@ -1,6 +1,6 @@
 #include "export/vaultsteps.h"
 
-#include "profile/facts.h"
+#include "profile/templatevariables.h"
 
 namespace das {
 

@@ -3,7 +3,7 @@
 #include "home/applications.h"
 #include "home/home.h"
 #include "import/importhomes.h"
-#include "pack/packsurvey.h"
+#include "pack/packinspection.h"
 #include "pack/snapshot.h"
 
 namespace das {

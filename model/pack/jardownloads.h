@@ -1,6 +1,6 @@
 #pragma once
 
-#include "pack/packsurvey.h"
+#include "pack/packinspection.h"
 #include "plan/clusterplan.h"
 #include "support/longwork.h"
 

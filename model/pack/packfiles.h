@@ -4,7 +4,7 @@
 #include "document/xmlindex.h"
 #include "pack/packsource.h"
 #include "plan/issue.h"
-#include "profile/facts.h"
+#include "profile/templatevariables.h"
 
 #include <map>
 

@@ -1,4 +1,4 @@
-#include "profile/facts.h"
+#include "profile/templatevariables.h"
 
 namespace das {
 

@@ -1,6 +1,6 @@
 #include "profile/ports.h"
 
-#include "profile/facts.h"
+#include "profile/templatevariables.h"
 #include "support/text.h"
 
 #include <algorithm>

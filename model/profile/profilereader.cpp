@@ -1,8 +1,8 @@
 #include "profile/profilereader.h"
 
 #include "document/xmlpath.h"
-#include "profile/facts.h"
 #include "profile/strictxmlreader.h"
+#include "profile/templatevariables.h"
 
 #include <QDir>
 #include <QSet>

@@ -6,7 +6,7 @@
 
 #include "sandbox/localserver.h"
 #include "sandbox/sandboxnodes.h"
-#include "work/clusterwork.h"
+#include "work/deploymentinput.h"
 
 #include <QLockFile>
 

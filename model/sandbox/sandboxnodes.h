@@ -1,7 +1,7 @@
 #pragma once
 
 #include "support/longwork.h"
-#include "work/clusterwork.h"
+#include "work/deploymentinput.h"
 
 #include <QProcess>
 

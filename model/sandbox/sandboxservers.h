@@ -1,7 +1,7 @@
 #pragma once
 
 #include "sandbox/localserver.h"
-#include "work/clusterwork.h"
+#include "work/deploymentinput.h"
 
 namespace das {
 

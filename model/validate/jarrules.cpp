@@ -1,5 +1,5 @@
 #include "plan/databases.h"
-#include "profile/facts.h"
+#include "profile/templatevariables.h"
 #include "support/text.h"
 #include "validate/rules.h"
 #include "validate/ruletools.h"

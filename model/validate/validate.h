@@ -3,7 +3,7 @@
 /// \file
 /// Checks a plan against all validation rules. The wizard validates the plan whenever it changes,
 /// and the command line does so in `das-setup check` and before it uses a plan.
-#include "pack/packsurvey.h"
+#include "pack/packinspection.h"
 #include "plan/clusterplan.h"
 #include "plan/issue.h"
 #include "profile/productprofile.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "work/clusterwork.h"
+#include "work/deploymentinput.h"
 
 namespace das {
 

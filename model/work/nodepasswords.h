@@ -4,7 +4,7 @@
 /// Decides which passwords a deployment writes. Nodes keep the passwords that they have, so that a
 /// password that was mistyped for a connection test cannot replace one that works.
 
-#include "work/clusterwork.h"
+#include "work/deploymentinput.h"
 
 namespace das {
 

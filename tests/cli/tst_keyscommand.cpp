@@ -1,6 +1,6 @@
 #include "cli/cli.h"
 #include "export/nodescript.h"
-#include "pack/keystoresurvey.h"
+#include "pack/keystoreinspection.h"
 #include "pack/snapshot.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"

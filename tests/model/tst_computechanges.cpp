@@ -1,7 +1,7 @@
 #include "change/computechanges.h"
 #include "plan/sampleplan.h"
-#include "profile/facts.h"
 #include "profile/profilecatalog.h"
+#include "profile/templatevariables.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/standinpack.h"

@@ -1,6 +1,6 @@
 #include "change/computechanges.h"
+#include "pack/packinspection.h"
 #include "pack/packsource.h"
-#include "pack/packsurvey.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "support/fileio.h"

@@ -1,7 +1,7 @@
 #include "plan/clusterplan.h"
-#include "profile/facts.h"
 #include "profile/profilecatalog.h"
 #include "profile/startline.h"
+#include "profile/templatevariables.h"
 
 #include <QHash>
 #include <QTest>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "cluster/nodehistory.h"
-#include "work/clusterwork.h"
+#include "work/deploymentinput.h"
 
 #include <QTemporaryDir>
 

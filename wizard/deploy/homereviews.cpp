@@ -2,7 +2,7 @@
 
 #include "apply/restorehomes.h"
 #include "deploy/homestarget.h"
-#include "pack/packsurvey.h"
+#include "pack/packinspection.h"
 
 #include <QDir>
 #include <QFileInfo>

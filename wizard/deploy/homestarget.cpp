@@ -2,7 +2,7 @@
 
 #include "deploy/deploymodel.h"
 #include "deploy/homerestore.h"
-#include "pack/packsurvey.h"
+#include "pack/packinspection.h"
 #include "review/plannedchanges.h"
 #include "widgets/controls.h"
 #include "widgets/plantable.h"

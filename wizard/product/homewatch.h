@@ -1,6 +1,6 @@
 #pragma once
 
-#include "pack/packsurvey.h"
+#include "pack/packinspection.h"
 
 #include <QFileSystemWatcher>
 #include <QFutureWatcher>

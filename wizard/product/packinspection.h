@@ -1,6 +1,6 @@
 #pragma once
 
-#include "pack/packsurvey.h"
+#include "pack/packinspection.h"
 #include "plan/issue.h"
 #include "profile/productprofile.h"
 #include "steps/stepstatus.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "pack/keystoresurvey.h"
+#include "pack/keystoreinspection.h"
 #include "work/keypair.h"
 
 #include <QFutureWatcher>

@@ -3,7 +3,7 @@
 /// \file
 /// Holds the state of the plan that the wizard edits. main() creates one PlanSession and passes it
 /// to the window and its pages, which follow the session's signals.
-#include "pack/packsurvey.h"
+#include "pack/packinspection.h"
 #include "plan/clusterplan.h"
 #include "plan/issue.h"
 #include "plan/secrets.h"

@@ -1,6 +1,6 @@
 #include "session/startplan.h"
 
-#include "pack/keystoresurvey.h"
+#include "pack/keystoreinspection.h"
 #include "pack/keytool.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"

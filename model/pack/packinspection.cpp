@@ -1,4 +1,4 @@
-#include "pack/packsurvey.h"
+#include "pack/packinspection.h"
 
 #include "pack/packfiles.h"
 #include "pack/packproduct.h"

@@ -1,4 +1,4 @@
-#include "profile/facts.h"
+#include "profile/templatevariables.h"
 
 #include "plan/hostnames.h"
 #include "plan/planvalues.h"

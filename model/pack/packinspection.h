@@ -5,7 +5,7 @@
 /// edited files, a running server or default passwords. The validation rules report the results.
 
 #include "pack/jars.h"
-#include "pack/keystoresurvey.h"
+#include "pack/keystoreinspection.h"
 #include "pack/packsource.h"
 #include "profile/productprofile.h"
 

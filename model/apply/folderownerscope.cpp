@@ -1,4 +1,4 @@
-#include "apply/asowner.h"
+#include "apply/folderownerscope.h"
 
 #include <QFile>
 

@@ -1,12 +1,12 @@
-#include "work/clusterwork.h"
+#include "work/deploymentinput.h"
 
 #include "apply/backupset.h"
 #include "apply/homechanges.h"
 #include "apply/writtenfiles.h"
 #include "change/adminpassword.h"
 #include "home/previoushome.h"
+#include "pack/packinspection.h"
 #include "pack/packproduct.h"
-#include "pack/packsurvey.h"
 #include "pack/snapshot.h"
 #include "support/text.h"
 

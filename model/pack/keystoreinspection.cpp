@@ -1,4 +1,4 @@
-#include "pack/keystoresurvey.h"
+#include "pack/keystoreinspection.h"
 
 #include "document/ciphertext.h"
 #include "pack/keytool.h"

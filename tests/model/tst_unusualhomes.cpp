@@ -372,7 +372,7 @@ QStringList issueTexts(const ImportedCluster &imported, Severity minimumSeverity
 
 /// Imports manually configured installation folders, and tests that a deployment keeps every
 /// setting that the plan does not describe.
-class TestHomesAsPeopleHaveThem : public QObject {
+class TestUnusualHomes : public QObject {
     Q_OBJECT
 
 private slots:
@@ -633,5 +633,5 @@ private slots:
 
 } // namespace das
 
-QTEST_GUILESS_MAIN(das::TestHomesAsPeopleHaveThem)
-#include "tst_homesaspeoplehavethem.moc"
+QTEST_GUILESS_MAIN(das::TestUnusualHomes)
+#include "tst_unusualhomes.moc"

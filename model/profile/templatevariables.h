@@ -4,7 +4,7 @@
 /// these variables in ${name} placeholders and `when` conditions. The code in change/ and import/
 /// evaluates those rules. This file is unrelated to productfacts.h.
 #include "plan/secrets.h"
-#include "profile/homenames.h"
+#include "profile/installedsettings.h"
 
 namespace das {
 
