@@ -79,7 +79,7 @@ void SidePanel::setIssueCounts(const IssueCounts &counts)
         m_issueCountIcons[i]->setVisible(count > 0);
     }
     m_issuesButton->setEnabled(counts.errors + counts.warnings + counts.hints > 0);
-    m_issuesButton->setAccessibleDescription(tr("%1 errors, %2 warnings, %3 hints")
+    m_issuesButton->setAccessibleDescription(tr("errors: %1, warnings: %2, hints: %3")
                                                  .arg(counts.errors)
                                                  .arg(counts.warnings)
                                                  .arg(counts.hints));

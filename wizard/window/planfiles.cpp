@@ -123,7 +123,7 @@ void PlanFiles::saveThenCall(const std::function<void()> &onDone, bool shouldAsk
     if (!shouldAskForPath)
         return m_dialogs->confirm(
             tr("%1 has changed on disk").arg(m_session.name()),
-            tr("Saving overwrites these changes. To keep both versions, use \"Save as\"."),
+            tr("Saving overwrites these changes. To keep both versions, use \"Save plan as\"."),
             tr("&Overwrite"), tr("Cancel"), [this, save](bool shouldOverwrite) {
                 if (shouldOverwrite)
                     save(m_session.filePath());
