@@ -36,8 +36,8 @@ Result<QList<NodePlan>> nodesToDeploy(const DeploymentInput &work, const QString
     return nodes;
 }
 
-/// Returns the source of each of `nodes`: its installation folder, or the product pack if that must
-/// be unpacked first.
+/// Returns, for each of `nodes`, the path from which its current files are read. This is the node's
+/// installation folder, or the product zip if that folder is still missing or empty.
 QList<NodeSource> localNodeSources(const QList<NodePlan> &nodes, const DeploymentInput &work)
 {
     QList<NodeSource> sources = currentNodeSources(work);

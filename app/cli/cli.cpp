@@ -65,7 +65,8 @@ QString closestOption(const CLI::App &parser, const QString &typed)
         for (const std::string &name : option->get_lnames())
             names.append(QString::fromStdString(name));
     }
-    // No command has short options, so a single letter is taken as the start of a long one.
+    // If the user typed a single letter, such as -o, suggest a long option that starts with that
+    // letter, such as --out. The commands have no single-letter options.
     const auto startsWithWord = [&word](const QString &name) { return name.startsWith(word); };
     const auto optionWithPrefix = std::ranges::find_if(names, startsWithWord);
     const QString name = word.size() == 1 && optionWithPrefix != names.end()
@@ -176,7 +177,8 @@ QStringList withHelpAsOption(const QStringList &arguments)
     return arguments.mid(2, 1) + QStringList{u"--help"_s};
 }
 
-/// Returns true if `out` is a pipe whose reader has ended, as `head` does when it has its lines.
+/// Returns true if `out` is standard output and is piped into a program that has already exited, as
+/// in `das-setup ... | head`.
 bool hasReaderEnded(const std::ostream &out)
 {
     pollfd output{STDOUT_FILENO, 0, 0};
@@ -200,7 +202,9 @@ void parseAndRunCommand(const QStringList &arguments, CommandContext &context)
     try {
         rootParser.parse(parserArguments);
     } catch (const CLI::ParseError &parseError) {
-        // CLI11 would print the program's help even for "help MISTYPED-COMMAND".
+        // The argument parser reports --help and --version as errors with exit code 0. Let it print
+        // their text only if it recognized all arguments, so that "help MISTYPED-COMMAND" is
+        // reported as a usage error.
         if (parseError.get_exit_code() == 0 && rootParser.remaining().empty()) {
             rootParser.exit(parseError, context.streams.out);
             return;

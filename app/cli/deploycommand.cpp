@@ -21,7 +21,8 @@ namespace {
 
 constexpr int kStateColumnWidth = 12;
 
-/// Returns true for a node that is not in the plan and that this deployment does not change.
+/// Returns true for a node that was removed from the plan and that this deployment leaves alone,
+/// for example because its host cannot be reached.
 bool isUntouchedFormerNode(const NodeProgress &node)
 {
     return node.step == DeploymentStep::Waiting && node.group == 0 && !node.plannedAction.isEmpty();
@@ -267,14 +268,14 @@ void runDeploy(CommandContext &context)
 void runUndo(CommandContext &context)
 {
     QStringList folders = context.optionValues(u"PLAN"_s);
-    const bool isPlan = folders.size() == 1 && QFileInfo(folders.first()).isFile();
-    if (isPlan && !context.hasFlag(u"--local"_s)) {
+    const bool isArgumentPlanFile = folders.size() == 1 && QFileInfo(folders.first()).isFile();
+    if (isArgumentPlanFile && !context.hasFlag(u"--local"_s)) {
         if (!rejectOptions({u"--list"_s, u"--force"_s, u"--remove-restored"_s, u"--json"_s},
                            u"SSH"_s, context))
             runDeployment(DeploymentKind::Undo, context);
         return;
     }
-    if (isPlan) {
+    if (isArgumentPlanFile) {
         const std::optional<DeploymentInput> work = loadPlan(context.planFile(), context);
         if (!work)
             return;
@@ -288,14 +289,14 @@ void runUndo(CommandContext &context)
     restoreCommand().run(context);
 }
 
-CommandOption localOption()
+CommandOption localFlagDefinition()
 {
     return {u"--local"_s, OptionKind::Flag,
             Text::tr("Uses the installation folders on this computer instead of SSH")};
 }
 
 /// Returns the options that deploying and undoing over SSH have in common.
-QList<CommandOption> sshOptions()
+QList<CommandOption> sshOptionDefinitions()
 {
     const QList<CommandOption> options{
         {u"--take-over"_s, OptionKind::Flag,
@@ -313,7 +314,7 @@ Command deployCommand()
 {
     const QList<CommandOption> options{
         planOption(),
-        localOption(),
+        localFlagDefinition(),
         {u"--node"_s, OptionKind::Text, Text::tr("With --local: only this node"), u"ID"_s,
          Completion::node()},
         {u"--check"_s, OptionKind::Flag,
@@ -333,7 +334,7 @@ Command deployCommand()
             {u"das-setup deploy orders.dasplan --user admin --owner wso2 --check"_s,
              u"das-setup deploy orders.dasplan --user admin --owner wso2"_s,
              u"das-setup deploy orders.dasplan --local"_s},
-            options + sshOptions(),
+            options + sshOptionDefinitions(),
             runDeploy};
 }
 
@@ -345,7 +346,7 @@ Command undoCommand()
          Text::tr("The plan file, or installation folders on this computer"),
          {},
          Completion::file(u"dasplan"_s)},
-        localOption(),
+        localFlagDefinition(),
         {u"--yes"_s, OptionKind::Flag, Text::tr("Does not ask for confirmation")}};
     return {u"undo"_s,
             Text::tr("Undoes the last deployment"),
@@ -355,7 +356,7 @@ Command undoCommand()
             {u"das-setup undo orders.dasplan --user admin --owner wso2"_s,
              u"das-setup undo orders.dasplan --local"_s,
              u"das-setup undo /srv/receiver1/das --list"_s},
-            options + restoreCommand().options.sliced(1) + sshOptions(),
+            options + restoreCommand().options.sliced(1) + sshOptionDefinitions(),
             runUndo};
 }
 

@@ -92,8 +92,8 @@ void printDiffResult(const ClusterPlan &plan, qsizetype changedFileCount,
                                  context.planFile());
 }
 
-/// Prints the nodes that move to another folder. A move counts as a difference, even if no file
-/// changes.
+/// Prints each node whose installation folder changes in the plan. Such a change sets the exit code
+/// for "differences found", even if no configuration file changes.
 void printMoves(const ChangeReview &review, CommandContext &context)
 {
     for (qsizetype i = 0; i < review.sources().size(); ++i) {

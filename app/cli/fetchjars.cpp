@@ -33,14 +33,15 @@ Result<> downloadMissingJars(ClusterPlan &plan, const PackInspectionResults &pac
         context.printMessage(
             Text::tr("Downloading the missing jars with Maven. This can take a few minutes."));
     const Interruption stopSignals;
-    int printedCount = 0;
+    int lastPrintedDownloadCount = 0;
     const QList<Result<QString>> downloads = downloadJars(jars, [&](int count) {
-        if (std::exchange(printedCount, count) != count)
+        if (std::exchange(lastPrintedDownloadCount, count) != count)
             context.printMessage(Text::tr("Downloaded %1 of %2").arg(count).arg(jars.size()));
         return !stopSignals.isStopRequested();
     });
     for (qsizetype i = 0; i < jars.size(); ++i) {
-        // WSO2's SVNKit bundle replaces several jars, so skip a jar that is no longer missing.
+        // Skip a jar that an earlier iteration has made unnecessary. For example, WSO2's SVNKit
+        // bundle replaces several separate jars.
         if (!jarFileNames(missingJars(plan, packs)).contains(jars[i].name))
             continue;
         const Result<QString> path = downloads[i] || stopSignals.isStopRequested()

@@ -16,7 +16,7 @@ namespace {
 
 /// Fails if the plan has a validation error in its node list, IP addresses or host names, because
 /// the certificate is issued for those addresses and names.
-Result<> checkNamesForCertificate(const DeploymentInput &work)
+Result<> checkCertificateHostNamesAreValid(const DeploymentInput &work)
 {
     static const QStringList hostNameAndAddressKeys{u"nodes"_s, u"ip"_s, u"hostName"_s,
                                                     u"managementHostName"_s, u"publicName"_s};
@@ -29,9 +29,9 @@ Result<> checkNamesForCertificate(const DeploymentInput &work)
     return {};
 }
 
-/// Writes the path of the keystore into the plan file. The file is read again, because the paths in
-/// a loaded plan are absolute.
-Result<> enterKeystoreInPlan(const QString &planFile, const QString &keystore)
+/// Saves the path `keystore` in the plan file. The plan is read from disk again, because loadPlan()
+/// has made all its paths absolute, and they must not be saved in that form.
+Result<> saveKeystorePathInPlanFile(const QString &planFile, const QString &keystore)
 {
     return readRegularFile(planFile)
         .and_then([&planFile](const QByteArray &json) { return planFromJson(json, planFile); })
@@ -54,7 +54,7 @@ Result<> checkKeysRequirements(const DeploymentInput &work, CertificateRenewal r
         return fail(Text::tr("The plan's keystore does not exist. Restore it, or remove "
                              "security/keystore from the plan to create a new key pair"),
                     keystore);
-    return checkNamesForCertificate(work).and_then(
+    return checkCertificateHostNamesAreValid(work).and_then(
         [] { return findKeytool().map([](const QString & /*path*/) {}); });
 }
 
@@ -142,7 +142,7 @@ void runKeys(CommandContext &context)
     if (!pair)
         return context.reportError(ExitFailure, pair.error());
     if (pair->keystore != work->plan.security.keystore) {
-        if (const Result<> entered = enterKeystoreInPlan(work->planFile, pair->keystore);
+        if (const Result<> entered = saveKeystorePathInPlanFile(work->planFile, pair->keystore);
             !entered) {
             QFile::remove(pair->keystore);
             QFile::remove(certificateFileOf(pair->keystore));

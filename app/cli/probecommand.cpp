@@ -91,7 +91,8 @@ QStringList requiredPasswordNames(const ClusterPlan &plan, const QStringList &se
     return passwordNames;
 }
 
-/// Returns one line for all passed checks of a service.
+/// Summarizes all passed connection tests of one service, such as the database, in a single line of
+/// output.
 QString formatPassedChecks(const QList<ProbeReport> &passed)
 {
     constexpr qsizetype kMaxListedTargets = 3;

@@ -146,7 +146,8 @@ void reportCopiedLogs(const DeploymentInput &work, CommandContext &context)
         context.exitCode = ExitIssuesFound;
 }
 
-/// Prints the status, and then sends the test event. The JSON output contains both.
+/// Implements `das-setup status --event`: prints the status of the cluster, and then sends a test
+/// event through the cluster to check that events are stored.
 void printStatusWithEvent(const ClusterDiagnosis &diagnosis, ClusterMonitor &monitor,
                           const CancelCheck &isCancelled, CommandContext &context)
 {
@@ -253,7 +254,7 @@ void runVerify(CommandContext &context)
         context.exitCode = ExitIssuesFound;
 }
 
-CommandOption logsOption()
+CommandOption logsOptionDefinition()
 {
     return {u"--logs"_s, OptionKind::Repeatable,
             Text::tr("Reads copied logs instead of asking the nodes"), u"NODE=FILE"_s,
@@ -272,7 +273,7 @@ Command statusCommand()
          Text::tr("Also sends a test event to each receiver, and reads it back")},
         {u"--yes"_s, OptionKind::Flag,
          Text::tr("With --event: deploys the test stream without asking")},
-        logsOption(),
+        logsOptionDefinition(),
         jsonOption(u"node, state, observedAt, members, issues, event"_s)};
     return {
         u"status"_s,
@@ -293,7 +294,7 @@ Command verifyCommand()
 {
     Command command = statusCommand();
     command.name = u"verify"_s;
-    command.options = {planOption(), logsOption(),
+    command.options = {planOption(), logsOptionDefinition(),
                        jsonOption(u"node, state, members, missing, errors, warnings"_s)};
     command.options += signInOptions();
     command.longDescription =

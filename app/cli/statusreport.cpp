@@ -14,8 +14,8 @@ QString messageWithDetail(const Issue &issue)
     return issue.detail.isEmpty() ? issue.message : u"%1: %2"_s.arg(issue.message, issue.detail);
 }
 
-/// Returns the details of a node. If only its log was read, the time at which the log ends is
-/// added.
+/// Returns the short facts to print about a node, such as "started in 40 s". If they come only from
+/// a log file, the time of its last line is added to show how old they are.
 QStringList detailsWithLogTime(const NodeDiagnosis &node)
 {
     QStringList details = node.details;
@@ -26,7 +26,7 @@ QStringList detailsWithLogTime(const NodeDiagnosis &node)
     return details;
 }
 
-QStringList missingPeers(const NodeDiagnosis &node, const ClusterDiagnosis &cluster)
+QStringList nodesNotInSameCluster(const NodeDiagnosis &node, const ClusterDiagnosis &cluster)
 {
     QStringList missing;
     for (const NodeDiagnosis &other : cluster.nodes) {
@@ -108,7 +108,7 @@ QString formatVerifyLine(const NodeDiagnosis &node, const ClusterDiagnosis &clus
         result = u"failed"_s;
     QString peerCountText =
         Text::tr("%1 of %2 others").arg(node.members.size()).arg(cluster.nodes.size() - 1);
-    if (const QStringList missing = missingPeers(node, cluster); !missing.isEmpty())
+    if (const QStringList missing = nodesNotInSameCluster(node, cluster); !missing.isEmpty())
         peerCountText += Text::tr(", not seen: %1").arg(missing.join(u", "_s));
     return u"%1  %2  %3  %4"_s.arg(result, node.node, peerCountText,
                                    detailsWithLogTime(node).join(u", "_s));
@@ -139,7 +139,7 @@ QJsonObject verifyResultToJson(const NodeDiagnosis &node, const ClusterDiagnosis
     return {{u"node"_s, node.node},
             {u"state"_s, detailsWithLogTime(node).join(u", "_s)},
             {u"members"_s, QJsonArray::fromStringList(node.members)},
-            {u"missing"_s, QJsonArray::fromStringList(missingPeers(node, cluster))},
+            {u"missing"_s, QJsonArray::fromStringList(nodesNotInSameCluster(node, cluster))},
             {u"errors"_s, errors},
             {u"warnings"_s, warnings}};
 }

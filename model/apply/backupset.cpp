@@ -159,7 +159,8 @@ Result<QList<BackupSet>> listBackups(const QString &home)
 QString newBackupName(const QStringList &homes)
 {
     QString timestamp = QDateTime::currentDateTimeUtc().toString(u"yyyyMMdd'T'HHmmss'Z'"_s);
-    // The counter starts with three digits, so that the names sort correctly as text.
+    // A backup name ends in a sequence number, as in "20261122T101500Z-101". Start at 101 instead
+    // of 1, so that the numbers have equal length and the names sort correctly as text.
     int sequenceNumber = 101;
     for (const QString &home : homes) {
         for (const QString &name : QDir(backupFolder(home)).entryList({u"*Z-*"_s}, QDir::Dirs)) {

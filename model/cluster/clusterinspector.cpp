@@ -15,7 +15,7 @@ namespace {
 
 /// The time limit of a node.sh command, as a multiple of the configured timeout. The command may
 /// have to wait for a restart that stops the server, starts it, and retries the start.
-constexpr int kTimeoutsPerCommand = 4;
+constexpr int kCommandTimeoutMultiplier = 4;
 constexpr std::chrono::seconds kExtraTimeForConnecting{120};
 constexpr qsizetype kMaxCauseLength = 600;
 
@@ -78,7 +78,7 @@ ClusterInspector::ClusterInspector(const DeploymentInput &work, const HostSettin
         m_ansibleHostNameByNode.insert(work.plan.nodes[i].id, inventoryNames[i]);
     }
     for (const NodeChanges &changes : predictStartScriptChanges(*work.profile, work.plan))
-        m_emptyChanges.insert(changes.nodeId, changes);
+        m_emptyChangesByNode.insert(changes.nodeId, changes);
 }
 
 void ClusterInspector::addFormerNode(const KnownNode &node)
@@ -183,7 +183,7 @@ QByteArray ClusterInspector::script(const QString &name)
 {
     QByteArray &cachedScript = m_scriptCache[name];
     if (cachedScript.isEmpty())
-        cachedScript = m_scripts.shortScriptFor(node(name), m_emptyChanges.value(name));
+        cachedScript = m_scripts.shortScriptFor(node(name), m_emptyChangesByNode.value(name));
     return cachedScript;
 }
 
@@ -195,7 +195,7 @@ RemoteCommand ClusterInspector::remoteCommand(const QString &name, const QByteAr
             .arguments = arguments,
             .privilege = m_ssh.access().owner.isEmpty() ? RemoteCommand::Privilege::SshUser
                                                         : RemoteCommand::Privilege::Root,
-            .timeout = std::chrono::seconds(m_settings.timeoutSeconds) * kTimeoutsPerCommand +
+            .timeout = std::chrono::seconds(m_settings.timeoutSeconds) * kCommandTimeoutMultiplier +
                        kExtraTimeForConnecting};
 }
 

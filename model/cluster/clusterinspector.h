@@ -12,7 +12,7 @@ namespace das {
 /// Returns the SSH settings from the `ssh` section of the plan.
 SshAccess plannedSshAccess(const ClusterPlan &plan);
 
-/// The result of one command of node.sh.
+/// The exit code and output of one invocation of the helper script node.sh on a node.
 struct NodeOutput {
     /// Set if node.sh could not be run or has exited with an error.
     std::optional<NodeFailure> failure = {};
@@ -28,14 +28,15 @@ NodeOutput parseNodeOutput(int exitCode, const QByteArray &output, const QString
 /// host.
 NodeOutput runOnThisComputer(const RemoteCommand &command, const CancelCheck &isCancelled);
 
-/// A command of node.sh for one node.
+/// One invocation of the helper script node.sh: the node to run it on, and its arguments.
 struct NodeCommandLine {
     QString node;
     QStringList arguments; ///< The name of the command, followed by its options.
 };
 
-/// Runs the commands of node.sh that need no deployment, over SSH or on this computer, and without
-/// Ansible. The object refers to its constructor's arguments, which must outlive it.
+/// Queries the nodes by running the helper script node.sh on them, either over SSH or on this
+/// computer. Unlike a deployment, it does not need Ansible. The constructor's arguments must
+/// outlive the object.
 class ClusterInspector {
 public:
     ClusterInspector(const DeploymentInput &work, const HostSettings &settings, SshSession &ssh,
@@ -43,17 +44,17 @@ public:
 
     /// Registers a node that is no longer in the plan, under the name KnownNode::displayName().
     void addFormerNode(const KnownNode &node);
-    /// Sets a previous installation folder of `node`. node.sh looks there if it cannot find the
-    /// node by itself.
-    void setEarlierHome(const QString &node, const QString &home)
+    /// Records that `node` was earlier installed in the folder `home`. The helper script node.sh
+    /// looks in that folder if it cannot find the node's installation otherwise.
+    void setPreviousInstallationFolder(const QString &node, const QString &home)
     {
         m_earlierFolderByNode[node] = home;
     }
     /// Returns the node with that ID or display name, which must exist.
     NodePlan node(const QString &name) const { return m_nodes.value(name); }
 
-    /// Returns the current state of each of `nodes` without waiting for running jobs. The states do
-    /// not include NodeState::members.
+    /// Returns the current state of each of `nodes` for monitoring. Unlike inspect(), it does not
+    /// wait for a restart in progress to finish, and it leaves NodeState::members empty.
     QList<NodeState> observe(const QStringList &nodes);
     /// Returns the state of each of `nodes` for a deployment. A restart that is under way on a host
     /// finishes first.
@@ -65,7 +66,8 @@ public:
     /// unless `withSecrets` is true. If `salt` is set, salted password hashes are included.
     QList<NodeOutput> takeSnapshots(const QStringList &nodes, const QByteArray &salt,
                                     bool withSecrets = false);
-    /// Runs the commands in parallel. The options of commonArguments() are added.
+    /// Runs each command of the helper script node.sh on its node, in parallel, and returns the
+    /// results in the same order. commonArguments() is added to each command.
     QList<NodeOutput> run(const QList<NodeCommandLine> &commands);
     /// Runs the commands like run(), but ignores a request to cancel.
     QList<NodeOutput> runUncancellable(const QList<NodeCommandLine> &commands);
@@ -98,7 +100,7 @@ private:
     QHash<QString, QString> m_earlierFolderByNode;
     /// The installation folder that the last inspection found, by node ID.
     QHash<QString, QString> m_currentFolderByNode;
-    QHash<QString, NodeChanges> m_emptyChanges;
+    QHash<QString, NodeChanges> m_emptyChangesByNode;
     QHash<QString, QByteArray> m_scriptCache;
     QHash<QString, RemoteLog> m_logs;
 };

@@ -9,23 +9,24 @@ namespace das {
 
 namespace {
 
-/// Returns true if the installation folder of `known` was renamed and now belongs to a node of the
-/// plan.
+/// Returns true if `known`, a node from the deployment history, is still in the plan and only looks
+/// removed because its installation folder was renamed.
 bool wasFolderRenamed(const KnownNode &known, const ClusterPlan &plan, const ClusterState &state)
 {
     return std::ranges::any_of(plan.nodes, [&](const NodePlan &node) {
         const NodeState *nodeState = state.find(node.id);
         return node.ip == known.address && nodeState != nullptr &&
                std::ranges::any_of(nodeState->history.identities, [&](const NodeIdentity &place) {
-                   return known.isAt(place.address, place.home);
+                   return known.hasAddressAndFolder(place.address, place.home);
                });
     });
 }
 
-bool isValidInPlan(const KnownNode &known)
+bool hasValidIdAddressAndFolder(const KnownNode &known)
 {
     ClusterPlan plan;
-    // Validate a plan with two nodes, because the address rules are more lenient for a single node.
+    // Check the node's ID, address and folder by validating a temporary plan that contains it. Give
+    // that plan two nodes, because the address rules are more lenient for a single node.
     plan.nodes.resize(2);
     NodePlan &node = plan.nodes.first();
     node.id = known.id;
@@ -129,12 +130,12 @@ QSet<QString> nodesInClusterWith(const QString &memberId, const ClusterPlan &pla
             node != nullptr && nodeState.isRunning())
             runningNodeByEndpoint.insert(node->endpoint(), node->id);
     }
-    QHash<QString, QStringList> linkedNodesByNode;
+    QHash<QString, QStringList> clusterPeersByNodeId;
     for (const NodeState &nodeState : state.nodes) {
         for (const QString &endpoint : nodeState.members) {
             if (const QString other = runningNodeByEndpoint.value(endpoint); !other.isEmpty()) {
-                linkedNodesByNode[nodeState.node].append(other);
-                linkedNodesByNode[other].append(nodeState.node);
+                clusterPeersByNodeId[nodeState.node].append(other);
+                clusterPeersByNodeId[other].append(nodeState.node);
             }
         }
     }
@@ -142,7 +143,7 @@ QSet<QString> nodesInClusterWith(const QString &memberId, const ClusterPlan &pla
     for (QStringList unvisited{memberId}; !unvisited.isEmpty();) {
         const QString node = unvisited.takeLast();
         members.insert(node);
-        unvisited += linkedNodesByNode.take(node);
+        unvisited += clusterPeersByNodeId.take(node);
     }
     return members;
 }
@@ -159,7 +160,7 @@ QList<KnownNode> nodesMissingFromPlan(const ClusterPlan &plan, const ClusterStat
             if (seenAddressesAndFolders.contains(place))
                 continue;
             seenAddressesAndFolders.insert(place);
-            if (isValidInPlan(known) && !wasFolderRenamed(known, plan, state))
+            if (hasValidIdAddressAndFolder(known) && !wasFolderRenamed(known, plan, state))
                 missing.append(known);
         }
     }

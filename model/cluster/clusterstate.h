@@ -17,7 +17,8 @@
 
 namespace das {
 
-/// The deployment lock of a node, which a run holds from its first change to its end.
+/// A lock on a node that keeps two deployments from changing the node at the same time. A
+/// deployment holds it from its first change until it ends.
 struct DeploymentLock {
     QString runId;
     QString holder; ///< The user, computer and start time of the run, for display.
@@ -30,7 +31,8 @@ struct NodeFailure {
     bool isUnreachable = false; ///< True if ssh or sudo has failed, rather than node.sh.
 };
 
-/// An executor of Spark that has ended in the last ten minutes, while its server ran.
+/// A Spark executor process that has exited in the last ten minutes although the WSO2 server on its
+/// node kept running.
 struct EndedExecutor {
     QString logFile;
     QString cause; ///< The last exception in that log. May be empty.
@@ -61,21 +63,24 @@ struct NodeState {
     QHash<QString, QString> fileHashes = {};
     QStringList jarNames = {}; ///< The jars in the folders for drivers and OSGi bundles.
     QString indexId = {};      ///< The index node ID. Empty if the server has never run.
-    /// The "address:port" of the members that joined the running server and have not left. A server
-    /// logs only members that join after it (facts: logs, members).
+    /// The other cluster members, as "address:port", that have joined and not left according to
+    /// this server's log. The list can be incomplete, because a server does not log the members
+    /// that were there before it (facts: logs, members).
     QStringList members = {};
     bool logContainsServerStart =
         false; ///< False if the log no longer reaches back to the server's start.
-    /// What the node's log says about the last server run, or the reason why there is no log. That
-    /// run may belong to an earlier process than the one that is running now.
+    /// The information parsed from the server log since the last start, or an error if there is no
+    /// log. It may describe an earlier server process than the one that is running now.
     Result<LogFacts> log = LogFacts();
     qint64 logAge = 0;        ///< The seconds since the log was last written.
     qint64 serverAge = 0;     ///< The seconds since the running process has started.
     bool isSuspended = false; ///< True if a signal has stopped the running process.
-    /// The ports on which the running process listens, if the host lets its owner see them.
+    /// The ports on which the server process listens, or std::nullopt if they could not be
+    /// determined on the host.
     std::optional<QList<int>> openPorts = {};
     std::optional<qint64> freeMegabytes = {}; ///< The free space in the installation folder.
-    /// The certificate of the key that carbon.xml names, if its keystore is a readable JKS file.
+    /// The server's TLS certificate, read from the keystore that carbon.xml names. It is
+    /// std::nullopt unless that keystore is a readable JKS file.
     std::optional<ServerCertificate> certificate = {};
     QList<EndedExecutor> endedExecutors = {};
     /// A copy of the node's configuration files, if one was requested. Its passwords are normally
@@ -94,13 +99,14 @@ struct ClusterState {
     void update(const NodeState &state);
 };
 
-/// Reads the output of `node.sh status --porcelain`, except for the log, which RemoteLog reads.
-/// Incomplete output gives a failure.
+/// Parses the key=value lines that `node.sh status --porcelain` prints into the state of `node`.
+/// Sets NodeState::failure if the output is incomplete. The server log in the output is not parsed
+/// here, but by RemoteLog.
 NodeState readNodeState(const QString &node, const QList<PorcelainLine> &lines,
                         const NodeIdentity &identity);
 
-/// Returns the IDs of the running nodes that the logs show in one cluster with the node `memberId`,
-/// including that node itself.
+/// Returns the IDs of all running nodes that have joined the same cluster as the node `memberId`,
+/// according to the server logs. The result includes `memberId`.
 QSet<QString> nodesInClusterWith(const QString &memberId, const ClusterPlan &plan,
                                  const ClusterState &state);
 

@@ -16,12 +16,13 @@ constexpr qint64 kAgeToleranceSeconds = 5;
 /// A starting server writes its first log line within this time (facts: logs, start).
 constexpr qint64 kMaxFirstLogLineSeconds = 600;
 
-bool isObserved(const NodeState &state)
+bool wasInspectedSuccessfully(const NodeState &state)
 {
     return state.observedAt.isValid() && !state.failure;
 }
 
-/// Returns true if the process has started recently and has not opened a port yet.
+/// Returns true if the server may still be too early in its startup to have written a log line: its
+/// process started recently and has not opened a port yet.
 bool mayNotHaveLoggedYet(const NodeState &state)
 {
     return state.serverAge < kMaxFirstLogLineSeconds &&
@@ -42,9 +43,9 @@ bool isLogOfEarlierRun(const NodeState &state, const LogFacts &log)
     return secondsSinceLoggedStart > maxAgeOfCurrentRun && mayNotHaveLoggedYet(state);
 }
 
-/// Returns the log facts of the node. If the server runs, facts from an earlier process are
-/// discarded.
-Result<LogFacts> currentRunFacts(const NodeState &state)
+/// Returns the information parsed from the node's server log. If the server is running, information
+/// that an earlier server process logged is discarded as outdated.
+Result<LogFacts> logFactsOfCurrentProcess(const NodeState &state)
 {
     if (state.failure)
         return fail(state.failure->cause);
@@ -68,9 +69,9 @@ ServerState determineServerState(const NodeState &state, const Result<LogFacts> 
     return isStarting ? ServerState::Starting : ServerState::Running;
 }
 
-/// Adds the roles that `log` shows to the details of `node`. Call it only for a server that is not
-/// down.
-void describeRoles(const LogFacts &log, NodeDiagnosis &node)
+/// Adds the startup time and the cluster duties that the log shows, such as "coordinator" or
+/// "active", to the displayed details of `node`. Do not call it for a stopped server.
+void addClusterDutyDetails(const LogFacts &log, NodeDiagnosis &node)
 {
     const auto addDetail = [&node](const LogFact &fact, const QString &text) {
         node.details.append(text.arg(fact.time.left(kLogTimeLength)));
@@ -125,18 +126,18 @@ NodeDiagnosis diagnoseNode(const ProductProfile &profile, const ClusterPlan &pla
         node.issues.prepend({.id = u"node.unreachable"_s,
                              .message = state.failure->cause,
                              .fix = {state.failure->remedy}});
-    } else if (isObserved(state) && !state.isInstalled) {
+    } else if (wasInspectedSuccessfully(state) && !state.isInstalled) {
         node.issues = {
             {.id = u"node.not-installed"_s,
              .message =
                  Text::tr("%1 does not contain the product").arg(plan.node(state.node)->home),
              .fix = {Text::tr("Deploy the plan")}}};
-    } else if (isObserved(state)) {
+    } else if (wasInspectedSuccessfully(state)) {
         node.issues +=
             checkHostObservations(profile, plan, state, node.state, log.value_or(LogFacts()));
     }
     if (log && !verdict.isDown)
-        describeRoles(*log, node);
+        addClusterDutyDetails(*log, node);
     std::ranges::stable_sort(node.issues, std::greater{}, &Issue::severity);
     return node;
 }
@@ -218,9 +219,9 @@ ClusterDiagnosis diagnose(const ProductProfile &profile, const ClusterPlan &plan
             found != nullptr
                 ? *found
                 : NodeState{.node = node.id, .log = fail(Text::tr("it was not read"))});
-        logs.append(currentRunFacts(nodeState));
+        logs.append(logFactsOfCurrentProcess(nodeState));
         processes.emplaceBack();
-        if (isObserved(nodeState))
+        if (wasInspectedSuccessfully(nodeState))
             processes.last() = {nodeState.isRunning(), nodeState.logAge, nodeState.indexId};
     }
     const QList<NodeVerdict> verdicts = evaluateClusterLogs(profile, plan, logs, processes);

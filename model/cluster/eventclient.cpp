@@ -43,7 +43,7 @@ QByteArray lengthPrefixed(const QByteArray &bytes)
     return encodedLength(bytes) + bytes;
 }
 
-NodeResult<BinaryReply> readSession(ServerConnection &connection)
+NodeResult<BinaryReply> readSessionIdReply(ServerConnection &connection)
 {
     return connection.read(4)
         .and_then([&](const QByteArray &length) {
@@ -54,7 +54,7 @@ NodeResult<BinaryReply> readSession(ServerConnection &connection)
         });
 }
 
-NodeResult<BinaryReply> readException(ServerConnection &connection)
+NodeResult<BinaryReply> readExceptionReply(ServerConnection &connection)
 {
     const NodeResult<QByteArray> lengths = connection.read(8);
     if (!lengths)
@@ -69,26 +69,27 @@ NodeResult<BinaryReply> readException(ServerConnection &connection)
         });
 }
 
-/// Sends a request, and returns the reply if it is of the kind `expected` or an exception.
-NodeResult<BinaryReply> exchange(ServerConnection &connection, BinaryRequest request,
-                                 const QByteArray &body, BinaryReply::Kind expected)
+/// Sends one request of WSO2's binary event protocol and returns the server's reply. Fails if the
+/// reply is neither of the kind `expected` nor a server exception.
+NodeResult<BinaryReply> sendRequestAndReadReply(ServerConnection &connection, BinaryRequest request,
+                                                const QByteArray &body, BinaryReply::Kind expected)
 {
     connection.write(char(request) + lengthPrefixed(body));
     const NodeResult<QByteArray> kind = connection.read(1);
     if (!kind)
         return tl::unexpected(kind.error());
     if (kind->front() == BinaryReply::Exception)
-        return readException(connection);
+        return readExceptionReply(connection);
     if (kind->front() != expected)
         return tl::unexpected(connection.unexpectedResponse());
-    return expected == BinaryReply::Session ? readSession(connection) : BinaryReply{};
+    return expected == BinaryReply::Session ? readSessionIdReply(connection) : BinaryReply{};
 }
 
 void signOut(ServerConnection &connection, const QByteArray &session)
 {
     // A failure does not matter, because the server discards an unused session after a while.
-    std::ignore = exchange(connection, BinaryRequest::SignOut, lengthPrefixed(session),
-                           BinaryReply::Acknowledgement);
+    std::ignore = sendRequestAndReadReply(connection, BinaryRequest::SignOut,
+                                          lengthPrefixed(session), BinaryReply::Acknowledgement);
 }
 
 QByteArray encodeEvent(const QString &receiver, const QString &token)
@@ -136,10 +137,10 @@ NodeResult<> EventClient::send(const QString &receiver, const QString &token) co
                                           Text::tr("Send the test event again")});
     ServerConnection connection = connectionTo("binary"_L1);
     const NodeResult<BinaryReply> reply = connection.open().and_then([&] {
-        return exchange(connection, BinaryRequest::Publish,
-                        lengthPrefixed(*session) + bigEndianBytes(qint32(1)) +
-                            lengthPrefixed(encodeEvent(receiver, token)),
-                        BinaryReply::Acknowledgement);
+        return sendRequestAndReadReply(connection, BinaryRequest::Publish,
+                                       lengthPrefixed(*session) + bigEndianBytes(qint32(1)) +
+                                           lengthPrefixed(encodeEvent(receiver, token)),
+                                       BinaryReply::Acknowledgement);
     });
     signOut(signInConnection, *session);
     if (!reply)
@@ -188,9 +189,9 @@ NodeResult<QByteArray> EventClient::signIn(ServerConnection &connection) const
     const QByteArray user = m_credentials.user.toUtf8();
     const QByteArray password = m_credentials.password.toUtf8();
     const NodeResult<BinaryReply> reply = connection.openEncrypted().and_then([&] {
-        return exchange(connection, BinaryRequest::SignIn,
-                        encodedLength(user) + encodedLength(password) + user + password,
-                        BinaryReply::Session);
+        return sendRequestAndReadReply(
+            connection, BinaryRequest::SignIn,
+            encodedLength(user) + encodedLength(password) + user + password, BinaryReply::Session);
     });
     if (!reply)
         return tl::unexpected(reply.error());

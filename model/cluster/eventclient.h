@@ -1,8 +1,9 @@
 #pragma once
 
 /// \file
-/// The two protocols of the test event: the binary protocol of the receivers (facts: clients,
-/// binary protocol) and the REST API (facts: clients, rest api).
+/// Declares the client that tests a running cluster by sending it an event and reading the event
+/// back. It sends over WSO2's binary event protocol (facts: clients, binary protocol), and reads
+/// over the REST API (facts: clients, rest api).
 
 #include "cluster/serverconnection.h"
 #include "profile/ports.h"
@@ -21,14 +22,16 @@ struct AdminCredentials {
     QString password;
 };
 
-/// Sends test events to one server, and reads them back from it. Each call blocks, and uses
-/// connections of its own. No failure contains a password other than the default one.
+/// Sends test events to one server, and reads them back from it. Each call blocks and opens new
+/// connections. Error messages never contain the password, unless it is the product's default
+/// password.
 class EventClient {
 public:
     EventClient(ServerIdentity server, QList<EffectivePort> ports, AdminCredentials credentials,
                 CancelCheck isCancelled);
 
-    /// Signs in and out as a publisher. Returns false if the server refuses the credentials.
+    /// Tests the user name and password by signing in to the server's event port and signing out
+    /// again. Returns false if the server refuses them.
     NodeResult<bool> canSignIn() const;
     /// Sends one event of the test stream, and waits for its acknowledgement. `token` must consist
     /// of lower-case letters and digits, so that the index treats it as one word.
@@ -36,15 +39,16 @@ public:
     /// Returns whether the event store contains the event. Fails if the request fails or its
     /// response is not understood.
     NodeResult<bool> isStored(const QString &token) const;
-    /// Returns whether a search finds the event. Fails if the request fails or its response is not
-    /// understood.
+    /// Returns whether the search index contains the test event that was sent with `token`. Fails
+    /// if the request fails or its response is not understood.
     NodeResult<bool> isIndexed(const QString &token) const;
 
 private:
     ServerConnection connectionTo(QLatin1StringView portId) const;
     /// Returns the session ID, or an empty one if the server refuses the credentials.
     NodeResult<QByteArray> signIn(ServerConnection &connection) const;
-    /// Returns the value in a response of the REST API, which must be of `type`.
+    /// Sends a request to the server's REST API and returns the JSON value of the response. Fails
+    /// if that value is not of the JSON type `type`.
     NodeResult<QJsonValue> request(const QByteArray &methodAndPath, const QByteArray &body,
                                    QJsonValue::Type type) const;
     /// Returns a text from the server as one short line, with the password masked.

@@ -6,8 +6,8 @@
 
 namespace das {
 
-/// Times, collects and reports the steps of one test event. It refers to the options, which must
-/// outlive it.
+/// Records the outcome and duration of each step of the test that sends an event through the
+/// cluster, and reports the steps to the caller. `options` must outlive the object.
 class HopLog {
 public:
     explicit HopLog(const TestEventOptions &options) : m_options(options) {}

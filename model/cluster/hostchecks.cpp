@@ -41,13 +41,13 @@ void checkOpenPorts(const QList<EffectivePort> &ports, const QList<int> &openPor
                    .fix = {Text::tr("Find errors in the log, then restart the server")}});
 }
 
-/// Reports Spark executors that end repeatedly. A single ended executor is normal when another
-/// analyzer takes over. A worker replaces a failed executor at once, so a real fault ends several
-/// (facts: spark, executors).
+/// Adds an issue if Spark executor processes keep exiting. A single exit is ignored, because it is
+/// normal when another analyzer takes over. A real fault causes several exits, because Spark
+/// replaces a failed executor at once (facts: spark, executors).
 void checkExecutors(const QList<EndedExecutor> &executors, QList<Issue> &issues)
 {
-    constexpr qsizetype kMinEndedExecutors = 2;
-    if (executors.size() < kMinEndedExecutors)
+    constexpr qsizetype kMinExecutorExitsToReport = 2;
+    if (executors.size() < kMinExecutorExitsToReport)
         return;
     const auto executorWithCause = std::ranges::max_element(
         executors, {}, [](const EndedExecutor &executor) { return !executor.cause.isEmpty(); });

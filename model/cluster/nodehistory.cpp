@@ -23,7 +23,7 @@ QString recordValue(const Record &record, QLatin1StringView key)
     return porcelainValues(record, key).value(0);
 }
 
-NodeIdentity recordIdentity(const Record &record)
+NodeIdentity parseNodeIdentity(const Record &record)
 {
     const QStringList fields = recordValue(record, "own"_L1).split(u'\t');
     return {fields.value(0), fields.value(1), fields.value(2)};
@@ -42,9 +42,9 @@ QList<Record> entriesOfThisNode(const QList<Record> &entries, NodeIdentity ident
 {
     QList<Record> matchingEntries;
     for (qsizetype i = entries.size() - 1; i >= 0; --i) {
-        if (!recordIdentity(entries[i]).isSameNodeAs(identity))
+        if (!parseNodeIdentity(entries[i]).isSameNodeAs(identity))
             break;
-        identity = recordIdentity(entries[i]);
+        identity = parseNodeIdentity(entries[i]);
         matchingEntries.prepend(entries[i]);
     }
     return matchingEntries;
@@ -52,8 +52,8 @@ QList<Record> entriesOfThisNode(const QList<Record> &entries, NodeIdentity ident
 
 void addHistoryEntry(const Record &entry, NodeHistory &history)
 {
-    if (!history.identities.contains(recordIdentity(entry)))
-        history.identities.append(recordIdentity(entry));
+    if (!history.identities.contains(parseNodeIdentity(entry)))
+        history.identities.append(parseNodeIdentity(entry));
     const QString finished = recordValue(entry, "finished"_L1);
     history.lastFinished = std::max(history.lastFinished, finished);
     for (const auto &[key, value] : entry) {
@@ -73,28 +73,29 @@ void addHistoryEntry(const Record &entry, NodeHistory &history)
     }
 }
 
-QString legacyNodeRecord(const QJsonValue &node)
+QString nodeRecordFromLegacyJson(const QJsonValue &node)
 {
     return KnownNode{node["id"_L1].toString(), node["address"_L1].toString(),
                      node["home"_L1].toString()}
         .toRecord();
 }
 
-QString legacyIdentity(const QJsonObject &legacyClusterJson)
+QString nodeIdentityFromLegacyJson(const QJsonObject &legacyClusterJson)
 {
     const QJsonValue thisNode = legacyClusterJson["own"_L1];
     return thisNode["domain"_L1].toString() + u'\t' + thisNode["address"_L1].toString() + u'\t' +
            thisNode["home"_L1].toString();
 }
 
-/// Converts the cluster.json of version 1.0 to an entry of the history file.
-Record legacyEntry(const QJsonObject &legacyClusterJson)
+/// Converts cluster.json, in which DAS Setup 1.0 stored the deployment history, to an entry in the
+/// current history format.
+Record historyEntryFromLegacyJson(const QJsonObject &legacyClusterJson)
 {
-    Record entry{{u"own"_s, legacyIdentity(legacyClusterJson)}};
+    Record entry{{u"own"_s, nodeIdentityFromLegacyJson(legacyClusterJson)}};
     for (const QJsonValue node : legacyClusterJson["left"_L1].toArray())
-        entry.append({u"removed"_s, legacyNodeRecord(node)});
+        entry.append({u"removed"_s, nodeRecordFromLegacyJson(node)});
     for (const QJsonValue node : legacyClusterJson["nodes"_L1].toArray())
-        entry.append({u"node"_s, legacyNodeRecord(node)});
+        entry.append({u"node"_s, nodeRecordFromLegacyJson(node)});
     const QJsonObject ids = legacyClusterJson["ids"_L1].toObject();
     for (auto id = ids.begin(); id != ids.end(); ++id)
         entry.append({u"index"_s, id.key() + u'\t' + id.value().toString()});
@@ -115,7 +116,7 @@ Record legacyBackupRecord(const QJsonObject &legacyClusterJson, const QString &b
         const QJsonValue deployment = deployments.at(i);
         const QJsonValue before = deployment["was"_L1];
         if (deployment["before"_L1].isString() && backupName > deployment["before"_L1].toString())
-            return {{u"own"_s, legacyIdentity(legacyClusterJson)},
+            return {{u"own"_s, nodeIdentityFromLegacyJson(legacyClusterJson)},
                     {u"id"_s, deployment["rollout"_L1].toString()},
                     {u"start"_s, startCommand},
                     {u"server"_s, before["ran"_L1].toBool() ? u"unknown"_s : QString()}};
@@ -124,20 +125,21 @@ Record legacyBackupRecord(const QJsonObject &legacyClusterJson, const QString &b
     return {};
 }
 
-/// A backup as the node reports it. `hasRecord` is true even if the record file is empty.
+/// A backup as listed in the output of `node.sh status`, with the raw lines of the file that
+/// describes its deployment. `hasRecord` is true if that file exists, even if it is empty.
 struct ReportedBackup {
     AppliedBackup backup;
     bool hasRecord = false;
     Record record = {};
 };
 
-BackupFileRecord parseSavedFile(const QString &line)
+BackupFileRecord parseBackupFileRecord(const QString &line)
 {
     const auto hash = [&line](int field) { return line.section(u' ', field, field).remove(u'-'); };
     return {hash(0), hash(1), line.section(u' ', 2)};
 }
 
-QList<ReportedBackup> reportedBackups(const QList<PorcelainLine> &lines)
+QList<ReportedBackup> parseReportedBackups(const QList<PorcelainLine> &lines)
 {
     QList<ReportedBackup> backups;
     for (const auto &[key, value] : lines) {
@@ -146,7 +148,7 @@ QList<ReportedBackup> reportedBackups(const QList<PorcelainLine> &lines)
         } else if (backups.isEmpty()) {
             continue;
         } else if (key == "backup_file"_L1 && !value.isEmpty()) {
-            backups.last().backup.files.append(parseSavedFile(value));
+            backups.last().backup.files.append(parseBackupFileRecord(value));
         } else if (key == "backup_record"_L1) {
             backups.last().hasRecord = true;
             backups.last().record.append(splitKeyValue(value));
@@ -166,10 +168,10 @@ void addBackup(const ReportedBackup &reported, const Record &record, const NodeI
     backup.previousServer = recordValue(record, "server"_L1);
     backup.previousHome = recordValue(record, "from"_L1);
     backup.needsRestart = recordValue(record, "restart"_L1) != "no"_L1;
-    const bool recordNamesItsNode = !recordValue(record, "own"_L1).isEmpty();
-    backup.isForeign = recordNamesItsNode && !recordIdentity(record).isSameNodeAs(identity) &&
-                       !history.identities.contains(recordIdentity(record));
-    history.isDamaged = history.isDamaged || (reported.hasRecord && !recordNamesItsNode);
+    const bool hasNodeIdentityField = !recordValue(record, "own"_L1).isEmpty();
+    backup.isForeign = hasNodeIdentityField && !parseNodeIdentity(record).isSameNodeAs(identity) &&
+                       !history.identities.contains(parseNodeIdentity(record));
+    history.isDamaged = history.isDamaged || (reported.hasRecord && !hasNodeIdentityField);
     history.backups.append(backup);
 }
 
@@ -214,12 +216,12 @@ QStringList porcelainValues(const QList<PorcelainLine> &lines, QLatin1StringView
 
 NodeHistory readNodeHistory(const QList<PorcelainLine> &lines, const NodeIdentity &identity)
 {
-    const QStringList legacyLines = porcelainValues(lines, "legacy_history"_L1);
+    const QStringList legacyHistoryJsonLines = porcelainValues(lines, "legacy_history"_L1);
     const QJsonObject legacyClusterJson =
-        QJsonDocument::fromJson(legacyLines.join(u'\n').toUtf8()).object();
+        QJsonDocument::fromJson(legacyHistoryJsonLines.join(u'\n').toUtf8()).object();
     QList<Record> entries;
     if (legacyClusterJson.contains("own"_L1))
-        entries.append(legacyEntry(legacyClusterJson));
+        entries.append(historyEntryFromLegacyJson(legacyClusterJson));
     for (const QString &text : porcelainValues(lines, "history"_L1)) {
         const PorcelainLine line = splitKeyValue(text);
         if (line.key == "own"_L1)
@@ -230,12 +232,12 @@ NodeHistory readNodeHistory(const QList<PorcelainLine> &lines, const NodeIdentit
     NodeHistory history;
     for (const Record &entry : entriesOfThisNode(entries, identity))
         addHistoryEntry(entry, history);
-    for (const ReportedBackup &reported : reportedBackups(lines)) {
+    for (const ReportedBackup &reported : parseReportedBackups(lines)) {
         addBackup(reported,
                   reported.hasRecord ? reported.record
                                      : legacyBackupRecord(legacyClusterJson, reported.backup.name),
                   identity, history);
-        if (!reported.hasRecord && !legacyLines.isEmpty() && legacyClusterJson.isEmpty())
+        if (!reported.hasRecord && !legacyHistoryJsonLines.isEmpty() && legacyClusterJson.isEmpty())
             history.isDamaged = true;
     }
     history.lastBackupChangesPassword =

@@ -13,26 +13,29 @@ struct KnownNode {
     QString address;
     QString home;
 
-    /// Returns a name such as "receiver2 (192.0.2.206)". The plan may have another node of that ID.
+    /// Returns the ID with the address, such as "receiver2 (192.0.2.206)". The address
+    /// distinguishes a removed node from a new node that reuses its ID.
     QString displayName() const;
     /// Returns the node's fields, separated by tabs, as the history stores them.
     QString toRecord() const;
-    bool isAt(const QString &otherAddress, const QString &otherHome) const
+    bool hasAddressAndFolder(const QString &otherAddress, const QString &otherHome) const
     {
         return address == otherAddress && home == otherHome;
     }
     bool operator==(const KnownNode &) const = default;
 };
 
-/// Identifies the node that wrote a record. A folder that was copied for another cluster still
-/// contains the records of the original.
+/// Identifies the node to which an entry of the deployment history belongs. This is needed because
+/// an installation folder that was copied for another cluster still contains the history of the
+/// original node.
 struct NodeIdentity {
     QString domain;
     QString address;
     QString home;
 
-    /// Returns true if both identities describe one node. A cluster can change its domain, or its
-    /// addresses and folders, but not both at once.
+    /// Returns true if both identities describe the same node: either the cluster domain matches,
+    /// or the address and the installation folder do. This assumes that a user never changes all of
+    /// them in one deployment.
     bool isSameNodeAs(const NodeIdentity &other) const
     {
         return domain == other.domain || (address == other.address && home == other.home);
@@ -40,7 +43,8 @@ struct NodeIdentity {
     bool operator==(const NodeIdentity &) const = default;
 };
 
-/// A backup on a node that has not been restored, with its deployment record.
+/// Describes a deployment that is still in effect on a node, and the backup of the files that it
+/// replaced.
 struct AppliedBackup {
     QString name; ///< The folder name, such as "20261122T101500Z-101".
     QList<BackupFileRecord> files = {};
@@ -48,8 +52,8 @@ struct AppliedBackup {
     QString deployment = {};
     /// The command that starts the server with these files, or empty if it is unknown.
     QString startCommand = {};
-    /// The ID of the server process that ran with the previous files. Empty if the server was
-    /// stopped.
+    /// The ID of the server process that was running before the deployment changed the files. Empty
+    /// if the server was stopped at that time.
     QString previousServer = {};
     bool needsRestart = true; ///< True if `previousServer` must restart to use these files.
     bool isInterrupted = false;
@@ -59,7 +63,8 @@ struct AppliedBackup {
     bool operator==(const AppliedBackup &) const = default;
 };
 
-/// The records of earlier deployments on one node. resources/node/history.sh has the format.
+/// The history of earlier deployments, as stored on one node. The file format is documented in
+/// resources/node/history.sh.
 struct NodeHistory {
     QList<AppliedBackup> backups = {}; ///< The backups that have not been restored, oldest first.
     QList<KnownNode> nodes = {};       ///< The nodes that may be part of the cluster.
@@ -68,8 +73,9 @@ struct NodeHistory {
     /// Index node ID by node name. A replacement node must reuse the ID to take over its shards.
     QHash<QString, QString> indexIds = {};
     QString lastFinished = {}; ///< The ID of the last deployment that finished on all nodes.
-    /// The identities under which this installation folder was recorded. There are several if it
-    /// was renamed, and none if no deployment of this cluster has recorded anything here.
+    /// Each combination of cluster domain, address and path under which the history lists this
+    /// installation. A renamed folder has several. The list is empty if this cluster was never
+    /// deployed here.
     QList<NodeIdentity> identities = {};
     /// True if the last backup changes a database password, but neither its user nor its URL.
     bool lastBackupChangesPassword = false;
@@ -92,8 +98,9 @@ QList<PorcelainLine> parsePorcelain(const QByteArray &output);
 /// Returns the values of all lines with `key`, in their order.
 QStringList porcelainValues(const QList<PorcelainLine> &lines, QLatin1StringView key);
 
-/// Reads the history from the output of `node.sh status`, including the cluster.json of version
-/// 1.0. Records of another node than `identity` are ignored.
+/// Parses a node's deployment history from the output of `node.sh status`. It also understands the
+/// cluster.json file of DAS Setup 1.0. Entries that belong to a node other than `identity` are
+/// ignored.
 NodeHistory readNodeHistory(const QList<PorcelainLine> &lines, const NodeIdentity &identity);
 
 } // namespace das

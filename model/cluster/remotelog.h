@@ -9,11 +9,13 @@ namespace das {
 /// sends only what was added since the previous one, also if the log was rotated in between.
 class RemoteLog {
 public:
-    /// Returns the options for the next call of `node.sh status`.
+    /// Returns the options that make the next call of `node.sh status` send only the log lines that
+    /// have not been read yet.
     QStringList nextArguments() const;
     /// Reads the complete output of `node.sh status` that was called with nextArguments().
     void read(const QList<PorcelainLine> &lines);
-    /// Returns the facts of the last run in the log. None is known if the node has no log.
+    /// Returns the information parsed from the log since the server's last start. All its values
+    /// are unknown if the node has no log.
     LogFacts facts() const { return m_log.facts(); }
 
 private:

@@ -55,7 +55,8 @@ TestEventResult TestEventRun::run()
 {
     const QStringList signedInReceivers = signInAtReceivers();
     TestStream stream(m_monitor, runningNodesWith(Role::Receiver), m_options, m_log);
-    if (!signedInReceivers.isEmpty() && !m_log.isCancelled() && stream.mayDeploy()) {
+    if (!signedInReceivers.isEmpty() && !m_log.isCancelled() &&
+        stream.checkAndConfirmDeployment()) {
         const bool isDeployed = stream.deploy();
         for (const QString &receiver : signedInReceivers) {
             if (isDeployed && !m_log.isCancelled())

@@ -12,7 +12,7 @@ namespace das {
 
 namespace {
 
-constexpr qsizetype kStreamFileCount = 3;
+constexpr qsizetype kTestStreamFileCount = 3;
 constexpr QLatin1StringView kEventReceiverFolder{"eventreceivers"};
 
 } // namespace
@@ -31,7 +31,7 @@ TestStream::TestStream(ClusterMonitor &monitor, QStringList receivers,
         m_targetNodes = QStringList{sync.autoCommitNode};
 }
 
-bool TestStream::mayDeploy()
+bool TestStream::checkAndConfirmDeployment()
 {
     m_log.restartClock();
     for (const NodePlan &receiver : m_monitor.work().plan.nodesWith(Role::Receiver)) {
@@ -72,9 +72,9 @@ bool TestStream::deploy()
         m_log.begin({HopKind::DeployStream, node}, Text::tr("Waiting for the test stream"));
     removeEarlierStream();
     const QString id = QUuid::createUuid().toString(QUuid::Id128).left(8);
-    const QList<NodeOutput> outputs = m_log.isCancelled()
-                                          ? QList<NodeOutput>()
-                                          : changeFiles({u"--install"_s, u"--deployment"_s, id});
+    const QList<NodeOutput> outputs =
+        m_log.isCancelled() ? QList<NodeOutput>()
+                            : runStreamCommandOnNodes({u"--install"_s, u"--deployment"_s, id});
     QStringList failedNodes;
     for (qsizetype i = 0; i < outputs.size(); ++i) {
         if (const std::optional<NodeFailure> &failure = outputs[i].failure) {
@@ -110,30 +110,30 @@ void TestStream::removeEarlierStream()
 bool TestStream::waitForStream()
 {
     QStringList waiting = m_receivers;
-    qsizetype deployedCount = 0;
-    QHash<QString, State> lastStates;
+    qsizetype readyReceiverCount = 0;
+    QHash<QString, State> lastStreamStateByNode;
     m_log.poll(m_options.deploymentTimeout, [&] {
         const QStringList polledNodes = waiting;
         const QList<State> states = inspect(polledNodes);
         for (qsizetype i = 0; i < polledNodes.size(); ++i) {
             const EventHop hop{HopKind::DeployStream, polledNodes[i]};
-            lastStates.insert(polledNodes[i], states[i]);
+            lastStreamStateByNode.insert(polledNodes[i], states[i]);
             if (const std::optional<NodeFailure> &failure = states[i].failure) {
                 m_log.end(hop, HopOutcome::Failed, *failure);
                 waiting.removeOne(polledNodes[i]);
-            } else if (states[i].deployed.size() == kStreamFileCount) {
+            } else if (states[i].deployed.size() == kTestStreamFileCount) {
                 m_log.pass(hop,
                            Text::tr("The server has deployed the stream %1").arg(kTestStreamName));
                 waiting.removeOne(polledNodes[i]);
-                ++deployedCount;
+                ++readyReceiverCount;
             }
         }
         return waiting.isEmpty();
     });
     for (const QString &node : std::as_const(waiting))
         m_log.end({HopKind::DeployStream, node}, HopOutcome::Failed,
-                  streamNotDeployedFailure(node, lastStates.value(node)));
-    return deployedCount == m_receivers.size();
+                  streamNotDeployedFailure(node, lastStreamStateByNode.value(node)));
+    return readyReceiverCount == m_receivers.size();
 }
 
 NodeFailure TestStream::streamNotDeployedFailure(const QString &receiver, const State &state) const
@@ -168,8 +168,9 @@ void TestStream::cleanUp()
     }
 }
 
-/// Removes the event receiver first, because a server logs errors if it loses the stream before it
-/// (facts: clients, test stream). After the user has cancelled, it does not wait for the servers.
+/// Removes the files of the test stream. The event receiver definition goes first, because a server
+/// logs errors if a stream disappears while a receiver still uses it (facts: clients, test stream).
+/// If the user has cancelled, the function does not wait for the servers to unload that definition.
 QList<NodeOutput> TestStream::removeFiles()
 {
     // Wait for all running nodes, not only the receivers, because Subversion copies the files of
@@ -179,7 +180,8 @@ QList<NodeOutput> TestStream::removeFiles()
         if (state.isRunning())
             running.append(state.node);
     }
-    const QList<NodeOutput> outputs = changeFiles({u"--undo"_s, u"--only"_s, kEventReceiverFolder});
+    const QList<NodeOutput> outputs =
+        runStreamCommandOnNodes({u"--undo"_s, u"--only"_s, kEventReceiverFolder});
     if (std::ranges::none_of(outputs,
                              [](const NodeOutput &output) { return bool(output.failure); }))
         m_log.poll(m_options.deploymentTimeout, [&] {
@@ -190,7 +192,7 @@ QList<NodeOutput> TestStream::removeFiles()
             }
             return running.isEmpty();
         });
-    return changeFiles({u"--undo"_s});
+    return runStreamCommandOnNodes({u"--undo"_s});
 }
 
 QList<TestStream::State> TestStream::inspect(const QStringList &nodes)
@@ -210,7 +212,7 @@ QList<TestStream::State> TestStream::inspect(const QStringList &nodes)
 
 /// Runs `node.sh stream` with `options` on the nodes that get the files. The command cannot be
 /// cancelled, so that the removal never starts before the installation has finished.
-QList<NodeOutput> TestStream::changeFiles(const QStringList &options)
+QList<NodeOutput> TestStream::runStreamCommandOnNodes(const QStringList &options)
 {
     QList<NodeCommandLine> commands;
     for (const QString &node : std::as_const(m_targetNodes))

@@ -4,8 +4,9 @@
 
 namespace das {
 
-/// Deploys and removes the stream of the test event with `node.sh stream`, and records these steps
-/// in a HopLog. The object refers to its constructor's arguments, which must outlive it.
+/// Temporarily deploys the event stream that the servers need in order to accept a test event, and
+/// removes it afterwards. Each step is recorded in `log`. The constructor's arguments must outlive
+/// the object.
 class TestStream {
 public:
     /// Prepares the test stream for `receivers`, which are the IDs of the running receivers.
@@ -13,11 +14,13 @@ public:
                HopLog &log);
 
     /// Returns true if the stream can be deployed and the user agrees.
-    bool mayDeploy();
-    /// Writes the files, and returns true if all receivers have deployed them. Otherwise no event
-    /// may be sent, because it could block a receiver (facts: clients, test stream in a pair).
+    bool checkAndConfirmDeployment();
+    /// Writes the files that define the test stream, and returns true once every receiver has
+    /// loaded them. If it returns false, do not send a test event, because the event could block a
+    /// receiver (facts: clients, test stream in a pair).
     bool deploy();
-    /// Removes the files, even if the user has cancelled.
+    /// Removes the files of the test stream from the nodes, even if the user has cancelled the
+    /// test.
     void cleanUp();
 
 private:
@@ -29,7 +32,7 @@ private:
     };
 
     QList<State> inspect(const QStringList &nodes);
-    QList<NodeOutput> changeFiles(const QStringList &options);
+    QList<NodeOutput> runStreamCommandOnNodes(const QStringList &options);
     QList<NodeOutput> removeFiles();
     void removeEarlierStream();
     bool waitForStream();

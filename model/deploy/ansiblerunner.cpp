@@ -27,7 +27,7 @@ constexpr int kPollIntervalMs = 200;
 constexpr int kExitTimeoutMs = 5000;
 /// The number of waves (batches of parallel steps) that one ansible-playbook process can run. The
 /// process needs all its playbooks when it starts, so it is restarted after this number.
-constexpr qsizetype kWavesPerProcess = 32;
+constexpr qsizetype kMaxBatchesPerAnsibleProcess = 32;
 /// das_progress.py prints this line when a wave has ended and the process waits for the next one.
 constexpr QByteArrayView kAnsibleReadyLine = "ready\n";
 
@@ -36,10 +36,11 @@ QString stepHostName(qsizetype index)
     return u"step%1"_s.arg(index);
 }
 
-/// Writes the bundle and the arguments of a step to files. They never pass through Ansible's
-/// variables, in which text from a node could be evaluated as a template.
+/// Writes the two input files of one deployment step: a zip with the files for the node, and a JSON
+/// file with the arguments. They are passed as files because Ansible could evaluate text in a
+/// variable as a template.
 Result<QString> writeStepFiles(const AnsibleStep &step, const QString &prefix,
-                               const SshConnection &connection, Zip &lastZip)
+                               const SshConnection &connection, Zip &previousBundleZip)
 {
     const QString bundle = prefix + u".zip"_s;
     const QString stepFile = prefix + u".json"_s;
@@ -47,9 +48,9 @@ Result<QString> writeStepFiles(const AnsibleStep &step, const QString &prefix,
                              {u"arguments"_s, QJsonArray::fromStringList(step.arguments)},
                              {u"pack"_s, step.pack},
                              {u"needs_terminal"_s, connection.sudoNeedsTerminal}};
-    return createZipInMemory(step.bundle, lastZip)
+    return createZipInMemory(step.bundle, previousBundleZip)
         .and_then([&](const Zip &zip) {
-            lastZip = zip;
+            previousBundleZip = zip;
             return writeFile(bundle, zip.bytes, kPrivateFileMode);
         })
         .and_then(
@@ -71,7 +72,8 @@ void addInventoryHost(YAML::Emitter &yaml, const SshConnection &connection, cons
         sshArguments.append(shellQuoted(argument));
     yaml << YAML::Value << YAML::BeginMap;
     addLiteralVariable(yaml, "ansible_host", connection.destination);
-    // Without the space, Ansible would strip the first and the last quotation mark as a pair.
+    // Prepend a space to the quoted SSH arguments. If the value began and ended with a quotation
+    // mark, Ansible would strip both marks.
     addLiteralVariable(yaml, "ansible_ssh_args", u' ' + sshArguments.join(u' '));
     addLiteralVariable(yaml, "das_step_file", stepFile);
     yaml << YAML::Key << "ansible_become" << YAML::Value << connection.usesSudo;
@@ -88,11 +90,11 @@ Result<> writeWaveFiles(const QList<AnsibleStep> &steps, const SshSession &ssh,
     YAML::Emitter yaml;
     yaml << YAML::BeginMap << YAML::Key << "all" << YAML::Value << YAML::BeginMap << YAML::Key
          << "hosts" << YAML::Value << YAML::BeginMap;
-    Zip lastZip;
+    Zip previousBundleZip;
     for (qsizetype i = 0; i < steps.size(); ++i) {
         const SshConnection connection = ssh.connectionTo(steps[i].host);
-        const Result<QString> stepFile =
-            writeStepFiles(steps[i], folder + u'/' + stepHostName(i), connection, lastZip);
+        const Result<QString> stepFile = writeStepFiles(steps[i], folder + u'/' + stepHostName(i),
+                                                        connection, previousBundleZip);
         if (!stepFile)
             return tl::unexpected(stepFile.error());
         yaml << YAML::Key << stepHostName(i).toStdString();
@@ -215,7 +217,7 @@ Result<> AnsibleRunner::startProcess(const QString &program)
     // Ctrl-C must not end Ansible and ssh in the middle of a step.
     m_process.setChildProcessModifier([] { ::setsid(); });
     m_process.start(program, QStringList(u"--inventory=wave/inventory.yml"_s) +
-                                 QStringList(kWavesPerProcess, u"step.yml"_s));
+                                 QStringList(kMaxBatchesPerAnsibleProcess, u"step.yml"_s));
     if (!m_process.waitForStarted())
         return fail(m_process.errorString(), program);
     return {};

@@ -15,9 +15,9 @@ struct AnsibleStep {
     QString pack = {}; ///< The zip of the product pack, if the host needs it.
 };
 
-/// Runs the waves of a deployment with ansible-playbook. This is the only place that starts
-/// Ansible. Its start is expensive, so the process waits for the next wave until the runner is
-/// destroyed.
+/// Runs the steps of a deployment with ansible-playbook, one batch of parallel steps (a "wave") at
+/// a time. Ansible is slow to start, so its process is kept alive between batches until the runner
+/// is destroyed.
 class AnsibleRunner {
 public:
     /// Ansible uses the connections and the private folder of `ssh`, which must outlive the runner.

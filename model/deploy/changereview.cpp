@@ -13,7 +13,7 @@ namespace {
 
 /// Returns the edits in `planned` that `deployed` does not contain. The old value of each edit is
 /// set to the deployed value.
-QList<Change> editsSince(const QList<Change> &deployed, QList<Change> planned)
+QList<Change> settingChangesSinceDeployment(const QList<Change> &deployed, QList<Change> planned)
 {
     planned.removeIf([&deployed](const Change &change) {
         return std::ranges::any_of(deployed, [&change](const Change &earlier) {
@@ -28,15 +28,17 @@ QList<Change> editsSince(const QList<Change> &deployed, QList<Change> planned)
     return planned;
 }
 
-/// Returns the changes that lead from `deployed` to `planned`. Both start from the original files.
-QList<FileChange> fileChangesSince(const QList<FileChange> &deployed, QList<FileChange> planned)
+/// Returns the file changes that turn the last deployed configuration into the planned one. Both
+/// arguments describe changes relative to the product's original files.
+QList<FileChange> fileChangesSinceDeployment(const QList<FileChange> &deployed,
+                                             QList<FileChange> planned)
 {
     for (const FileChange &earlier : deployed) {
         const auto file = std::ranges::find(planned, earlier.path, &FileChange::path);
         if (file != planned.end()) {
             file->before = earlier.after;
             file->isNew = false;
-            file->changes = editsSince(earlier.changes, file->changes);
+            file->changes = settingChangesSinceDeployment(earlier.changes, file->changes);
             // A file that the plan no longer changes is reverted, unless it is a jar that a
             // deployment added.
         } else if (!earlier.isNew || !earlier.path.endsWith(".jar"_L1)) {
@@ -53,10 +55,11 @@ QList<FileChange> fileChangesSince(const QList<FileChange> &deployed, QList<File
     return planned;
 }
 
-/// Replaces the edits in `changes`, which are relative to the original files, by edits relative to
-/// the current files in the node's folder. The planned file contents do not change.
-void describeEditsOfFolder(NodeChanges &changes, const NodeSource &source,
-                           const DeploymentInput &work)
+/// Recomputes the old and new setting values that the review lists for each file, so that they are
+/// compared with the node's current installation instead of the product's original files. The
+/// planned file contents are not affected.
+void recomputeSettingChangesAgainstFolder(NodeChanges &changes, const NodeSource &source,
+                                          const DeploymentInput &work)
 {
     const Result<NodeChanges> current = openPack(source.path).and_then([&](const auto &folder) {
         return computeChanges(*work.profile, work.plan, source.node, work.secrets, *folder);
@@ -69,9 +72,10 @@ void describeEditsOfFolder(NodeChanges &changes, const NodeSource &source,
     }
 }
 
-/// Returns `work` with a plan that was deployed earlier. Jars that no longer exist are left out.
-DeploymentInput withEarlierPlan(const ClusterPlan &plan, DeploymentInput work,
-                                const Secrets &secrets)
+/// Returns a copy of `work` that uses the previously deployed `plan`, so that the result of that
+/// deployment can be recomputed. Jars that no longer exist on disk are removed from the plan.
+DeploymentInput inputForPreviousDeployment(const ClusterPlan &plan, DeploymentInput work,
+                                           const Secrets &secrets)
 {
     work.secrets = secrets;
     if (work.plan.security.hasCustomAdminPassword && !plan.security.hasCustomAdminPassword)
@@ -149,7 +153,7 @@ Result<> ChangeReview::run(const std::function<NodeTask()> &newTask, const Progr
     const auto newReviewTask = [&]() -> NodeTask {
         return [this, task = newTask()](int index, const NodeChanges &changes,
                                         const CancelCheck &isCancelled) {
-            return task(index, pendingSubset(changes, index), isCancelled);
+            return task(index, changesNotYetDeployed(changes, index), isCancelled);
         };
     };
     return forEachNode(m_work, m_sources, newReviewTask, progress);
@@ -167,23 +171,24 @@ const DeploymentRecord *ChangeReview::lastDeploymentOf(const NodePlan &node) con
     return found == m_records.end() ? nullptr : &*found;
 }
 
-NodeChanges ChangeReview::pendingSubset(const NodeChanges &changes, qsizetype index) const
+NodeChanges ChangeReview::changesNotYetDeployed(const NodeChanges &changes, qsizetype index) const
 {
     const NodeSource &source = m_sources[index];
     NodeChanges pending = changes;
     if (baseline(index) == Baseline::LastDeployment) {
         const DeploymentRecord &record = *lastDeploymentOf(source.node);
-        const DeploymentInput previous = withEarlierPlan(record.plan, m_work, m_previousSecrets);
+        const DeploymentInput previous =
+            inputForPreviousDeployment(record.plan, m_work, m_previousSecrets);
         Result<NodeChanges> deployed = DeploymentChangeCalculator(previous).changesFor(
             {*previous.plan.node(source.node.id), source.path});
         if (deployed && record.keystoreHash != planKeystoreHash(record.plan))
             deployed->files.removeIf(
                 [](const FileChange &file) { return file.path.endsWith(".jks"_L1); });
         if (deployed) // If the earlier changes cannot be computed, all files count as pending.
-            pending.files = fileChangesSince(deployed->files, changes.files);
+            pending.files = fileChangesSinceDeployment(deployed->files, changes.files);
     } else if (baseline(index) == Baseline::Folder && !changes.files.isEmpty() &&
                QFileInfo::exists(backupFolder(source.path))) {
-        describeEditsOfFolder(pending, source, m_work);
+        recomputeSettingChangesAgainstFolder(pending, source, m_work);
     }
     return pending;
 }

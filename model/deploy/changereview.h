@@ -21,31 +21,33 @@ enum class Baseline : quint8 {
 /// Compares a plan with the most recent files that this computer has of each node.
 class ChangeReview {
 public:
-    /// `replacedPasswords` names the passwords of `work` that the nodes do not have yet. Only
-    /// Baseline::LastDeployment needs this, because deployment records contain no passwords.
+    /// Prepares a review of the plan in `work`. `replacedPasswords` names the passwords that the
+    /// user has changed since the last deployment. They cannot be detected automatically, because
+    /// the saved deployment records contain no passwords.
     explicit ChangeReview(DeploymentInput work, const QStringList &replacedPasswords = {});
 
     /// Limits the review to the node with the ID `nodeId`.
     void selectNode(const QString &nodeId);
-    /// Limits the review to the nodes that have a folder or a snapshot, if there are any.
+    /// Limits the review to the nodes whose actual files are available on this computer, as an
+    /// installation folder or an imported copy. Does nothing if there is no such node.
     void selectNodesWithOwnFiles();
     /// Returns the reviewed nodes in plan order, each with the path of its pack, folder or
     /// snapshot.
     const QList<NodeSource> &sources() const { return m_sources; }
-    /// Returns the baseline of the node at `index` in sources().
+    /// Returns which files the plan is compared with for the node at `index` in sources().
     Baseline baseline(qsizetype index) const;
-    /// Returns the move of the node at `index`, if its baseline is from another installation
-    /// folder.
+    /// Returns the old and the new installation folder of the node at `index`, or std::nullopt if
+    /// the plan does not change that folder.
     std::optional<FolderMove> move(qsizetype index) const;
 
-    /// Passes the pending changes of each node to a task, as forEachNode() does.
-    /// FileChange::changes lists only the values that differ from the baseline. Fails if a file
-    /// cannot be read or edited.
+    /// Computes the file changes that each node still needs, and passes them to a callback that
+    /// `newTask` creates. Only the values that differ from the node's known files are listed. Fails
+    /// if a file cannot be read or edited.
     Result<> run(const std::function<NodeTask()> &newTask, const Progress &progress = {}) const;
 
 private:
     const DeploymentRecord *lastDeploymentOf(const NodePlan &node) const;
-    NodeChanges pendingSubset(const NodeChanges &changes, qsizetype index) const;
+    NodeChanges changesNotYetDeployed(const NodeChanges &changes, qsizetype index) const;
 
     DeploymentInput m_work;
     Secrets m_previousSecrets;

@@ -24,14 +24,14 @@ constexpr qint64 kBytesPerMegabyte = qint64(1024) * 1024;
 
 /// Inspects all nodes. If a deployment record or another node's history lists an earlier
 /// installation folder for a node, the node is also searched for in that folder.
-void inspectWithEarlierHomes(DeploymentRun &run)
+void inspectCurrentAndPreviousFolders(DeploymentRun &run)
 {
     const auto registerEarlierFolder = [&run](const KnownNode &known) {
         const NodePlan *node = run.work.plan.node(known.id);
         const bool hasOtherInstallationFolder =
             node != nullptr && node->ip == known.address && node->home != known.home;
         if (hasOtherInstallationFolder)
-            run.inspector.setEarlierHome(known.id, known.home);
+            run.inspector.setPreviousInstallationFolder(known.id, known.home);
         return hasOtherInstallationFolder;
     };
     const QList<DeploymentRecord> records = deploymentRecords(run.work.plan);
@@ -52,7 +52,7 @@ void inspectWithEarlierHomes(DeploymentRun &run)
 Result<> inspectNodes(DeploymentRun &run)
 {
     run.showActivity(run.nodeIds(), Text::tr("Checking..."));
-    inspectWithEarlierHomes(run);
+    inspectCurrentAndPreviousFolders(run);
     if (!run.canContinue())
         return {};
     if (!run.isUndo() && !run.isCheck()) {
@@ -95,7 +95,8 @@ Result<> takeSnapshots(DeploymentRun &run, const QStringList &nodes, bool withSe
     return {};
 }
 
-/// Returns the nodes whose passwords and keystores a new node copies. Fails if one is skipped.
+/// Returns the existing nodes from which new nodes copy their passwords and keystores. Fails if the
+/// user has excluded such an existing node from this deployment.
 Result<QStringList> findNodesToCopySecretsFrom(const DeploymentRun &run, const ClusterPlan &sources)
 {
     QStringList nodesToCopyFrom;
@@ -153,8 +154,10 @@ Result<> scheduleChanges(DeploymentRun &run)
         .map([&run](const Schedule &scheduled) { run.schedule = scheduled; });
 }
 
-/// Refuses a node that cannot start, because it would lack its product pack or its JDBC driver.
-void checkPrerequisites(DeploymentRun &run, const NodePlan &node, const QStringList &jarsOfPack)
+/// Marks `node` as failed if its server could not start after the deployment, because the product
+/// zip or the JDBC driver is missing.
+void checkPrerequisites(DeploymentRun &run, const NodePlan &node,
+                        const QStringList &productPackJarNames)
 {
     const NodeState &state = *run.state.find(node.id);
     if (state.needsPack && !QFileInfo(run.work.source).isFile())
@@ -162,11 +165,11 @@ void checkPrerequisites(DeploymentRun &run, const NodePlan &node, const QStringL
                                   Text::tr("Unpack the product pack there, or choose its zip")});
     if (state.isRunning() || !node.templateNodeId.isEmpty())
         return;
-    const QStringList drivers =
-        missingDriverNames(run.work.plan, state.isInstalled ? state.jarNames : jarsOfPack);
-    if (!drivers.isEmpty())
+    const QStringList missingDrivers =
+        missingDriverNames(run.work.plan, state.isInstalled ? state.jarNames : productPackJarNames);
+    if (!missingDrivers.isEmpty())
         run.fail(node.id,
-                 {Text::tr("Its JDBC driver is missing: %1").arg(drivers.join(u", "_s)),
+                 {Text::tr("Its JDBC driver is missing: %1").arg(missingDrivers.join(u", "_s)),
                   Text::tr("Add the driver's jar to the plan, or download it with --fetch-jars")});
 }
 
@@ -181,10 +184,11 @@ QStringList jarNamesInPack(const DeploymentInput &work)
 NodeCommandLine hostCheckCommand(const DeploymentRun &run, const QString &node)
 {
     const NodeState &state = *run.state.find(node);
-    qint64 megabytes = run.settings.freeMegabytes;
+    qint64 requiredFreeMegabytes = run.settings.freeMegabytes;
     if (state.needsPack) // During unpacking, the host briefly holds the product pack twice.
-        megabytes += 2 * QFileInfo(run.work.source).size() / kBytesPerMegabyte;
-    QStringList arguments{u"check"_s, u"--free-megabytes"_s, QString::number(megabytes)};
+        requiredFreeMegabytes += 2 * QFileInfo(run.work.source).size() / kBytesPerMegabyte;
+    QStringList arguments{u"check"_s, u"--free-megabytes"_s,
+                          QString::number(requiredFreeMegabytes)};
     // Skip the host check if it is turned off. A deployment also skips it for a running server,
     // which only has to be able to restart.
     if (!run.settings.isHostCheckEnabled || run.options.skipsHostChecks ||
@@ -193,7 +197,8 @@ NodeCommandLine hostCheckCommand(const DeploymentRun &run, const QString &node)
     return {node, arguments};
 }
 
-/// Returns the checks for the nodes that the schedule changes. An undo checks for edited files.
+/// Returns the commands that check each affected host before anything is changed. For an undo, they
+/// check whether a user has edited the files to be restored.
 QList<NodeCommandLine> hostCheckCommands(const DeploymentRun &run)
 {
     QList<NodeCommandLine> checks;
@@ -230,14 +235,16 @@ void showCheckResults(NodeProgress &progress, const QByteArray &output)
     progress.message = facts.join(u", "_s);
 }
 
-/// Runs the checks in batches that SSH can run in parallel, and passes the current time to each
-/// batch. Otherwise a queued check would mistake its delay for a wrong clock.
-QList<NodeOutput> runWithCurrentTime(DeploymentRun &run, const QList<NodeCommandLine> &checks)
+/// Runs the host checks, which compare each host's clock with this computer's time. They run in
+/// small batches, each with a fresh timestamp, because a check that waited in a queue would
+/// otherwise report a wrong clock.
+QList<NodeOutput> runHostChecksWithTimestamp(DeploymentRun &run,
+                                             const QList<NodeCommandLine> &checks)
 {
-    constexpr qsizetype kBatchSize = 20;
+    constexpr qsizetype kMaxParallelHostChecks = 20;
     QList<NodeOutput> outputs;
-    for (qsizetype i = 0; i < checks.size(); i += kBatchSize) {
-        QList<NodeCommandLine> batch = checks.mid(i, kBatchSize);
+    for (qsizetype i = 0; i < checks.size(); i += kMaxParallelHostChecks) {
+        QList<NodeCommandLine> batch = checks.mid(i, kMaxParallelHostChecks);
         for (NodeCommandLine &check : batch)
             check.arguments += {u"--time"_s, QString::number(QDateTime::currentSecsSinceEpoch())};
         outputs += run.inspector.run(batch);
@@ -251,8 +258,8 @@ Result<> checkHosts(DeploymentRun &run)
     const QList<NodeCommandLine> checks = hostCheckCommands(run);
     if (checks.isEmpty())
         return {};
-    const QStringList jarsOfPack = jarNamesInPack(run.work);
-    const QList<NodeOutput> outputs = runWithCurrentTime(run, checks);
+    const QStringList productPackJarNames = jarNamesInPack(run.work);
+    const QList<NodeOutput> outputs = runHostChecksWithTimestamp(run, checks);
     for (qsizetype i = 0; i < checks.size(); ++i) {
         const QString &node = checks[i].node;
         const bool isUndoCheck = checks[i].arguments.first() == "undo"_L1;
@@ -262,14 +269,14 @@ Result<> checkHosts(DeploymentRun &run)
         if (failure && (!isUndoCheck || outputs[i].exitCode != kExitCodeHasChanges))
             run.fail(node, *failure);
         else if (!isUndoCheck)
-            checkPrerequisites(run, run.inspector.node(node), jarsOfPack);
+            checkPrerequisites(run, run.inspector.node(node), productPackJarNames);
     }
     return {};
 }
 
-/// Returns the holder of a deployment lock that may only be taken over with the user's consent, or
-/// an empty string.
-QString otherLockHolder(const DeploymentRun &run)
+/// Returns a description of the user whose deployment has locked one of the nodes, or an empty
+/// string if there is none. A lock left by a finished run on this computer is ignored.
+QString findConflictingLockHolder(const DeploymentRun &run)
 {
     for (const QString &node : run.nodeIds()) {
         const std::optional<DeploymentLock> &lock = run.state.find(node)->lock;
@@ -294,7 +301,8 @@ QStringList receiversWithAction(const DeploymentRun &run)
     return receivers;
 }
 
-/// Asks for the temporary firewall rule if a receiver restarts, and checks that the hosts allow it.
+/// If a receiver will restart, asks the user whether a firewall rule may block its event ports
+/// during the restart, which reduces event loss. If so, checks that the hosts support the rule.
 Result<> offerClosingEventPorts(DeploymentRun &run)
 {
     const std::function<bool()> &confirm = run.options.confirmClosingEventPorts;
@@ -347,7 +355,7 @@ Result<> reviewChanges(DeploymentRun &run)
         return {};
     }
     const DeploymentOptions &options = run.options;
-    if (const QString holder = otherLockHolder(run);
+    if (const QString holder = findConflictingLockHolder(run);
         !holder.isEmpty() && !(options.confirmTakeOver && options.confirmTakeOver(holder))) {
         run.result.outcome = Outcome::Declined;
         return {};
@@ -388,7 +396,7 @@ Result<> createDatabases(DeploymentRun &run)
 /// Checks that the running nodes of a resumed deployment are in one cluster. The earlier run may
 /// have failed because a server formed its own cluster. Unless this run restarts servers, that must
 /// be corrected before more nodes start.
-Result<> checkResumedNodes(DeploymentRun &run)
+Result<> checkRunningNodesFormOneCluster(DeploymentRun &run)
 {
     if (!run.schedule.resumesDeployment || run.schedule.stopsServers)
         return {};
@@ -472,7 +480,8 @@ Result<> updateSnapshotFiles(DeploymentRun &run)
     nodes.removeIf([&run](const QString &node) {
         return run.schedule.waves.isEmpty() || !isSnapshotFile(run.inspector.node(node).snapshot);
     });
-    // After an undo, the inspector must learn which nodes have returned to another folder.
+    // An undo may have moved nodes back to their previous installation folders. Inspect them again,
+    // so that the configuration is copied from the right folder.
     if (run.isUndo())
         std::ignore = run.inspector.inspect(nodes);
     const QList<NodeOutput> outputs = run.inspector.takeSnapshots(nodes, {});
@@ -489,13 +498,15 @@ Result<> updateSnapshotFiles(DeploymentRun &run)
     return {};
 }
 
-/// A step of deploy(). A node that fails ends the run through DeploymentRun::fail().
+/// One stage of a deployment: its title and the function that performs it. The function reports a
+/// problem on a node with DeploymentRun::fail(), which skips the remaining stages.
 struct Phase {
     const char *title;
     Result<> (*run)(DeploymentRun &run);
 };
 
-/// These phases change nothing. A check and a dry run end after them.
+/// The first stages of a deployment, which only inspect the nodes and ask for confirmation. A host
+/// check or a dry run performs only these stages.
 constexpr Phase kReviewPhases[]{
     {QT_TRANSLATE_NOOP("das", "Inspecting the nodes"), inspectNodes},
     {QT_TRANSLATE_NOOP("das", "Comparing the files"), scheduleChanges},
@@ -504,7 +515,7 @@ constexpr Phase kReviewPhases[]{
     {QT_TRANSLATE_NOOP("das", "Reviewing the changes"), reviewChanges},
 };
 constexpr Phase kChangePhases[]{
-    {QT_TRANSLATE_NOOP("das", "Checking the running servers"), checkResumedNodes},
+    {QT_TRANSLATE_NOOP("das", "Checking the running servers"), checkRunningNodesFormOneCluster},
     {QT_TRANSLATE_NOOP("das", "Preparing the databases"), createDatabases},
     {QT_TRANSLATE_NOOP("das", "Configuring the nodes"), runWaves},
     {QT_TRANSLATE_NOOP("das", "Checking the cluster"), diagnoseCluster},
@@ -545,7 +556,8 @@ Result<DeploymentResult> deploy(const DeploymentInput &work, const DeploymentOpt
         run.ssh.folder().check().and_then([&run] { return runPhases(run, kReviewPhases); });
     if (finished && changesNodes && run.canContinue()) {
         finished = runPhases(run, kChangePhases);
-        // A lock that cannot be released is taken over by the next run from this computer.
+        // Release the nodes' deployment locks. A failure can be ignored, because the next
+        // deployment from this computer takes over any lock that remains.
         if (!run.hasReleasedLocks)
             std::ignore = unlockNodes(run, false);
         recordDeployment(work.plan, options.kind, run.result.nodes);

@@ -8,7 +8,8 @@
 
 namespace das {
 
-/// The state of one call of deploy(), which its phases share. It refers to the options.
+/// The data that all stages of one deployment share, such as the SSH session, the nodes' state and
+/// the schedule. `runOptions` must outlive the object.
 struct DeploymentRun {
     DeploymentRun(DeploymentInput clusterWork, const DeploymentOptions &runOptions,
                   SshAccess access, HostSettings hostSettings);
@@ -48,7 +49,8 @@ struct DeploymentRun {
     StopRequest stopRequest() const;
 
     NodeProgress &progressOf(const QString &node);
-    /// Shows `activity` for `nodes`, and no activity for all others.
+    /// Displays the progress text `activity`, such as "Checking...", for each of `nodes`, and
+    /// clears the progress text of all other nodes.
     void showActivity(const QStringList &nodes, const QString &activity);
     void fail(const QString &node, const NodeFailure &failure);
     /// Inspects `nodes` and updates `state`. A node that cannot be inspected fails.

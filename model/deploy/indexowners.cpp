@@ -8,8 +8,9 @@ namespace das {
 
 namespace {
 
-/// Returns the owners of each shard from the newest log. The logs of running servers come first.
-QList<QList<ShardOwner>> newestShardTable(const ClusterState &state)
+/// Returns the owners of each search index shard, taken from the server log that listed them most
+/// recently. The log of a running server is preferred to that of a stopped one.
+QList<QList<ShardOwner>> latestLoggedShardOwners(const ClusterState &state)
 {
     const auto logRecencyRank = [](const NodeState &node) {
         return std::pair(node.isRunning(), node.log->shardMapping.time);
@@ -25,10 +26,10 @@ QList<QList<ShardOwner>> newestShardTable(const ClusterState &state)
                                         : nodeWithNewestLog->log->shards;
 }
 
-bool wasRemoved(const NodePlan &node, const ClusterState &state)
+bool wasRemovedByEarlierDeployment(const NodePlan &node, const ClusterState &state)
 {
     const auto isThisNode = [&node](const KnownNode &known) {
-        return known.isAt(node.ip, node.home);
+        return known.hasAddressAndFolder(node.ip, node.home);
     };
     return std::ranges::any_of(state.nodes, [&](const NodeState &other) {
         return std::ranges::any_of(other.history.removedNodes, [&](const QList<KnownNode> &nodes) {
@@ -43,45 +44,46 @@ IndexOwners::IndexOwners(const ClusterPlan &plan, const ClusterState &state)
     : m_plan(plan),
       m_state(state)
 {
-    for (const QList<ShardOwner> &owners : newestShardTable(state)) {
+    for (const QList<ShardOwner> &owners : latestLoggedShardOwners(state)) {
         for (const ShardOwner &owner : owners)
-            m_ownerAddresses.insert(owner.indexId, owner.address);
+            m_shardOwnerAddressByIndexId.insert(owner.indexId, owner.address);
     }
 }
 
-Result<> IndexOwners::assignIds(const QStringList &starting, const QList<KnownNode> &leaving)
+Result<> IndexOwners::assignIndexNodeIds(const QStringList &starting,
+                                         const QList<KnownNode> &leaving)
 {
     QStringList newIndexers;
     for (const QString &node : starting) {
-        const QString ownId = m_state.find(node)->indexId;
-        if (!ownId.isEmpty()) {
-            if (!wasRemoved(*m_plan.node(node), m_state))
+        const QString ownIndexNodeId = m_state.find(node)->indexId;
+        if (!ownIndexNodeId.isEmpty()) {
+            if (!wasRemovedByEarlierDeployment(*m_plan.node(node), m_state))
                 continue;
-            if (const QString holder = findOtherNodeWithId(ownId, node); !holder.isEmpty())
+            if (const QString holder = findOtherNodeWithId(ownIndexNodeId, node); !holder.isEmpty())
                 return fail(Text::tr("%1 cannot return with its old index node ID, which %2 uses "
                                      "now. Move its installation folder away, then deploy again")
                                 .arg(node, holder));
-        } else if (const QString id = recordedId(node);
+        } else if (const QString id = recordedIndexNodeId(node);
                    !id.isEmpty() && findOtherNodeWithId(id, node).isEmpty()) {
-            m_inheritedIds.insert(node, id);
+            m_inheritedIndexIdByNode.insert(node, id);
         } else if (m_plan.node(node)->roles.testFlag(Role::Indexer)) {
             newIndexers.append(node);
         }
     }
-    const QStringList ids = newIndexers.isEmpty() ? QStringList() : vacantIds(leaving);
+    const QStringList ids = newIndexers.isEmpty() ? QStringList() : unusedIndexNodeIds(leaving);
     for (qsizetype i = 0; i < std::min(ids.size(), newIndexers.size()); ++i)
-        m_inheritedIds.insert(newIndexers[i], ids[i]);
+        m_inheritedIndexIdByNode.insert(newIndexers[i], ids[i]);
     return {};
 }
 
 bool IndexOwners::mustReleaseShards(const QString &node) const
 {
     const QString id = m_state.find(node)->indexId;
-    return m_ownerAddresses.contains(id) && findOtherNodeWithId(id, node).isEmpty();
+    return m_shardOwnerAddressByIndexId.contains(id) && findOtherNodeWithId(id, node).isEmpty();
 }
 
 /// Returns the index node ID that earlier deployments recorded for `node`, or an empty string.
-QString IndexOwners::recordedId(const QString &node) const
+QString IndexOwners::recordedIndexNodeId(const QString &node) const
 {
     for (const NodeState &other : m_state.nodes) {
         if (other.history.indexIds.contains(node))
@@ -95,8 +97,9 @@ QString IndexOwners::findOtherNodeWithId(const QString &id, const QString &node)
 {
     for (const NodePlan &other : m_plan.nodes) {
         const NodeState *state = m_state.find(other.id);
-        const QString otherId = state == nullptr ? recordedId(other.id) : state->indexId;
-        if (other.id != node && (otherId == id || inheritedId(other.id) == id))
+        const QString otherIndexNodeId =
+            state == nullptr ? recordedIndexNodeId(other.id) : state->indexId;
+        if (other.id != node && (otherIndexNodeId == id || inheritedId(other.id) == id))
             return other.id;
     }
     return {};
@@ -104,21 +107,21 @@ QString IndexOwners::findOtherNodeWithId(const QString &id, const QString &node)
 
 /// Returns the index node IDs that own shards but belong to no node of the plan, and that no server
 /// will use after the deployment.
-QStringList IndexOwners::vacantIds(const QList<KnownNode> &leaving) const
+QStringList IndexOwners::unusedIndexNodeIds(const QList<KnownNode> &leaving) const
 {
     // Shards whose owner is not in the cluster count as vacant only if the index IDs of all planned
     // nodes are known. Otherwise the owner could be a node that this run skips.
     const bool areAllIdsKnown = std::ranges::all_of(m_plan.nodes, [this](const NodePlan &node) {
-        return m_state.find(node.id) != nullptr || !recordedId(node.id).isEmpty();
+        return m_state.find(node.id) != nullptr || !recordedIndexNodeId(node.id).isEmpty();
     });
     QStringList ids;
     for (const KnownNode &node : leaving) {
         if (const QString id = m_state.find(node.displayName())->indexId;
-            m_ownerAddresses.contains(id))
+            m_shardOwnerAddressByIndexId.contains(id))
             ids.append(id);
     }
     if (areAllIdsKnown)
-        ids += m_ownerAddresses.keys(QString());
+        ids += m_shardOwnerAddressByIndexId.keys(QString());
     ids.removeDuplicates();
     ids.removeIf([this](const QString &id) { return !findOtherNodeWithId(id, {}).isEmpty(); });
     return ids;

@@ -4,8 +4,9 @@
 
 namespace das {
 
-/// Decides what becomes of the index shards of nodes that leave the cluster. The product keeps them
-/// for the node's ID forever, so a new indexer must reuse that ID, or the node must hand them back
+/// Decides who takes over the search index shards of nodes that leave the cluster. The WSO2 server
+/// never reassigns the shards of a missing node by itself. So either a new indexer reuses the old
+/// node's index node ID, or the old node releases its shards before it stops
 /// (facts: event store, removed indexer). The constructor's arguments must outlive the object.
 class IndexOwners {
 public:
@@ -16,24 +17,25 @@ public:
     /// absent one.
     ///
     /// Fails if a removed node returns with an ID that another node has inherited since.
-    Result<> assignIds(const QStringList &starting, const QList<KnownNode> &leaving);
+    Result<> assignIndexNodeIds(const QStringList &starting, const QList<KnownNode> &leaving);
 
-    /// Returns the ID that assignIds() has chosen for `node`, or an empty string.
-    QString inheritedId(const QString &node) const { return m_inheritedIds.value(node); }
-    /// Returns true if the inspected `node` owns shards that no other node inherits.
+    /// Returns the ID that assignIndexNodeIds() has chosen for `node`, or an empty string.
+    QString inheritedId(const QString &node) const { return m_inheritedIndexIdByNode.value(node); }
+    /// Returns true if `node` owns search index shards that no new node takes over. It must then
+    /// hand them to the other indexers before it is removed.
     bool mustReleaseShards(const QString &node) const;
 
 private:
-    QString recordedId(const QString &node) const;
+    QString recordedIndexNodeId(const QString &node) const;
     QString findOtherNodeWithId(const QString &id, const QString &node) const;
-    QStringList vacantIds(const QList<KnownNode> &leaving) const;
+    QStringList unusedIndexNodeIds(const QList<KnownNode> &leaving) const;
 
     const ClusterPlan &m_plan;
     const ClusterState &m_state;
     /// Maps the index node ID of each shard owner to its cluster address. The address is empty if
     /// the owner is not in the cluster.
-    QMap<QString, QString> m_ownerAddresses;
-    QHash<QString, QString> m_inheritedIds; ///< The inherited index node IDs, by node ID.
+    QMap<QString, QString> m_shardOwnerAddressByIndexId;
+    QHash<QString, QString> m_inheritedIndexIdByNode; ///< The inherited index node IDs, by node ID.
 };
 
 } // namespace das

@@ -104,15 +104,16 @@ Result<> moveLocalNode(const DeploymentInput &work, const LocalFolder &folder, Q
 }
 
 /// Describes a deployment that has moved a node into an installation folder.
-struct LastMove {
+struct FolderMoveUndoInfo {
     QString previousHome;
     QString restoreTo; ///< The last backup before that deployment, or "-".
     Result<ClusterPlan> plan;
 };
 
-/// Returns the move into `home`, if the last deployment made one. A deployment that moves a node
-/// and also changes files leaves two backups with the same plan, so both are examined.
-std::optional<LastMove> lastMoveTo(const QString &home)
+/// If the last deployment moved a node from another installation folder into `home`, returns the
+/// data needed to undo that. The two newest backups are examined, because a deployment that moves a
+/// node and also changes its files creates two.
+std::optional<FolderMoveUndoInfo> findLastMoveIntoFolder(const QString &home)
 {
     const FolderOwnerScope actAsFolderOwner({home});
     QList<BackupSet> backups = listAppliedBackups(home);
@@ -127,15 +128,17 @@ std::optional<LastMove> lastMoveTo(const QString &home)
             porcelainValues(parsePorcelain(readBackupFile(backup, u"deployment"_s)), "from"_L1)
                 .value(0);
         if (!from.isEmpty() && readBackupFile(backup, kBackupPlanFileName) == plan)
-            return LastMove{from, backups.isEmpty() ? u"-"_s : backups.last().name,
-                            planFromJson(plan, {})};
+            return FolderMoveUndoInfo{from, backups.isEmpty() ? u"-"_s : backups.last().name,
+                                      planFromJson(plan, {})};
     }
     return std::nullopt;
 }
 
-/// Moves a node back to its previous folder. The folder's owner can forge the saved plan, but gains
-/// nothing by it: node.sh changes only links and systemd units that already point to this folder.
-Result<> undoLocalMove(const QString &home, const LastMove &move, EditedFilePolicy editedFilePolicy)
+/// Moves a node back to its previous installation folder, using the plan saved in the backup. It is
+/// safe to trust that plan although the folder's owner can edit it, because node.sh changes only
+/// links and systemd units that already point to this folder.
+Result<> undoLocalMove(const QString &home, const FolderMoveUndoInfo &move,
+                       EditedFilePolicy editedFilePolicy)
 {
     QStringList arguments{u"undo"_s, u"--to"_s, move.restoreTo};
     if (editedFilePolicy == EditedFilePolicy::Replace)
@@ -182,9 +185,10 @@ Result<LocalResult> deployLocally(const DeploymentInput &work, const QList<Local
         return tl::unexpected(checked.error());
     QList<HomeChanges> changes;
     for (const LocalFolder &folder : folders) {
-        const auto isStopped = [&] { return progress && !progress(int(changes.size())); };
-        if (const Result<> unpacked =
-                folder.needsUnpacking ? unpackLocalFolder(work, folder, isStopped) : Result<>();
+        const auto isCancelledByUser = [&] { return progress && !progress(int(changes.size())); };
+        if (const Result<> unpacked = folder.needsUnpacking
+                                          ? unpackLocalFolder(work, folder, isCancelledByUser)
+                                          : Result<>();
             !unpacked)
             return tl::unexpected(unpacked.error());
         changes.append(folder.changes);
@@ -204,17 +208,17 @@ Result<LocalResult> deployLocally(const DeploymentInput &work, const QList<Local
 
 Result<RestoreOutcome> undoLocally(const QStringList &homes, EditedFilePolicy editedFilePolicy)
 {
-    QMap<QString, LastMove> moves;
-    QStringList otherHomes;
+    QMap<QString, FolderMoveUndoInfo> moves;
+    QStringList homesWithoutFolderMove;
     for (const QString &home : homes) {
         if (const Result<> checked = checkNodeHasNotMoved(home); !checked)
             return tl::unexpected(checked.error());
-        if (const std::optional<LastMove> move = lastMoveTo(home))
+        if (const std::optional<FolderMoveUndoInfo> move = findLastMoveIntoFolder(home))
             moves.insert(home, *move);
         else
-            otherHomes.append(home);
+            homesWithoutFolderMove.append(home);
     }
-    Result<RestoreOutcome> outcome = restoreHomes(otherHomes, editedFilePolicy);
+    Result<RestoreOutcome> outcome = restoreHomes(homesWithoutFolderMove, editedFilePolicy);
     if (!outcome || !outcome->edited.isEmpty())
         return outcome;
     for (const auto &[home, move] : moves.asKeyValueRange()) {

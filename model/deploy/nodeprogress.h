@@ -37,8 +37,8 @@ struct NodeProgress {
 
     bool isBusy() const { return !activity.isEmpty(); }
     bool hasNewHostKey() const { return !newHostKey.isEmpty(); }
-    /// Marks the node as failed. If `details` show a known error of the server, that error becomes
-    /// the cause.
+    /// Marks the node as failed. If the log lines in `details` contain a recognized server error,
+    /// that error is reported as the cause instead of `failure`.
     void fail(const NodeFailure &failure);
     bool operator==(const NodeProgress &) const = default;
 };

@@ -14,55 +14,57 @@ namespace das {
 namespace {
 
 /// The hashes of a file that deployments have changed. An empty hash means that it did not exist.
-struct FileRevisions {
+struct FileHashHistory {
     /// The hash before the first deployment, or after the last manual edit between two deployments.
     QString original;
     QStringList deployed;
 };
 
-QHash<QString, FileRevisions> revisionsByPath(const NodeHistory &history)
+QHash<QString, FileHashHistory> revisionsByPath(const NodeHistory &history)
 {
-    QHash<QString, FileRevisions> revisions;
+    QHash<QString, FileHashHistory> revisions;
     for (const AppliedBackup &backup : history.backups) {
         for (const BackupFileRecord &file : backup.files) {
-            FileRevisions &fileRevisions = revisions[file.path];
-            if (fileRevisions.deployed.isEmpty() || fileRevisions.deployed.last() != file.before)
-                fileRevisions = {file.before, {}};
-            fileRevisions.deployed.append(file.after);
+            FileHashHistory &hashHistory = revisions[file.path];
+            if (hashHistory.deployed.isEmpty() || hashHistory.deployed.last() != file.before)
+                hashHistory = {file.before, {}};
+            hashHistory.deployed.append(file.after);
         }
     }
     return revisions;
 }
 
-/// The differences between a node's files and a bundle that was made from the product pack.
-struct HashComparison {
+/// The result of comparing the hashes of a node's current files with the files to be deployed.
+struct FileHashComparison {
     QStringList differentPaths;
-    /// True if files were edited by hand. node.sh then refuses the bundle.
+    /// True if a user has edited a file on the node by hand. The install script then refuses to
+    /// overwrite it with a file derived from the product's original.
     bool hasEditedFiles = false;
 };
 
-/// Compares the hashes by the same rules as resources/node/install.sh.
-HashComparison compareHashes(const NodeChanges &bundle, const NodeState &state)
+/// Finds out by their hashes which files on the node differ from the files in `bundle`, and whether
+/// a user has edited any. Keep the rules in sync with resources/node/install.sh.
+FileHashComparison compareHashes(const NodeChanges &bundle, const NodeState &state)
 {
-    HashComparison result;
-    QHash<QString, FileRevisions> revisions = revisionsByPath(state.history);
+    FileHashComparison result;
+    QHash<QString, FileHashHistory> revisions = revisionsByPath(state.history);
     const auto compare = [&](const QString &path, const QString &before, const QString &after,
-                             const FileRevisions &fileRevisions) {
+                             const FileHashHistory &hashHistory) {
         const QString current = state.fileHashes.value(path, before);
         if (current == after)
             return;
         result.differentPaths.append(path);
         if (current != before &&
-            (!fileRevisions.deployed.contains(current) || fileRevisions.original != before))
+            (!hashHistory.deployed.contains(current) || hashHistory.original != before))
             result.hasEditedFiles = true;
     };
     for (const FileChange &file : bundle.files)
         compare(file.path, file.isNew ? QString() : sha256Of(file.before), sha256Of(file.after),
                 revisions.take(file.path));
     // A file that the plan no longer changes gets its original content back. Added jars stay.
-    for (const auto &[path, fileRevisions] : revisions.asKeyValueRange()) {
-        if (!fileRevisions.original.isEmpty() || !path.endsWith(".jar"_L1))
-            compare(path, fileRevisions.original, fileRevisions.original, fileRevisions);
+    for (const auto &[path, hashHistory] : revisions.asKeyValueRange()) {
+        if (!hashHistory.original.isEmpty() || !path.endsWith(".jar"_L1))
+            compare(path, hashHistory.original, hashHistory.original, hashHistory);
     }
     return result;
 }
@@ -78,14 +80,15 @@ bool isPlanBasedOnNodeFiles(const DeploymentInput &work)
 /// rather than on the original files of the product pack.
 Result<bool> startsFromSnapshot(const NodePlan &node, const NodeState &state,
                                 const DeploymentInput &work,
-                                DeploymentChangeCalculator &packChanges)
+                                DeploymentChangeCalculator &packChangeCalculator)
 {
     if (!isPlanBasedOnNodeFiles(work)) {
         if (!state.snapshot)
             return false;
-        return packChanges.changesFor({node, work.source}).map([&state](const NodeChanges &bundle) {
-            return compareHashes(bundle, state).hasEditedFiles;
-        });
+        return packChangeCalculator.changesFor({node, work.source})
+            .map([&state](const NodeChanges &bundle) {
+                return compareHashes(bundle, state).hasEditedFiles;
+            });
     }
     const bool isNew =
         !state.snapshot || PackFiles(*state.snapshot, *work.profile).editedFiles().isEmpty();
@@ -101,7 +104,7 @@ Result<bool> startsFromSnapshot(const NodePlan &node, const NodeState &state,
 
 /// Returns true if every line of `masked` also occurs in `content`. Lines with a password
 /// placeholder are ignored.
-bool containsUnmaskedLines(const QByteArray &masked, const QByteArray &content)
+bool containsAllNonPasswordLines(const QByteArray &masked, const QByteArray &content)
 {
     const QList<QByteArray> lines = content.split('\n');
     return std::ranges::all_of(masked.split('\n'), [&lines](const QByteArray &line) {
@@ -115,8 +118,8 @@ const FileChange *findFileChange(const NodeChanges &changes, const QString &path
     return found == changes.files.end() ? nullptr : &*found;
 }
 
-/// Returns the effect of changing the file at `path`. `edits` are the changes relative to the
-/// node's current files.
+/// Determines how changing the file at `path` affects a running server, for example whether the
+/// server must restart. `edits` lists the settings that differ from the node's current files.
 PendingFileChange describeFileChange(const QString &path, const NodeChanges &edits,
                                      const NodeChanges &bundle)
 {
@@ -138,7 +141,7 @@ PendingFileChange describeFileChange(const QString &path, const NodeChanges &edi
     if (countEdits(EditEffect::SplitsCluster) > 0 && !enablesClustering)
         file.effect = EditEffect::SplitsCluster;
     else if (countEdits(EditEffect::NeedsRestart) == 0 &&
-             containsUnmaskedLines(edited->after, installed->after))
+             containsAllNonPasswordLines(edited->after, installed->after))
         file.effect = EditEffect::NextStart;
     file.replacesPassword = path.endsWith("-datasources.xml"_L1) &&
                             std::ranges::any_of(edited->changes, &Change::secret) &&
@@ -146,9 +149,9 @@ PendingFileChange describeFileChange(const QString &path, const NodeChanges &edi
     return file;
 }
 
-/// Removes the files that need no edits from `bundle`, and returns the paths of the others. A
-/// masked password always differs from the plan's, but its digest may show that the node already
-/// has it.
+/// Removes the files that are already up to date on the node from `bundle`, and returns the paths
+/// of the remaining files. A file counts as up to date if `edits` does not list it. Comparing
+/// contents would not work, because passwords are masked in the copy of the node's files.
 QStringList dropUnchangedFiles(NodeChanges &bundle, const NodeChanges &edits)
 {
     QStringList paths;
@@ -169,8 +172,9 @@ Result<PendingChanges> computeNodePendingChanges(NodeChanges bundle, NodePlan no
                                                  const DeploymentInput &work)
 {
     node.templateNodeId.clear();
-    // The snapshot belongs to a configured node, which gets a new administrator's password only if
-    // the plan asks for one.
+    // If the files to deploy set the administrator's password, request that password explicitly.
+    // Otherwise the comparison below would miss it, because an already configured node keeps its
+    // password by default.
     ClusterPlan plan = work.plan;
     plan.security.hasCustomAdminPassword |= std::ranges::any_of(bundle.files, setsAdminPassword);
     const Result<NodeChanges> edits =
@@ -187,11 +191,11 @@ Result<PendingChanges> computeNodePendingChanges(NodeChanges bundle, NodePlan no
         std::ranges::any_of(edits->files, [&paths](const FileChange &file) {
             return paths.contains(file.path) && replacesAdminPassword(file);
         });
-    const QString currentCommand =
+    const QString currentStartCommand =
         state.history.backups.isEmpty() ? QString() : state.history.backups.last().startCommand;
     pending.changesStartCommand =
-        !currentCommand.isEmpty() &&
-        currentCommand != startCommandLine(*work.profile, node, bundle.launcherHasRoleFlags);
+        !currentStartCommand.isEmpty() &&
+        currentStartCommand != startCommandLine(*work.profile, node, bundle.launcherHasRoleFlags);
     if (!state.currentHome.isEmpty())
         pending.move = {state.currentHome, node.home};
     return pending;
@@ -206,7 +210,7 @@ bool PendingChanges::hasEffect(EditEffect effect) const
 
 Result<QStringList> nodesNeedingSnapshots(const DeploymentInput &work, const ClusterState &state)
 {
-    DeploymentChangeCalculator packChanges(work);
+    DeploymentChangeCalculator packChangeCalculator(work);
     const bool allNodesNeedSnapshots = isPlanBasedOnNodeFiles(work);
     QStringList ids;
     for (const NodePlan &node : work.plan.nodes) {
@@ -214,10 +218,10 @@ Result<QStringList> nodesNeedingSnapshots(const DeploymentInput &work, const Clu
         if (nodeState == nullptr || !nodeState->isInstalled)
             continue;
         if (!allNodesNeedSnapshots) {
-            const Result<NodeChanges> bundle = packChanges.changesFor({node, work.source});
+            const Result<NodeChanges> bundle = packChangeCalculator.changesFor({node, work.source});
             if (!bundle)
                 return tl::unexpected(bundle.error());
-            const HashComparison comparison = compareHashes(*bundle, *nodeState);
+            const FileHashComparison comparison = compareHashes(*bundle, *nodeState);
             if (!comparison.hasEditedFiles &&
                 (comparison.differentPaths.isEmpty() || !nodeState->isRunning()))
                 continue;
@@ -231,14 +235,14 @@ Result<DeploymentInput> withCurrentSources(DeploymentInput work, const ClusterSt
                                            const QString &folder)
 {
     const DeploymentInput planned = work;
-    DeploymentChangeCalculator packChanges(planned);
+    DeploymentChangeCalculator packChangeCalculator(planned);
     int fileCount = 0;
     for (NodePlan &node : work.plan.nodes) {
         const NodeState *nodeState = state.find(node.id);
         if (nodeState == nullptr)
             continue;
         const Result<bool> usesSnapshot =
-            startsFromSnapshot(node, *nodeState, planned, packChanges);
+            startsFromSnapshot(node, *nodeState, planned, packChangeCalculator);
         if (!usesSnapshot)
             return tl::unexpected(usesSnapshot.error());
         node.snapshot.clear();
@@ -256,7 +260,7 @@ Result<DeploymentInput> withCurrentSources(DeploymentInput work, const ClusterSt
 Result<QList<PendingChanges>> pendingChanges(const DeploymentInput &work, const ClusterState &state)
 {
     DeploymentChangeCalculator changes(work);
-    QList<PendingChanges> allPending;
+    QList<PendingChanges> pendingChangesPerNode;
     for (const NodeSource &source : bundleSources(work)) {
         const NodeState *nodeState = state.find(source.node.id);
         if (nodeState == nullptr)
@@ -267,9 +271,9 @@ Result<QList<PendingChanges>> pendingChanges(const DeploymentInput &work, const 
             });
         if (!pending)
             return tl::unexpected(pending.error());
-        allPending.append(*pending);
+        pendingChangesPerNode.append(*pending);
     }
-    return allPending;
+    return pendingChangesPerNode;
 }
 
 } // namespace das

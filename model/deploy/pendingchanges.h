@@ -32,9 +32,10 @@ struct PendingChanges {
 /// computed.
 Result<QStringList> nodesNeedingSnapshots(const DeploymentInput &work, const ClusterState &state);
 
-/// Returns `work` with the correct source for each node. A node whose files were edited or imported
-/// uses its snapshot in `state`, which is saved in `folder`. Other nodes use the product pack.
-/// Fails if a node has lost its configuration, or needs a pack that the plan does not name.
+/// Returns a copy of `work` that specifies, for each node, the files to which the plan is applied.
+/// A node that was imported or edited by hand starts from a copy of its own files, which is saved
+/// in `folder`. Other nodes start from the product zip. Fails if a node has lost its configuration,
+/// or needs a product zip that the plan does not name.
 Result<DeploymentInput> withCurrentSources(DeploymentInput work, const ClusterState &state,
                                            const QString &folder);
 

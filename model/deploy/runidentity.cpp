@@ -31,11 +31,12 @@ RunIdentity::RunIdentity()
     : m_id(QUuid::createUuid().toString(QUuid::WithoutBraces)),
       m_markerFile(runMarkerPath(m_id))
 {
-    // A failure to create the marker is harmless: the next run then asks before it takes over.
+    // Create the marker file by which a later deployment recognizes this one's leftover locks. A
+    // failure is harmless: that deployment then asks the user before it takes over the locks.
     QDir().mkpath(runMarkerPath({}));
     if (m_markerFile.open(QIODevice::WriteOnly, kPrivateFileMode) && !tryToLock(m_markerFile))
         m_markerFile.remove();
-    m_holder =
+    m_lockHolderDescription =
         u"%1@%2, %3"_s.arg(QFileInfo(m_markerFile).owner(), QSysInfo::machineHostName(),
                            QDateTime::currentDateTimeUtc().toString(u"yyyy-MM-dd HH:mm 'UTC'"_s));
 }

@@ -4,10 +4,10 @@
 
 namespace das {
 
-/// The random ID with which one run locks the nodes.
+/// Identifies one deployment run by a random ID, which is written into its lock on each node.
 ///
-/// The object holds a locked marker file on this computer. If the run is killed or loses a host,
-/// the file remains, and the next run recognizes that the lock on a node is its own to take over.
+/// A marker file with that ID is kept on this computer. If the run crashes and leaves nodes locked,
+/// the next run finds the marker and knows that it may take over those locks.
 class RunIdentity {
 public:
     RunIdentity();
@@ -15,8 +15,9 @@ public:
     Q_DISABLE_COPY_MOVE(RunIdentity)
 
     const QString &id() const { return m_id; }
-    /// Returns who has started the run and when, for other administrators.
-    const QString &holder() const { return m_holder; }
+    /// Returns the user, computer and start time of this deployment. The text is shown to other
+    /// administrators who find a node locked.
+    const QString &holder() const { return m_lockHolderDescription; }
     /// Sets whether a node may still hold this run's lock. If none does, the destructor removes the
     /// marker file.
     void setHoldsLocks(bool holdsLocks) { m_holdsLocks = holdsLocks; }
@@ -26,7 +27,7 @@ public:
 
 private:
     QString m_id;
-    QString m_holder;
+    QString m_lockHolderDescription;
     QFile m_markerFile;
     bool m_holdsLocks = false;
 };

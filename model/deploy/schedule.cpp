@@ -13,7 +13,8 @@ namespace {
 
 constexpr qsizetype kMaxParallelStarts = 20;
 
-/// Collects the waves and announcements of a schedule, and tracks which servers will be running.
+/// Builds the schedule of a deployment step by step, together with the messages that describe it to
+/// the user. Tracks which servers will be running after the steps added so far.
 class ScheduleBuilder {
 public:
     ScheduleBuilder(const ClusterPlan &plan, const ClusterState &state)
@@ -33,9 +34,9 @@ public:
     }
 
     /// Returns the inspected nodes of the plan in their start order.
-    const QStringList &order() const { return m_nodesInStartOrder; }
+    const QStringList &nodesInStartOrder() const { return m_nodesInStartOrder; }
     const NodeState &stateOf(const QString &node) const { return *m_state.find(node); }
-    bool isAnyRunning() const { return !m_runningNodes.isEmpty(); }
+    bool isAnyServerRunning() const { return !m_runningNodes.isEmpty(); }
     IndexOwners &indexOwners() { return m_indexOwners; }
 
     /// Sorts `nodes` from start order into restart order: reversed, with the active receiver last.
@@ -56,7 +57,7 @@ public:
             m_schedule.announcements.append({node, m_lastAnnouncedPosition, text});
     }
 
-    void announceWithoutRestart(const QString &node, const QString &text)
+    void addMessageForUntouchedServer(const QString &node, const QString &text)
     {
         m_schedule.announcements.append({node, 0, text});
     }
@@ -85,18 +86,18 @@ public:
             return StartServer{.indexId = m_indexOwners.inheritedId(node)};
         };
         for (const QList<NodePlan> &group : std::as_const(m_startGroups)) {
-            QStringList starting;
+            QStringList nodesToStart;
             for (const NodePlan &node : group) {
                 if (nodes.contains(node.id))
-                    starting.append(node.id);
+                    nodesToStart.append(node.id);
             }
-            if (!starting.isEmpty() && m_runningNodes.isEmpty() && nodes.size() > 1)
+            if (!nodesToStart.isEmpty() && m_runningNodes.isEmpty() && nodes.size() > 1)
                 m_schedule.waves.append(
-                    {{starting.first(),
-                      StartServer{true, m_indexOwners.inheritedId(starting.first())}}});
-            for (qsizetype i = 0; i < starting.size(); i += kMaxParallelStarts)
-                addWave(starting.mid(i, kMaxParallelStarts), startServer);
-            m_runningNodes += starting;
+                    {{nodesToStart.first(),
+                      StartServer{true, m_indexOwners.inheritedId(nodesToStart.first())}}});
+            for (qsizetype i = 0; i < nodesToStart.size(); i += kMaxParallelStarts)
+                addWave(nodesToStart.mid(i, kMaxParallelStarts), startServer);
+            m_runningNodes += nodesToStart;
         }
     }
 
@@ -109,7 +110,7 @@ public:
 
     void restart(const QString &node, const QString &reason, const QString &restoreTo = {})
     {
-        QStringList takeoverNodes;
+        QStringList nodesTakingOverRoles;
         bool isOnlyNodeWithRole = false;
         for (const Role role : rolesAsList(m_plan.node(node)->roles)) {
             const auto other = std::ranges::find_if(m_runningNodes, [&](const QString &running) {
@@ -117,18 +118,19 @@ public:
             });
             if (other == m_runningNodes.end())
                 isOnlyNodeWithRole = true;
-            else if (!takeoverNodes.contains(*other))
-                takeoverNodes.append(*other);
+            else if (!nodesTakingOverRoles.contains(*other))
+                nodesTakingOverRoles.append(*other);
         }
         announce({node}, isOnlyNodeWithRole
                              ? Text::tr("%1; no other node takes over meanwhile").arg(reason)
                              : reason);
-        m_schedule.waves.append({{node, RestartServer{takeoverNodes, restoreTo}}});
+        m_schedule.waves.append({{node, RestartServer{nodesTakingOverRoles, restoreTo}}});
         m_schedule.stopsServers = true;
     }
 
-    /// Schedules the removal of `nodes`. Indexers release their shards one at a time, because each
-    /// of them must start once more to do so.
+    /// Adds the steps that remove `nodes` from the cluster. Nodes that must first hand over their
+    /// search index shards are removed one at a time, because each needs an extra server start for
+    /// that.
     void remove(const QList<KnownNode> &nodes, const QString &reason, bool canStart = true)
     {
         QStringList names;
@@ -149,9 +151,9 @@ public:
         m_schedule.stopsServers = m_schedule.stopsServers || !nodes.isEmpty();
     }
 
-    /// Returns the finished schedule. It prepends a step that locks all nodes, so that two runs
-    /// cannot each change a part of the cluster. That step is omitted if the first one installs
-    /// files on all nodes, which also locks them.
+    /// Returns the finished schedule. A step that locks all nodes is inserted at the start, so that
+    /// two deployments cannot change the cluster at the same time. It is not needed if the schedule
+    /// begins by installing files on all nodes, because installing also locks them.
     Schedule take(bool locksWithoutChanges = false)
     {
         const auto isPlannedNode = [this](const NodeStep &step) {
@@ -201,14 +203,15 @@ void assignDeploymentId(Schedule &schedule, const ClusterState &state)
     QString lastFinished;
     for (const NodeState &node : state.nodes)
         lastFinished = std::max(lastFinished, node.history.lastFinished);
-    const QString lastApplied = lastAppliedDeployment(state);
+    const QString lastAppliedDeploymentId = lastAppliedDeployment(state);
     const QString now = QDateTime::currentDateTimeUtc().toString(u"yyyyMMdd'T'HHmmsszzz'Z'"_s);
-    schedule.resumesDeployment = lastApplied > lastFinished;
+    schedule.resumesDeployment = lastAppliedDeploymentId > lastFinished;
     schedule.deployment =
-        schedule.resumesDeployment ? lastApplied : std::max(now, lastFinished + u'+');
+        schedule.resumesDeployment ? lastAppliedDeploymentId : std::max(now, lastFinished + u'+');
 }
 
-/// Returns true if the running server has not read files that were installed after its start.
+/// Returns true if an earlier deployment changed files that require a restart, but the server has
+/// not been restarted since.
 bool isRestartOverdue(const NodeState &state)
 {
     return std::ranges::any_of(state.history.backups, [&state](const AppliedBackup &backup) {
@@ -216,7 +219,8 @@ bool isRestartOverdue(const NodeState &state)
     });
 }
 
-/// Returns a text such as "password (master-datasources.xml, metrics-datasources.xml), carbon.xml".
+/// Lists, for display, the names of the changed files that have the given `effect` on the server.
+/// Files with a new password are grouped, as in "password (master-datasources.xml), carbon.xml".
 QString describeFiles(const PendingChanges &pending, EditEffect effect)
 {
     QStringList filesWithNewPassword;
@@ -248,37 +252,38 @@ QString restartReason(const PendingChanges &pending)
 /// The nodes of the plan, grouped by the action that they need. Each list is in start order.
 struct NodesByAction {
     QHash<QString, PendingChanges> pending;
-    QStringList starting = {};
-    QStringList restarting = {};
-    QStringList updating = {}; ///< These nodes get files or host settings, and keep running.
+    QStringList nodesToStart = {};
+    QStringList nodesToRestart = {};
+    QStringList nodesToUpdateWithoutRestart =
+        {}; ///< These nodes get files or host settings, and keep running.
     bool replacesPassword = false;
 };
 
 Result<NodesByAction> groupNodesByAction(ScheduleBuilder &builder,
-                                         const QList<PendingChanges> &allPending)
+                                         const QList<PendingChanges> &pendingChangesPerNode)
 {
     NodesByAction nodes;
-    for (const PendingChanges &pending : allPending)
+    for (const PendingChanges &pending : pendingChangesPerNode)
         nodes.pending.insert(pending.bundle.nodeId, pending);
-    for (const QString &node : builder.order()) {
+    for (const QString &node : builder.nodesInStartOrder()) {
         const NodeState &state = builder.stateOf(node);
         const PendingChanges &pending = nodes.pending[node];
         if (!state.isRunning()) {
-            nodes.starting.append(node);
+            nodes.nodesToStart.append(node);
         } else if (pending.hasEffect(EditEffect::SplitsCluster)) {
             return fail(Text::tr("%1 would leave the cluster, because its domain or membership "
                                  "settings change. Stop all servers, then deploy again")
                             .arg(node));
         } else if (pending.hasEffect(EditEffect::NeedsRestart) || pending.changesStartCommand ||
                    pending.move || isRestartOverdue(state)) {
-            nodes.restarting.append(node);
+            nodes.nodesToRestart.append(node);
             nodes.replacesPassword =
                 nodes.replacesPassword ||
                 std::ranges::any_of(pending.files, &PendingFileChange::replacesPassword) ||
                 (isRestartOverdue(state) && state.history.lastBackupChangesPassword);
         } else if (!pending.files.isEmpty() || !state.isHostPrepared ||
                    std::ranges::any_of(state.history.backups, &AppliedBackup::isInterrupted)) {
-            nodes.updating.append(node);
+            nodes.nodesToUpdateWithoutRestart.append(node);
         }
     }
     return nodes;
@@ -288,24 +293,24 @@ void scheduleInstallation(ScheduleBuilder &builder, const QStringList &targets,
                           const NodesByAction &nodes)
 {
     builder.addWave(targets, [&nodes](const QString &node) {
-        return InstallFiles{!nodes.updating.contains(node)};
+        return InstallFiles{!nodes.nodesToUpdateWithoutRestart.contains(node)};
     });
 }
 
 void scheduleFullRestart(ScheduleBuilder &builder, const NodesByAction &nodes,
-                         const QList<KnownNode> &leaving)
+                         const QList<KnownNode> &nodesToRemove)
 {
-    QStringList running = builder.order();
-    running.removeIf([&nodes](const QString &node) { return nodes.starting.contains(node); });
+    QStringList running = builder.nodesInStartOrder();
+    running.removeIf([&nodes](const QString &node) { return nodes.nodesToStart.contains(node); });
     builder.announce(running, Text::tr("restarts together with all others, because the database "
                                        "password changes"));
-    scheduleInstallation(builder, builder.order(), nodes);
+    scheduleInstallation(builder, builder.nodesInStartOrder(), nodes);
     // A node that was removed from the plan still has the old database password. It therefore
     // cannot be started once more to hand its index shards over to the other nodes.
-    builder.remove(leaving, Text::tr("is no longer in the plan"), false);
+    builder.remove(nodesToRemove, Text::tr("is no longer in the plan"), false);
     builder.stop(running);
-    builder.announce(nodes.starting, Text::tr("starts"));
-    builder.start(builder.order());
+    builder.announce(nodes.nodesToStart, Text::tr("starts"));
+    builder.start(builder.nodesInStartOrder());
 }
 
 /// Schedules a rolling deployment. New nodes start first, so that they can do the work of those
@@ -313,21 +318,21 @@ void scheduleFullRestart(ScheduleBuilder &builder, const NodesByAction &nodes,
 /// node ID. The node that commits to Subversion starts last, because another node may commit until
 /// it has restarted.
 void scheduleRollingChange(ScheduleBuilder &builder, const NodesByAction &nodes,
-                           QList<KnownNode> leaving, const ClusterPlan &plan)
+                           QList<KnownNode> nodesToRemove, const ClusterPlan &plan)
 {
-    const bool stopsAnyNode = !leaving.isEmpty() || !nodes.restarting.isEmpty();
+    const bool stopsAnyNode = !nodesToRemove.isEmpty() || !nodes.nodesToRestart.isEmpty();
     QStringList nodesToStartLast;
-    for (const QString &node : nodes.starting) {
+    for (const QString &node : nodes.nodesToStart) {
         const QString indexId = builder.indexOwners().inheritedId(node);
-        for (const KnownNode &former : QList(leaving)) {
+        for (const KnownNode &former : QList(nodesToRemove)) {
             if (former.id != node &&
                 (indexId.isEmpty() || builder.stateOf(former.displayName()).indexId != indexId))
                 continue;
             builder.remove({former}, Text::tr("is replaced"));
-            leaving.removeAll(former);
+            nodesToRemove.removeAll(former);
         }
-        if (!stopsAnyNode || !builder.isAnyRunning() ||
-            (node == plan.deploymentSync.autoCommitNode && !nodes.restarting.isEmpty())) {
+        if (!stopsAnyNode || !builder.isAnyServerRunning() ||
+            (node == plan.deploymentSync.autoCommitNode && !nodes.nodesToRestart.isEmpty())) {
             nodesToStartLast.append(node);
             continue;
         }
@@ -339,22 +344,22 @@ void scheduleRollingChange(ScheduleBuilder &builder, const NodesByAction &nodes,
         scheduleInstallation(builder, {node}, nodes);
         builder.start({node});
     }
-    builder.remove(leaving, Text::tr("is no longer in the plan"));
-    for (const QString &node : builder.restartOrder(nodes.restarting))
+    builder.remove(nodesToRemove, Text::tr("is no longer in the plan"));
+    for (const QString &node : builder.restartOrder(nodes.nodesToRestart))
         builder.restart(node, restartReason(nodes.pending[node]));
-    if (stopsAnyNode || builder.isAnyRunning())
+    if (stopsAnyNode || builder.isAnyServerRunning())
         builder.announce(nodesToStartLast, Text::tr("starts"));
-    scheduleInstallation(builder, nodes.updating + nodesToStartLast, nodes);
+    scheduleInstallation(builder, nodes.nodesToUpdateWithoutRestart + nodesToStartLast, nodes);
     builder.start(nodesToStartLast);
 }
 
 void announceRunningNodes(ScheduleBuilder &builder, const NodesByAction &nodes)
 {
-    for (const QString &node : builder.order()) {
-        if (nodes.starting.contains(node) || nodes.restarting.contains(node))
+    for (const QString &node : builder.nodesInStartOrder()) {
+        if (nodes.nodesToStart.contains(node) || nodes.nodesToRestart.contains(node))
             continue;
         const QString files = describeFiles(nodes.pending[node], EditEffect::NextStart);
-        builder.announceWithoutRestart(
+        builder.addMessageForUntouchedServer(
             node, files.isEmpty()
                       ? Text::tr("keeps running unchanged")
                       : Text::tr("keeps running, and reads %1 at its next start").arg(files));
@@ -363,13 +368,14 @@ void announceRunningNodes(ScheduleBuilder &builder, const NodesByAction &nodes)
 
 /// Tells the user which stopped nodes move to a new installation folder. Fails if a running node
 /// would have to move while all servers restart together for a new database password.
-Result<> announceMoves(ScheduleBuilder &builder, const NodesByAction &nodes, bool restartsTogether)
+Result<> announceMoves(ScheduleBuilder &builder, const NodesByAction &nodes,
+                       bool restartsAllServersAtOnce)
 {
-    for (const QString &node : builder.order()) {
+    for (const QString &node : builder.nodesInStartOrder()) {
         const std::optional<FolderMove> move = nodes.pending[node].move;
-        if (move && nodes.starting.contains(node))
+        if (move && nodes.nodesToStart.contains(node))
             builder.replaceAnnouncement(node, move->description());
-        else if (move && restartsTogether)
+        else if (move && restartsAllServersAtOnce)
             return fail(Text::tr("%1 cannot move to %2 while the database password changes. Deploy "
                                  "the new password first, with the previous installation folders")
                             .arg(node, move->to));
@@ -378,9 +384,10 @@ Result<> announceMoves(ScheduleBuilder &builder, const NodesByAction &nodes, boo
 }
 
 /// Adds advice to the announcement of each node whose administrator's password changes.
-void announceAdminPasswordChange(Schedule &schedule, const QList<PendingChanges> &allPending)
+void announceAdminPasswordChange(Schedule &schedule,
+                                 const QList<PendingChanges> &pendingChangesPerNode)
 {
-    for (const PendingChanges &pending : allPending) {
+    for (const PendingChanges &pending : pendingChangesPerNode) {
         if (!pending.replacesAdminPassword)
             continue;
         const auto announcement =
@@ -397,21 +404,21 @@ void announceAdminPasswordChange(Schedule &schedule, const QList<PendingChanges>
 QList<KnownNode> findLeavingNodes(ScheduleBuilder &builder, const QList<KnownNode> &formerNodes,
                                   const ClusterState &state)
 {
-    QList<KnownNode> leaving;
+    QList<KnownNode> nodesToRemove;
     for (const KnownNode &node : formerNodes) {
         const NodeState *nodeState = state.find(node.displayName());
         if (nodeState == nullptr || nodeState->failure)
-            builder.announceWithoutRestart(
+            builder.addMessageForUntouchedServer(
                 node.displayName(),
                 Text::tr("is no longer in the plan, but cannot be reached. If its server still "
                          "runs, stop it there"));
         else if (nodeState->history.identities.isEmpty())
-            builder.announceWithoutRestart(
+            builder.addMessageForUntouchedServer(
                 node.displayName(), Text::tr("is not part of this cluster, and stays as it is"));
         else
-            leaving.append(node);
+            nodesToRemove.append(node);
     }
-    return leaving;
+    return nodesToRemove;
 }
 
 /// Returns true if the records on a node need an update: the node is missing from its own
@@ -438,11 +445,11 @@ QHash<QString, QList<AppliedBackup>> backupsToRestore(const ClusterState &state)
         if (backups.isEmpty() || backups.last().isForeign)
             continue;
         const auto first = std::ranges::find(backups, deployment, &AppliedBackup::deployment);
-        const bool hasDeployment = !deployment.isEmpty() && first != backups.end();
+        const bool hasBackupOfLastDeployment = !deployment.isEmpty() && first != backups.end();
         if (backups.last().deployment.isEmpty() &&
-            (hasDeployment || backups.last().name > deployment))
+            (hasBackupOfLastDeployment || backups.last().name > deployment))
             manualBackupsByNode.insert(node.node, {backups.last()});
-        else if (hasDeployment)
+        else if (hasBackupOfLastDeployment)
             deploymentBackups.insert(node.node, {first, backups.end()});
     }
     return manualBackupsByNode.isEmpty() ? deploymentBackups : manualBackupsByNode;
@@ -458,7 +465,7 @@ void announceRemovedNodes(ScheduleBuilder &builder, const ClusterState &state)
     }
     names.removeDuplicates();
     for (const QString &name : deployment.isEmpty() ? QStringList() : names)
-        builder.announceWithoutRestart(
+        builder.addMessageForUntouchedServer(
             name, Text::tr("was removed by the last deployment and stays stopped: deploy a plan "
                            "that contains it to add it again"));
 }
@@ -466,13 +473,14 @@ void announceRemovedNodes(ScheduleBuilder &builder, const ClusterState &state)
 /// The nodes of the plan, sorted by what an undo does to them. Each list is in start order.
 struct NodesByUndoAction {
     QHash<QString, QString> restoreTo;
-    QStringList stopping = {};
+    QStringList nodesToStop = {};
     /// The indexers that the undone deployment added. They own index shards, which they must hand
     /// back to the other indexers before they stop.
-    QStringList stoppingIndexers = {};
-    QStringList restarting = {};
-    QStringList restoring = {}; ///< These nodes get their previous files, and keep running.
-    bool restoresPassword = false;
+    QStringList indexersToStop = {};
+    QStringList nodesToRestart = {};
+    QStringList nodesToRestoreWithoutRestart =
+        {}; ///< These nodes get their previous files, and keep running.
+    bool restoresDatabasePassword = false;
     QMap<QString, QString> previousHomes = {}; ///< The folders to which moved nodes return.
 };
 
@@ -480,10 +488,10 @@ NodesByUndoAction groupNodesForUndo(ScheduleBuilder &builder, const ClusterState
 {
     const QHash<QString, QList<AppliedBackup>> restored = backupsToRestore(state);
     NodesByUndoAction nodes;
-    for (const QString &node : builder.order()) {
+    for (const QString &node : builder.nodesInStartOrder()) {
         const QList<AppliedBackup> backups = restored.value(node);
         if (backups.isEmpty()) {
-            builder.announceWithoutRestart(node, Text::tr("does not change"));
+            builder.addMessageForUntouchedServer(node, Text::tr("does not change"));
             continue;
         }
         const NodeState &nodeState = builder.stateOf(node);
@@ -496,22 +504,23 @@ NodesByUndoAction groupNodesForUndo(ScheduleBuilder &builder, const ClusterState
             moved != backups.end())
             nodes.previousHomes[node] = moved->previousHome;
         if (backups.first().previousServer.isEmpty()) {
-            nodes.stopping.append(node);
+            nodes.nodesToStop.append(node);
             if (nodes.restoreTo[node] == "-"_L1 && !nodes.previousHomes.contains(node) &&
                 builder.indexOwners().mustReleaseShards(node))
-                nodes.stoppingIndexers.append(node);
+                nodes.indexersToStop.append(node);
         } else if (!nodeState.isRunning() ||
                    std::ranges::any_of(backups, &AppliedBackup::needsRestart)) {
-            nodes.restarting.append(node);
-            nodes.restoresPassword =
-                nodes.restoresPassword || nodeState.history.lastBackupChangesPassword;
+            nodes.nodesToRestart.append(node);
+            nodes.restoresDatabasePassword =
+                nodes.restoresDatabasePassword || nodeState.history.lastBackupChangesPassword;
         } else {
-            nodes.restoring.append(node);
-            builder.announceWithoutRestart(node, Text::tr("keeps running with its previous files"));
+            nodes.nodesToRestoreWithoutRestart.append(node);
+            builder.addMessageForUntouchedServer(node,
+                                                 Text::tr("keeps running with its previous files"));
         }
     }
-    if (nodes.stopping.size() == builder.order().size())
-        nodes.stoppingIndexers.clear();
+    if (nodes.nodesToStop.size() == builder.nodesInStartOrder().size())
+        nodes.indexersToStop.clear();
     return nodes;
 }
 
@@ -536,15 +545,16 @@ Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
     const Result<NodesByAction> nodes = groupNodesByAction(builder, input.pending);
     if (!nodes)
         return tl::unexpected(nodes.error());
-    const QList<KnownNode> leaving = findLeavingNodes(builder, input.formerNodes, state);
-    if (const Result<> assigned = builder.indexOwners().assignIds(nodes->starting, leaving);
+    const QList<KnownNode> nodesToRemove = findLeavingNodes(builder, input.formerNodes, state);
+    if (const Result<> assigned =
+            builder.indexOwners().assignIndexNodeIds(nodes->nodesToStart, nodesToRemove);
         !assigned)
         return tl::unexpected(assigned.error());
     if (input.testsPasswords && nodes->replacesPassword) {
-        scheduleFullRestart(builder, *nodes, leaving);
+        scheduleFullRestart(builder, *nodes, nodesToRemove);
     } else {
         announceRunningNodes(builder, *nodes);
-        scheduleRollingChange(builder, *nodes, leaving, plan);
+        scheduleRollingChange(builder, *nodes, nodesToRemove, plan);
     }
     if (const Result<> announced =
             announceMoves(builder, *nodes, input.testsPasswords && nodes->replacesPassword);
@@ -569,33 +579,33 @@ Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool m
     const auto restoreFiles = [&nodes](const QString &node) {
         return RestoreFiles{nodes.restoreTo[node]};
     };
-    const bool restartsTogether = mayRestartTogether && nodes.restoresPassword;
-    if (restartsTogether) {
-        builder.announce(nodes.restarting,
+    const bool restartsAllServersAtOnce = mayRestartTogether && nodes.restoresDatabasePassword;
+    if (restartsAllServersAtOnce) {
+        builder.announce(nodes.nodesToRestart,
                          Text::tr("restarts together with all others; the database must accept the "
                                   "previous password"));
-        builder.stop(nodes.restarting);
-        builder.addWave(nodes.restarting, restoreFiles);
+        builder.stop(nodes.nodesToRestart);
+        builder.addWave(nodes.nodesToRestart, restoreFiles);
     }
     for (const QString &node :
-         restartsTogether ? QStringList() : builder.restartOrder(nodes.restarting))
+         restartsAllServersAtOnce ? QStringList() : builder.restartOrder(nodes.nodesToRestart))
         builder.restart(node, Text::tr("restarts with its previous files"), nodes.restoreTo[node]);
-    builder.addWave(nodes.restoring, restoreFiles);
-    builder.announce(nodes.stopping, Text::tr("stops, and its previous files are restored"));
-    builder.addWave(nodes.stopping, [&](const QString &node) {
+    builder.addWave(nodes.nodesToRestoreWithoutRestart, restoreFiles);
+    builder.announce(nodes.nodesToStop, Text::tr("stops, and its previous files are restored"));
+    builder.addWave(nodes.nodesToStop, [&](const QString &node) {
         return RemoveNode{.restoreTo = nodes.restoreTo[node],
                           .releasesShards =
-                              !restartsTogether && nodes.stoppingIndexers.contains(node)};
+                              !restartsAllServersAtOnce && nodes.indexersToStop.contains(node)};
     });
-    if (restartsTogether)
-        builder.start(nodes.restarting);
+    if (restartsAllServersAtOnce)
+        builder.start(nodes.nodesToRestart);
     for (const auto &[node, home] : nodes.previousHomes.asKeyValueRange())
         builder.replaceAnnouncement(
             node, Text::tr("returns to %1 with its previous settings and its current index and "
                            "applications; enter that folder in the plan afterwards")
                       .arg(home));
     Schedule result = builder.take();
-    for (const QString &id : nodes.stopping) {
+    for (const QString &id : nodes.nodesToStop) {
         if (nodes.restoreTo[id] == "-"_L1 && !nodes.previousHomes.contains(id))
             result.removedNodes.append({id, plan.node(id)->ip, plan.node(id)->home});
     }

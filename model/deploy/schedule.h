@@ -10,14 +10,15 @@
 
 namespace das {
 
-/// Takes the deployment lock, and does nothing else.
+/// An action that only locks a node, so that no other deployment can change it at the same time.
 struct LockNode {};
 /// Installs the pending files, and unpacks the product pack first if necessary.
 struct InstallFiles {
     bool needsRestart = true; ///< False if a running server does not need to read the new files.
 };
 struct StartServer {
-    /// True to wait only for the cluster port. The first node may not finish its start alone.
+    /// True for the first server of a stopped cluster. The deployment then waits only until its
+    /// cluster port is open, because it may be unable to finish starting until other servers join.
     bool isFirstMember = false;
     QString indexId = {}; ///< The index node ID of the node that this one replaces, if any.
 };
@@ -30,8 +31,8 @@ struct RestartServer {
     /// backups. If it is empty, the pending files are installed instead.
     QString restoreTo = {};
 };
-/// Restarts an indexer that has dropped out of its group, without changing its files. No schedule
-/// contains this action; a deployment adds it when the diagnosis shows the need.
+/// An action that restarts an indexer which has dropped out of the indexers' cluster group, without
+/// changing its files. It is not scheduled in advance, but run when the problem is detected.
 struct RejoinIndexer {};
 /// An action that undoes all file changes made after the backup `restoreTo`. It neither stops nor
 /// restarts the server.
@@ -63,7 +64,8 @@ struct NodeStep {
     NodeAction action;
 };
 
-/// Steps with the same kind of action that run in parallel. The cluster is checked between waves.
+/// A batch of deployment steps that run in parallel on different nodes. All have the same kind of
+/// action. The cluster's health is checked before the next batch starts.
 using Wave = QList<NodeStep>;
 
 /// A message that tells the user what a deployment will do with a node.
@@ -88,11 +90,11 @@ struct Schedule {
 /// The input of schedule(), besides the plan and the cluster's state.
 struct ScheduleInput {
     QList<PendingChanges> pending;
-    /// The result of nodesMissingFromPlan(). These nodes are stopped if their state shows that they
-    /// belong to this cluster.
+    /// The nodes that were deployed earlier but are no longer in the plan. Each is stopped if its
+    /// deployment history confirms that it belongs to this cluster.
     QList<KnownNode> formerNodes = {};
-    /// True if the database passwords are tested before any change. Only then may all servers stop
-    /// at once for a new password.
+    /// True if the deployment tests the database passwords before it changes anything. Only then is
+    /// it safe to stop all servers at once in order to switch to a new password.
     bool testsPasswords = false;
 };
 
