@@ -340,15 +340,15 @@ private slots:
         fixture.runConnectionTest();
         QCOMPARE(fixture.stepSummary(u"event-store"_s), u"1 error"_s);
         QCOMPARE(fixture.driver.reason(), u"1 error (you can continue)"_s);
-        QVERIFY(issuesButton->accessibleDescription().startsWith(u"1 error"_s));
+        QVERIFY(issuesButton->accessibleDescription().startsWith(u"errors: 1,"_s));
         QVERIFY(fixture.driver.isNextEnabled());
         fixture.goTo(u"review"_s);
-        QVERIFY(fixture.driver.reason().startsWith(u"1 error"_s));
+        QVERIFY(fixture.driver.reason().startsWith(u"errors: 1,"_s));
 
         fixture.driver.session().update(
             {}, [](ClusterPlan &plan) { plan.eventStore.zookeeperPort = 2182; });
         QTRY_COMPARE(fixture.stepSummary(u"event-store"_s), u"Test outdated"_s);
-        QTRY_VERIFY(issuesButton->accessibleDescription().startsWith(u"0 errors"_s));
+        QTRY_VERIFY(issuesButton->accessibleDescription().startsWith(u"errors: 0,"_s));
     }
 
     void enter_in_the_password_field_tests_again()
