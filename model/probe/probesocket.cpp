@@ -132,11 +132,11 @@ bool ProbeSocket::waitUntil(const std::function<bool()> &isDone,
                             SocketFailure timeoutFailure)
 {
     bool hasSocketError = false;
-    const bool waitEndedInTime = isDone() || m_run.waitUntil([&](int timeoutMs) {
+    const bool endedBeforeTimeout = isDone() || m_run.waitUntil([&](int timeoutMs) {
         hasSocketError = !waitOnce(timeoutMs) && !isTimeoutError(*m_socket);
         return hasSocketError || isDone();
     });
-    if (waitEndedInTime && !hasSocketError)
+    if (endedBeforeTimeout && !hasSocketError)
         return true;
     if (hasSocketError)
         m_errorText = m_socket->errorString();

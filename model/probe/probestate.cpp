@@ -103,8 +103,8 @@ void applyQuorumReports(TopologyState &state, const QList<TargetReports> &zooKee
     ElementState &hbaseElement = state.elements[kHBaseCardId];
     for (const TargetReports &member : zooKeeperServers) {
         ProbeReport worstTargetReport = *worstReport(member.reports);
-        // Only problems are shown on the HBase box, because a working ZooKeeper server does not
-        // prove that HBase works.
+        // The topology diagram shows ZooKeeper's results on the HBase card. Show only failures and
+        // warnings there, because a working ZooKeeper server does not prove that HBase works.
         if (worstTargetReport.status == ProbeStatus::Passed ||
             worstTargetReport.status == ProbeStatus::Skipped)
             continue;

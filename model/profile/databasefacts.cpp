@@ -78,8 +78,8 @@ std::optional<QString> passwordToWrite(const NodeDatabaseAccess &nodeDatabase,
     if (secrets.contains(datasourcePasswordName))
         return secrets.value(datasourcePasswordName);
     const DatabaseConnection &connection = plan.connectionOf(nodeDatabase.database);
-    // Keep the existing password if the datasource's user stays the same and differs from the user
-    // of `connection`. The connection's password would be wrong for that user.
+    // The plan's password belongs to the user of `connection`. If the datasource keeps signing in
+    // as a different user, that password would be wrong, so the existing password is kept.
     const bool isUserChanged =
         effectiveUser(datasource.url, datasource.user) != nodeDatabase.user &&
         (nodeDatabase.hasNodeSpecificUrl || nodeDatabase.database.url.isEmpty());

@@ -94,8 +94,9 @@ std::optional<int> PortAllocator::findFreePortOffset(qsizetype nodeIndex) const
         const auto isPortFree = [&](const EffectivePort &port) {
             const bool isDuplicate = nodePorts.contains(port.number);
             nodePorts.insert(port.number);
-            // The node's first port is its Hazelcast port. Ignore its collisions with other nodes,
-            // because the port offset does not apply to it and so cannot resolve them.
+            // The first port in the list is the Hazelcast port, which the port offset does not
+            // shift. No offset could resolve a collision of that port with another node, so such a
+            // collision is ignored here.
             return !isDuplicate && isValidPortNumber(port.number) &&
                    (nodePorts.size() == 1 || !occupiedPorts.contains(port.number));
         };

@@ -175,9 +175,9 @@ private:
         if (!bytes)
             return m_xml.recordError(element, bytes.error().message);
         m_sharedParseState.includeStack.append(name);
-        ProfileFileReader partReader(m_sharedParseState, *bytes, u"parts/%1.xml"_s.arg(name),
-                                     "part"_L1);
-        if (const Result<> readResult = partReader.read(); !readResult)
+        ProfileFileReader includedFileParser(m_sharedParseState, *bytes,
+                                             u"parts/%1.xml"_s.arg(name), "part"_L1);
+        if (const Result<> readResult = includedFileParser.read(); !readResult)
             m_xml.recordError(readResult.error());
         m_sharedParseState.includeStack.removeLast();
     }

@@ -25,10 +25,10 @@ int taskServerCount(const ClusterPlan &plan)
         return std::ranges::count_if(
             plan.nodes, [roles](const NodePlan &node) { return node.roles.testFlags(roles); });
     };
-    const bool canWaitForSecondTaskServer = countNodesWith(Role::Receiver) >= 2 &&
-                                            countNodesWith(Role::Analyzer) >= 2 &&
-                                            countNodesWith(Role::Receiver | Role::Analyzer) != 1;
-    return canWaitForSecondTaskServer ? 2 : 1;
+    const bool shouldWaitForSecondTaskServer = countNodesWith(Role::Receiver) >= 2 &&
+                                               countNodesWith(Role::Analyzer) >= 2 &&
+                                               countNodesWith(Role::Receiver | Role::Analyzer) != 1;
+    return shouldWaitForSecondTaskServer ? 2 : 1;
 }
 
 /// Returns true if `node` belongs in the list of well-known members. Other nodes join the cluster
@@ -44,12 +44,12 @@ bool isWellKnownMember(const ClusterPlan &plan, const NodePlan &node)
 bool isMemberListComplete(const ClusterPlan &plan, const NodePlan &listOwner,
                           QHash<QString, qint64> lineByListedEndpoint)
 {
-    const auto isListedOrOptionalMember = [&](const NodePlan &node) {
+    const auto isListedOrNeedNotBeListed = [&](const NodePlan &node) {
         return lineByListedEndpoint.remove(node.endpoint()) || !isWellKnownMember(plan, node) ||
                node.id == listOwner.id;
     };
     return !lineByListedEndpoint.isEmpty() &&
-           std::ranges::all_of(plan.nodes, isListedOrOptionalMember) &&
+           std::ranges::all_of(plan.nodes, isListedOrNeedNotBeListed) &&
            lineByListedEndpoint.isEmpty();
 }
 
@@ -266,8 +266,8 @@ TemplateVariableBuilder::TemplateVariableBuilder(const ProductProfile &profile,
     addDeploymentSyncVariables(m_clusterWideVariables, plan, secrets, installedSettings);
     addAdministratorVariables(m_clusterWideVariables, plan, secrets,
                               installedSettings.administrator);
-    // cipher-tool.properties needs the configuration folder without the prefix "wso2/analytics/"
-    // that it has in Enterprise Integrator.
+    // The paths in Secure Vault's cipher-tool.properties are relative to the analytics server's
+    // folder. In Enterprise Integrator, the prefix "wso2/analytics/" must therefore be removed.
     const QString folder = profile.analyticsFolder();
     m_clusterWideVariables.texts[u"vault.configuration"_s] =
         profile.configuration.mid(folder.isEmpty() ? 0 : folder.size() + 1);

@@ -17,11 +17,12 @@ namespace das {
 
 namespace {
 
-/// The maximum number of cluster members' hosts that the import signs in to. The member lists come
-/// from the nodes, and may be damaged or malicious.
+/// The maximum number of additional hosts that an import over SSH signs in to. These hosts come
+/// from the member lists in the nodes' files, which may be damaged or malicious.
 constexpr int kMaxMemberHosts = 100;
 
-/// A host name from a node's configuration is passed to ssh only if it has this form.
+/// The regular expression for a valid host name. Names that are read from a node's configuration
+/// must match it before they are passed to ssh.
 const QString kHostPattern = u"[A-Za-z0-9][A-Za-z0-9._-]*"_s;
 
 QRegularExpressionMatch matchSshAddress(const QString &text)
@@ -31,7 +32,8 @@ QRegularExpressionMatch matchSshAddress(const QString &text)
     return address.match(text);
 }
 
-/// The clustering settings in the axis2.xml of a snapshot.
+/// A node's clustering settings, as read from the axis2.xml in a snapshot (a copy of the node's
+/// configuration files).
 struct ClusterMembership {
     QString domain;
     QString host;
@@ -39,7 +41,7 @@ struct ClusterMembership {
     QStringList members;
 };
 
-ClusterMembership membershipOf(const Snapshot &snapshot)
+ClusterMembership readClusterMembership(const Snapshot &snapshot)
 {
     const Result<RecognisedPack> recognised = recognisePack(snapshot, {});
     const ProductProfile *profile = !recognised ? nullptr
@@ -57,15 +59,18 @@ ClusterMembership membershipOf(const Snapshot &snapshot)
             members};
 }
 
-/// Keeps only those of a host's `servers` that belong to the cluster, that is, whose cluster port
-/// is in `ports`. If some of them announce the address `host`, only these are kept.
-void keepClusterMembers(QList<Snapshot> &servers, const QString &host, const QStringList &ports)
+/// Removes the WSO2 servers that run on `host` but belong to another cluster. A server is kept if
+/// its Hazelcast port is in `ports`. If some of the remaining servers have `host` as their cluster
+/// address, the others are removed too.
+void removeServersOfOtherClusters(QList<Snapshot> &servers, const QString &host,
+                                  const QStringList &ports)
 {
     const auto hasOtherAddress = [&host](const Snapshot &server) {
-        return membershipOf(server).host != host;
+        return readClusterMembership(server).host != host;
     };
-    servers.removeIf(
-        [&ports](const Snapshot &server) { return !ports.contains(membershipOf(server).port); });
+    servers.removeIf([&ports](const Snapshot &server) {
+        return !ports.contains(readClusterMembership(server).port);
+    });
     if (!std::ranges::all_of(servers, hasOtherAddress))
         servers.removeIf(hasOtherAddress);
 }
@@ -102,24 +107,24 @@ RemoteImport::RemoteImport(const QStringList &addresses, SshAccess access)
 {
     for (const QString &address : addresses) {
         const QRegularExpressionMatch parts = matchSshAddress(address);
-        m_pendingHosts.append({parts.captured(1), parts.captured(2), parts.captured(3)});
+        m_hostsToRead.append({parts.captured(1), parts.captured(2), parts.captured(3)});
     }
-    m_user = m_pendingHosts.value(0).user;
+    m_user = m_hostsToRead.value(0).user;
 }
 
 Result<> RemoteImport::run(const CancelCheck &isCancelled)
 {
-    if (m_question == Question::HostKeys)
+    if (m_pendingQuestion == Question::HostKeys)
         m_trustedKeys += m_hostsInQuestion;
     ask(Question::None, {});
     const QList<RemoteResult> results = takeSnapshots(isCancelled);
     if (isCancelled())
         return fail(Text::tr("stopped; nothing was changed"));
-    const QList<Host> hosts = std::exchange(m_pendingHosts, {});
+    const QList<Host> hosts = std::exchange(m_hostsToRead, {});
     for (qsizetype i = 0; i < hosts.size(); ++i) {
         const Host &host = hosts[i];
-        if (m_question != Question::None && needsUserAnswer(results[i])) {
-            m_pendingHosts.append(host);
+        if (m_pendingQuestion != Question::None && needsUserAnswer(results[i])) {
+            m_hostsToRead.append(host);
             continue;
         }
         Result<> added = addSnapshots(host, results[i]);
@@ -128,24 +133,26 @@ Result<> RemoteImport::run(const CancelCheck &isCancelled)
         if (!added)
             m_issues.append(unreachableMemberIssue(host.name, added.error().message));
     }
-    if (m_question == Question::None)
-        findMembers();
+    if (m_pendingQuestion == Question::None)
+        discoverClusterMembers();
     return {};
 }
 
 bool RemoteImport::asksForPassword() const
 {
-    return m_question == Question::SshPassword || m_question == Question::SudoPassword;
+    return m_pendingQuestion == Question::SshPassword ||
+           m_pendingQuestion == Question::SudoPassword;
 }
 
 void RemoteImport::setPassword(const QString &password)
 {
-    (m_question == Question::SshPassword ? m_access.password : m_access.sudoPassword) = password;
+    (m_pendingQuestion == Question::SshPassword ? m_access.password : m_access.sudoPassword) =
+        password;
 }
 
 void RemoteImport::decline()
 {
-    m_pendingHosts.removeIf([this](const Host &host) {
+    m_hostsToRead.removeIf([this](const Host &host) {
         return std::ranges::any_of(m_hostsInQuestion, [&host](const QString &subject) {
             return subject.section(u' ', 0, 0) == host.name;
         });
@@ -168,8 +175,9 @@ Result<ImportedCluster> RemoteImport::import(const QString &folder, const QStrin
             return tl::unexpected(written.error());
     }
     auto opened = openHomes(files + paths, product);
-    // Import from the snapshots in memory. Unlike the saved ones, they include the additional
-    // configuration files that are compared between the nodes.
+    // Replace the snapshots that were just read back from disk with the originals in memory. Only
+    // the originals contain the additional configuration files that the import compares between the
+    // nodes.
     for (qsizetype i = 0; opened && i < m_snapshots.size(); ++i)
         opened->homes[std::size_t(i)].pack = std::make_unique<Snapshot>(m_snapshots[i]);
     Result<ImportedCluster> cluster =
@@ -183,12 +191,12 @@ Result<ImportedCluster> RemoteImport::import(const QString &folder, const QStrin
 
 QList<RemoteResult> RemoteImport::takeSnapshots(const CancelCheck &isCancelled)
 {
-    if (m_pendingHosts.isEmpty())
+    if (m_hostsToRead.isEmpty())
         return {};
     const QByteArray script =
         "wants_comparison=yes\n" + snapshotScript(builtInProfiles(), m_snapshots.value(0).home);
     QList<RemoteCommand> commands;
-    for (const Host &host : std::as_const(m_pendingHosts)) {
+    for (const Host &host : std::as_const(m_hostsToRead)) {
         commands.append({.host = host.name,
                          .script = script,
                          .arguments = host.home.isEmpty() ? QStringList() : QStringList(host.home),
@@ -198,7 +206,7 @@ QList<RemoteResult> RemoteImport::takeSnapshots(const CancelCheck &isCancelled)
     // This thread cannot ask the user, so it records the SSH session's password prompt and declines
     // it. The caller asks the user and then calls run() again.
     const auto recordPasswordQuestion = [this](PasswordKind kind, const QString &host) {
-        if (m_question == Question::None)
+        if (m_pendingQuestion == Question::None)
             ask(kind == PasswordKind::Ssh ? Question::SshPassword : Question::SudoPassword, {host});
         return QString();
     };
@@ -233,54 +241,55 @@ Result<> RemoteImport::addSnapshots(const Host &host, const RemoteResult &result
     if (!hostSnapshots)
         return tl::unexpected(hostSnapshots.error());
     if (!host.ports.isEmpty())
-        keepClusterMembers(*hostSnapshots, host.name, host.ports);
-    QStringList domains;
+        removeServersOfOtherClusters(*hostSnapshots, host.name, host.ports);
+    QStringList clusterDomains;
     QStringList addresses;
     for (const Snapshot &snapshot : std::as_const(*hostSnapshots)) {
-        const ClusterMembership membership = membershipOf(snapshot);
-        if (!domains.contains(membership.domain))
-            domains.append(membership.domain);
+        const ClusterMembership membership = readClusterMembership(snapshot);
+        if (!clusterDomains.contains(membership.domain))
+            clusterDomains.append(membership.domain);
         addresses.append(u"%1@%2:%3"_s.arg(host.user, host.name, snapshot.home));
-        m_knownMembers << membership.host + u':' + membership.port
-                       << host.name + u':' + membership.port;
+        m_discoveredMemberAddresses << membership.host + u':' + membership.port
+                                    << host.name + u':' + membership.port;
         if (std::ranges::find(m_snapshots, snapshot.bytes, &Snapshot::bytes) == m_snapshots.end())
             m_snapshots.append(snapshot);
     }
-    if (host.ports.isEmpty() && domains.size() > 1)
+    if (host.ports.isEmpty() && clusterDomains.size() > 1)
         return fail(Text::tr("runs servers of several clusters; enter one of them: %1")
                         .arg(addresses.join(u", "_s)),
                     host.name);
-    return domains.isEmpty() ? fail(Text::tr("no server of this cluster was found"), host.name)
-                             : Result<>();
+    return clusterDomains.isEmpty()
+               ? fail(Text::tr("no server of this cluster was found"), host.name)
+               : Result<>();
 }
 
-void RemoteImport::findMembers()
+void RemoteImport::discoverClusterMembers()
 {
     static const QRegularExpression endpoint(
         u"\\A(?!127\\.|localhost:)(%1):(\\d+)\\z"_s.arg(kHostPattern));
     QStringList names;
-    QStringList skipped;
+    QStringList skippedMemberHosts;
     for (const Snapshot &snapshot : std::as_const(m_snapshots)) {
-        for (const QString &member : membershipOf(snapshot).members) {
+        for (const QString &member : readClusterMembership(snapshot).members) {
             const QRegularExpressionMatch parts = endpoint.match(member);
-            if (!parts.hasMatch() || m_knownMembers.contains(member))
+            if (!parts.hasMatch() || m_discoveredMemberAddresses.contains(member))
                 continue;
-            m_knownMembers.insert(member);
+            m_discoveredMemberAddresses.insert(member);
             if (!names.contains(parts.captured(1))) {
-                if (m_memberHostCount == kMaxMemberHosts) {
-                    skipped.append(parts.captured(1));
+                if (m_discoveredHostCount == kMaxMemberHosts) {
+                    skippedMemberHosts.append(parts.captured(1));
                     continue;
                 }
-                ++m_memberHostCount;
+                ++m_discoveredHostCount;
                 names.append(parts.captured(1));
-                m_pendingHosts.append({m_user, names.last()});
+                m_hostsToRead.append({m_user, names.last()});
             }
-            m_pendingHosts[names.indexOf(parts.captured(1))].ports.append(parts.captured(2));
+            m_hostsToRead[names.indexOf(parts.captured(1))].ports.append(parts.captured(2));
         }
     }
-    if (!skipped.isEmpty())
+    if (!skippedMemberHosts.isEmpty())
         m_issues.append(unreachableMemberIssue(
-            joinNamesUpTo(skipped, 1),
+            joinNamesUpTo(skippedMemberHosts, 1),
             Text::tr("An import signs in to at most %1 members").arg(kMaxMemberHosts)));
     if (!names.isEmpty())
         ask(Question::Members, names);
@@ -288,7 +297,7 @@ void RemoteImport::findMembers()
 
 void RemoteImport::ask(Question question, const QStringList &hostsInQuestion)
 {
-    m_question = question;
+    m_pendingQuestion = question;
     m_hostsInQuestion = hostsInQuestion;
 }
 

@@ -13,8 +13,8 @@ bool isSshAddress(const QString &text);
 /// Takes snapshots of a cluster over SSH: first of the servers at the given addresses, then of the
 /// cluster members that they list. It changes nothing on the hosts, and no password leaves a node.
 ///
-/// The import pauses at each question. It is a value, so a worker thread can continue a copy of it
-/// after the window has shown the question.
+/// The import pauses whenever it needs an answer from the user, such as a password. The object can
+/// be copied, so that a worker thread can resume the import after the user has answered.
 class RemoteImport {
 public:
     enum class Question : quint8 { None, HostKeys, Members, SshPassword, SudoPassword };
@@ -27,13 +27,15 @@ public:
     /// entered addresses. An unreadable cluster member only causes an issue.
     Result<> run(const CancelCheck &isCancelled);
 
-    Question question() const { return m_question; }
+    Question question() const { return m_pendingQuestion; }
     bool asksForPassword() const;
-    /// Returns the hosts that the question is about. A host key's fingerprint follows its host.
+    /// Returns the hosts about which the user must answer the pending question(). If the question
+    /// is whether to trust host keys, each entry is a host name followed by the key's fingerprint.
     const QStringList &hostsInQuestion() const { return m_hostsInQuestion; }
-    /// Answers the question with no, so that its hosts are skipped.
+    /// Answers the pending question() with no. The import then skips the hosts in
+    /// hostsInQuestion().
     void decline();
-    /// Answers the question for the SSH password or the sudo password.
+    /// Supplies the SSH password or the sudo password, whichever the pending question() asks for.
     void setPassword(const QString &password);
 
     /// Saves the snapshots in `folder`, and imports them together with the installation folders or
@@ -45,27 +47,31 @@ private:
     struct Host {
         QString user;
         QString name;
-        QString home = {}; ///< The installation folder. If empty, running servers are searched.
-        /// The cluster ports of the members on this host. Empty if the user entered the host.
+        /// The installation folder to read. If empty, the import looks for running servers on the
+        /// host.
+        QString home = {};
+        /// The Hazelcast ports that other nodes' member lists give for this host. Empty if the user
+        /// entered the host's address, in which case every server found on the host is imported.
         QStringList ports = {};
     };
 
     QList<RemoteResult> takeSnapshots(const CancelCheck &isCancelled);
     bool trustKeysOrAskUser(const QList<HostKey> &keys);
     Result<> addSnapshots(const Host &host, const RemoteResult &result);
-    void findMembers();
+    void discoverClusterMembers();
     void ask(Question question, const QStringList &hostsInQuestion);
 
     SshAccess m_access;
     /// The host keys that the user has accepted, each as host and fingerprint.
     QStringList m_trustedKeys;
-    QList<Host> m_pendingHosts;
-    QSet<QString> m_knownMembers; ///< The members that were already found, as "HOST:PORT".
-    int m_memberHostCount = 0;
+    QList<Host> m_hostsToRead;
+    QSet<QString>
+        m_discoveredMemberAddresses; ///< The members that were already found, as "HOST:PORT".
+    int m_discoveredHostCount = 0;
     QString m_user;
     QList<Snapshot> m_snapshots;
     QList<Issue> m_issues;
-    Question m_question = Question::None;
+    Question m_pendingQuestion = Question::None;
     QStringList m_hostsInQuestion;
 };
 

@@ -13,7 +13,7 @@ namespace {
 /// before the marker line, so that the password is never executed. The password is tested alone
 /// first, because sudo would take the lines of the script as further attempts. Without a password,
 /// sudo is tested only after a failure, to tell its refusal from a failure of the script.
-constexpr QByteArrayView kRemoteFunctions = R"sh(
+constexpr QByteArrayView kRemoteShellFunctions = R"sh(
 das_inner='while read -r das_line && [ "$das_line" != '$das_marker' ]; do :; done; unset das_line
 das_script=$(cat); echo '$das_marker'-begin; echo '$das_marker'-begin >&2; eval "$das_script"'
 das_as_user() {
@@ -70,7 +70,7 @@ das_main_in_terminal() {
 }
 )sh";
 
-QByteArray remoteFunctionFor(RemoteCommand::Privilege privilege)
+QByteArray shellFunctionNameForPrivilege(RemoteCommand::Privilege privilege)
 {
     switch (privilege) {
     case RemoteCommand::Privilege::Root:
@@ -91,16 +91,17 @@ QByteArray remoteShellInput(const RemoteCommand &command, const RemoteShellOptio
     input += "\ndas_exit_denied=" + QByteArray::number(RemoteCommand::kExitDenied);
     input += "\ndas_password=" + shellQuoted(options.sudoPassword).toUtf8();
     input += "\ndas_text='" + QByteArray(command.script).replace('\'', R"('\'')") + '\'';
-    input.append(kRemoteFunctions);
+    input.append(kRemoteShellFunctions);
     input += options.usesTerminal ? "das_main_in_terminal " : "das_main ";
-    input += remoteFunctionFor(command.privilege);
+    input += shellFunctionNameForPrivilege(command.privilege);
     for (const QString &argument : command.arguments)
         input += ' ' + shellQuoted(argument).toUtf8();
     return input + "\nexit\n}\n";
 }
 
-/// Removes everything up to and including the last `line`. Returns false if there is no such line.
-bool removeThroughLast(QByteArray &bytes, const QByteArray &line)
+/// Removes the beginning of `bytes`, up to and including the last occurrence of `line`. Returns
+/// false and changes nothing if `line` does not occur.
+bool removeUpToLastOccurrence(QByteArray &bytes, const QByteArray &line)
 {
     const qsizetype position = bytes.lastIndexOf(line);
     if (position >= 0)
@@ -108,8 +109,9 @@ bool removeThroughLast(QByteArray &bytes, const QByteArray &line)
     return position >= 0;
 }
 
-/// Removes the last `label` and everything after it. Returns the text that followed the label.
-std::optional<QByteArray> takeAfterLast(QByteArray &bytes, const QByteArray &label)
+/// Cuts `bytes` off before the last occurrence of `label`, and returns the text that followed the
+/// label. Returns std::nullopt if `label` does not occur.
+std::optional<QByteArray> takeTextAfterLastLabel(QByteArray &bytes, const QByteArray &label)
 {
     const qsizetype position = bytes.lastIndexOf(label);
     if (position < 0)
@@ -130,9 +132,10 @@ SshCall makeRemoteShellCall(const RemoteCommand &command, const SshConnection &c
     // The login shell may be tcsh or fish, so the command uses only syntax that all shells share.
     QString remoteCommand = u"sh"_s;
     if (options.usesTerminal) {
-        // A terminal would echo and alter the script, so switch it to raw mode and wait for the
-        // marker before sending. A terminal also cannot signal the end of input, so `head` reads a
-        // fixed size.
+        // When ssh allocates a terminal on the host, the terminal would echo and alter the script
+        // that is sent. The remote command therefore switches it to raw mode, and then prints a
+        // marker to request the script. A terminal cannot signal the end of input, so `head` reads
+        // a fixed size.
         call.readyMarker = options.marker + "-ready";
         remoteCommand = uR"(sh -c "stty raw -echo && echo %1 && head -c %2 | sh")"_s.arg(
             QString::fromLatin1(call.readyMarker), QString::number(call.input.size()));
@@ -147,14 +150,15 @@ SshCall makeRemoteShellCall(const RemoteCommand &command, const SshConnection &c
 RemoteShellReply parseRemoteShellReply(SshExit exit, const QByteArray &marker)
 {
     using enum RemoteShellReply::State;
-    // A terminal has only one stream, in which the errors follow the output.
-    if (const auto errors = takeAfterLast(exit.output, marker + "-errors\n"))
+    // If ssh allocated a terminal, standard output and standard error arrive as one stream. The
+    // error text then comes last, after a marker line, so split it off.
+    if (const auto errors = takeTextAfterLastLabel(exit.output, marker + "-errors\n"))
         exit.errors = errors->right(kMaxSshErrorBytes);
     RemoteShellReply reply;
-    if (removeThroughLast(exit.output, marker + "-begin\n"))
+    if (removeUpToLastOccurrence(exit.output, marker + "-begin\n"))
         reply.state = Interrupted;
-    removeThroughLast(exit.errors, marker + "-begin\n");
-    if (const auto state = takeAfterLast(exit.errors, marker + "-end ")) {
+    removeUpToLastOccurrence(exit.errors, marker + "-begin\n");
+    if (const auto state = takeTextAfterLastLabel(exit.errors, marker + "-end ")) {
         if (reply.state == NotStarted || state->startsWith("refused"))
             reply.state = SudoRefused;
         else

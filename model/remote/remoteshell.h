@@ -15,8 +15,8 @@ struct RemoteShellOptions {
     bool usesTerminal = false; ///< True to request a terminal, which sudo may require.
 };
 
-/// Returns the ssh invocation that runs `command` through `connection`. The caller must still set
-/// its environment variables.
+/// Returns the arguments and the standard input with which ssh runs `command` on the host of
+/// `connection`. The caller must still set SshCall::environment.
 SshCall makeRemoteShellCall(const RemoteCommand &command, const SshConnection &connection,
                             const RemoteShellOptions &options);
 
@@ -33,7 +33,8 @@ struct RemoteShellReply {
     RemoteOutput result;
 };
 
-/// Separates the script's output from everything else that the call has printed.
+/// Extracts the remote script's own output from the output of ssh, which can also contain login
+/// banners and messages of sudo. `marker` is the random word that delimits the script's output.
 RemoteShellReply parseRemoteShellReply(SshExit exit, const QByteArray &marker);
 
 } // namespace das

@@ -20,8 +20,9 @@ namespace das {
 namespace {
 
 const QString kRunFolderTemplate = u"das-setup-XXXXXX"_s;
-const QString kLockedMarkerFile =
-    u"of-a-run"_s; ///< This file is created once the folder is locked.
+/// The name of the file that is created in a RunFolder once the folder is locked. The clean-up
+/// after a crash removes only folders that contain this file.
+const QString kLockedMarkerFile = u"of-a-run"_s;
 
 bool isOwnedByCurrentUser(int folder)
 {

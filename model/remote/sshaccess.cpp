@@ -27,7 +27,7 @@ const QStringList kConnectionVariables{u"ansible_user"_s,
 
 using Variables = QHash<QString, QString>;
 
-bool needsEvaluation(const YAML::Node &value)
+bool needsEvaluationByAnsible(const YAML::Node &value)
 {
     if (!value.IsScalar() || value.Tag() == "!vault")
         return true;
@@ -47,7 +47,7 @@ Result<Variables> parseConnectionVariables(const QByteArray &yaml, const QString
             const QString name = QString::fromStdString(entry.first.Scalar());
             if (!kConnectionVariables.contains(name) || entry.second.IsNull())
                 continue;
-            if (needsEvaluation(entry.second))
+            if (needsEvaluationByAnsible(entry.second))
                 return fail(Text::tr("Give %1 a plain value. DAS Setup cannot evaluate templates "
                                      "or encrypted values in connection settings")
                                 .arg(name),
@@ -64,15 +64,15 @@ Result<Variables> parseConnectionVariables(const QByteArray &yaml, const QString
 QStringList splitArguments(const QString &text)
 {
     QStringList words;
-    bool isInWord = false;
+    bool isInsideArgument = false;
     QChar quote;
     for (qsizetype i = 0; i < text.size(); ++i) {
         const QChar c = text[i];
         if (quote.isNull() && c.isSpace()) {
-            isInWord = false;
+            isInsideArgument = false;
             continue;
         }
-        if (!std::exchange(isInWord, true))
+        if (!std::exchange(isInsideArgument, true))
             words.emplaceBack();
         const QChar next = i + 1 < text.size() ? text[i + 1] : QChar();
         const bool isEscapable = quote.isNull() || (quote == u'"' && (next == quote || next == c));

@@ -19,9 +19,9 @@ namespace {
 constexpr int kMaxIncludeDepth = 4;
 constexpr size_t kPasswdBufferBytes = 16384;
 
-struct HostEntries {
+struct SshConfigHostEntries {
     QSet<QString> names;                 ///< The lowercase names on all Host lines.
-    QHash<QString, QStringList> aliases; ///< The aliases by lowercase HostName.
+    QHash<QString, QStringList> aliases; ///< Host aliases, keyed by lowercase HostName.
     QString currentAlias;                ///< The alias of the entry that is being read.
 };
 
@@ -40,16 +40,17 @@ QStringList includedFiles(const QString &pattern, const QDir &sshFolder)
     return files;
 }
 
-void beginHostEntry(const QStringList &patterns, HostEntries &entries)
+void beginHostEntry(const QStringList &patterns, SshConfigHostEntries &entries)
 {
-    static const QRegularExpression plainName(uR"(\A\w[\w.:-]*\z)"_s);
-    const QStringList names = patterns.filter(plainName);
+    static const QRegularExpression wildcardFreeHostPattern(uR"(\A\w[\w.:-]*\z)"_s);
+    const QStringList names = patterns.filter(wildcardFreeHostPattern);
     for (const QString &name : names)
         entries.names.insert(name.toLower());
     entries.currentAlias = names.value(0);
 }
 
-void readHostEntries(const QString &pattern, const QDir &sshFolder, int depth, HostEntries &entries)
+void readHostEntries(const QString &pattern, const QDir &sshFolder, int depth,
+                     SshConfigHostEntries &entries)
 {
     static const QRegularExpression option(
         uR"(^[ \t]*(host|match|hostname|include)[ \t=]+([^#\r\n]*))"_s,
@@ -89,7 +90,7 @@ QString userSshFolder()
 
 QHash<QString, QString> readHostAliases(const QString &sshFolder)
 {
-    HostEntries entries;
+    SshConfigHostEntries entries;
     readHostEntries(u"config"_s, QDir(sshFolder), 0, entries);
     QHash<QString, QString> aliases;
     for (const auto &[address, names] : entries.aliases.asKeyValueRange()) {

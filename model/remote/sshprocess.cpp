@@ -27,9 +27,9 @@ constexpr int kCancelCheckIntervalMs = 100;
 constexpr size_t kReadChunkBytes = 65536;
 
 /// A list of strings in the form that exec() takes.
-class ExecStrings {
+class ExecStringArray {
 public:
-    explicit ExecStrings(const QStringList &strings)
+    explicit ExecStringArray(const QStringList &strings)
     {
         for (const QString &string : strings)
             m_pointers.push_back(m_encodedStrings.emplace_back(string.toLocal8Bit()).data());
@@ -48,19 +48,20 @@ void closeStream(int &descriptor)
         ::close(std::exchange(descriptor, -1));
 }
 
-/// Connects two descriptors. Unlike a pipe, a socket can be written without the risk of SIGPIPE.
-bool openStream(int &parentEnd, int &childEnd)
+/// Creates a connected pair of sockets for communicating with a child process. Sockets are used
+/// instead of a pipe because they can be written without the risk of SIGPIPE.
+bool openSocketPair(int &parentSocket, int &childSocket)
 {
     std::array<int, 2> socketEnds{-1, -1};
     const bool isOpen =
         ::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, socketEnds.data()) == 0;
-    parentEnd = socketEnds[0];
-    childEnd = socketEnds[1];
+    parentSocket = socketEnds[0];
+    childSocket = socketEnds[1];
     return isOpen;
 }
 
-/// Appends one chunk to `bytes`, and closes the stream at its end. Returns false if no data was
-/// read.
+/// Reads available data from `descriptor` without blocking, and appends it to `bytes`. Closes the
+/// descriptor at the end of the stream. Returns false if no data was read.
 bool readChunk(int &descriptor, QByteArray &bytes)
 {
     if (descriptor < 0)
@@ -85,9 +86,9 @@ public:
           m_isReadyForInput(call.readyMarker.isEmpty())
     {
         ChildStreams child;
-        if (openStream(m_streams.input, child.input) &&
-            openStream(m_streams.output, child.output) &&
-            openStream(m_streams.errors, child.errors))
+        if (openSocketPair(m_streams.input, child.input) &&
+            openSocketPair(m_streams.output, child.output) &&
+            openSocketPair(m_streams.errors, child.errors))
             m_pid =
                 spawnInNewSession(QStringList(u"ssh"_s) + call.arguments, call.environment, child);
         if (m_pid < 0)
@@ -107,19 +108,20 @@ public:
     }
     Q_DISABLE_COPY_MOVE(SshProcess)
 
-    void addPollRequests(std::vector<pollfd> &requests) const
+    void addPollRequests(std::vector<pollfd> &pollRequests) const
     {
-        requests.push_back({m_isReadyForInput ? m_streams.input : -1, POLLOUT, 0});
-        requests.push_back({m_streams.output, POLLIN, 0});
-        requests.push_back({m_streams.errors, POLLIN, 0});
+        pollRequests.push_back({m_isReadyForInput ? m_streams.input : -1, POLLOUT, 0});
+        pollRequests.push_back({m_streams.output, POLLIN, 0});
+        pollRequests.push_back({m_streams.errors, POLLIN, 0});
     }
 
-    /// Transfers the data that is ready. Returns true when the call has ended.
-    bool advance()
+    /// Reads the available output of ssh and writes pending input to it, without blocking. Returns
+    /// true if ssh has exited, has timed out or has printed too much.
+    bool transferDataAndCheckExit()
     {
         if (m_pid < 0)
             return true;
-        const bool hasRead = readStreams();
+        const bool hasReadData = readStreams();
         writeInput();
         if (m_exit.output.size() > kMaxFileSizeBytes) {
             m_exit = {.reason = SshExit::Reason::TooMuchOutput};
@@ -129,8 +131,8 @@ public:
             m_exit.reason = SshExit::Reason::TimedOut;
             return true;
         }
-        const bool isAtEnd = m_streams.output < 0 && m_streams.errors < 0;
-        return (isAtEnd || !hasRead) && collectExitCode(isAtEnd);
+        const bool areOutputStreamsClosed = m_streams.output < 0 && m_streams.errors < 0;
+        return (areOutputStreamsClosed || !hasReadData) && collectExitCode(areOutputStreamsClosed);
     }
 
 private:
@@ -161,13 +163,14 @@ private:
             m_writtenBytes += count;
     }
 
-    /// Stores the exit code and returns true if ssh has exited. If `isAtEnd` is true, ssh has
-    /// closed its error stream and is about to exit, so the function waits for it. Otherwise it
-    /// only polls, because a proxy command can keep the streams open after ssh has exited.
-    bool collectExitCode(bool isAtEnd)
+    /// Stores the exit code and returns true if ssh has exited. If `areOutputStreamsClosed` is
+    /// true, ssh has closed its error stream and is about to exit, so the function waits for it.
+    /// Otherwise it only polls, because a proxy command can keep the streams open after ssh has
+    /// exited.
+    bool collectExitCode(bool areOutputStreamsClosed)
     {
         int status = -1;
-        const pid_t endedPid = ::waitpid(m_pid, &status, isAtEnd ? 0 : WNOHANG);
+        const pid_t endedPid = ::waitpid(m_pid, &status, areOutputStreamsClosed ? 0 : WNOHANG);
         if (endedPid == 0 || (endedPid < 0 && errno == EINTR))
             return false;
         m_pid = -1;
@@ -190,13 +193,14 @@ private:
 
 /// Runs in the child process after fork(), where only async-signal-safe functions are allowed.
 /// Returns only if it fails, with errno set.
-void execInNewSession(const ExecStrings &command, const ExecStrings &environment,
+void execInNewSession(const ExecStringArray &command, const ExecStringArray &environment,
                       const ChildStreams &streams)
 {
     int target = STDIN_FILENO;
     for (const int stream : {streams.input, streams.output, streams.errors}) {
         const int source = stream >= 0 ? stream : ::open("/dev/null", O_RDWR | O_CLOEXEC);
-        // If the source is the target, dup2() does not clear the close-on-exec flag.
+        // Clear the close-on-exec flag explicitly, because dup2() leaves it set if both descriptors
+        // are the same.
         if (::dup2(source, target) < 0 || ::fcntl(target, F_SETFD, 0) < 0)
             return;
         ++target;
@@ -207,29 +211,31 @@ void execInNewSession(const ExecStrings &command, const ExecStrings &environment
 
 } // namespace
 
-// posix_spawn() can start a session only since glibc 2.26, but the portable download supports 2.17.
+// This function uses fork() and exec(), because posix_spawn() can create a new session only since
+// glibc 2.26, and DAS Setup must also run with glibc 2.17.
 pid_t spawnInNewSession(const QStringList &command, const QStringList &environment,
                         const ChildStreams &streams)
 {
-    const ExecStrings arguments(command);
-    const ExecStrings variables(environment);
-    // The child reports its errno on this stream. A successful exec() closes the stream instead.
-    int parentEnd = -1;
-    int childEnd = -1;
-    if (!openStream(parentEnd, childEnd))
+    const ExecStringArray arguments(command);
+    const ExecStringArray variables(environment);
+    // If exec() fails, the child process sends its errno to the parent through this socket pair. If
+    // exec() succeeds, the child's socket is closed and the parent receives nothing.
+    int parentSocket = -1;
+    int childSocket = -1;
+    if (!openSocketPair(parentSocket, childSocket))
         return -1;
     pid_t pid = ::fork();
     if (pid == 0) {
         execInNewSession(arguments, variables, streams);
-        const int childError = errno;
-        ::send(childEnd, &childError, sizeof childError, MSG_NOSIGNAL);
+        const int childErrno = errno;
+        ::send(childSocket, &childErrno, sizeof childErrno, MSG_NOSIGNAL);
         ::_exit(EXIT_FAILURE);
     }
     int error = pid < 0 ? errno : 0;
-    closeStream(childEnd);
-    while (::recv(parentEnd, &error, sizeof error, MSG_WAITALL) < 0 && errno == EINTR) {
+    closeStream(childSocket);
+    while (::recv(parentSocket, &error, sizeof error, MSG_WAITALL) < 0 && errno == EINTR) {
     }
-    closeStream(parentEnd);
+    closeStream(parentSocket);
     if (pid > 0 && error != 0)
         ::waitpid(std::exchange(pid, -1), nullptr, 0);
     errno = error;
@@ -238,29 +244,30 @@ pid_t spawnInNewSession(const QStringList &command, const QStringList &environme
 
 QList<SshExit> runSshCalls(const QList<SshCall> &calls, const CancelCheck &isCancelled)
 {
-    QList<SshExit> exits(calls.size());
+    QList<SshExit> exitResults(calls.size());
     std::list<SshProcess> running;
     qsizetype nextCallIndex = 0;
     while ((nextCallIndex < calls.size() || !running.empty()) && !(isCancelled && isCancelled())) {
-        std::vector<pollfd> requests;
+        std::vector<pollfd> pollRequests;
         for (const SshProcess &process : running)
-            process.addPollRequests(requests);
+            process.addPollRequests(pollRequests);
         if (nextCallIndex < calls.size() && running.size() < kMaxParallelCalls) {
-            running.emplace_back(calls[nextCallIndex], exits[nextCallIndex]);
+            running.emplace_back(calls[nextCallIndex], exitResults[nextCallIndex]);
             ++nextCallIndex;
         } else {
-            ::poll(requests.data(), requests.size(), kCancelCheckIntervalMs);
+            ::poll(pollRequests.data(), pollRequests.size(), kCancelCheckIntervalMs);
         }
-        running.remove_if([](SshProcess &process) { return process.advance(); });
+        running.remove_if([](SshProcess &process) { return process.transferDataAndCheckExit(); });
     }
     running.clear();
-    return exits;
+    return exitResults;
 }
 
 void closeSharedConnection(const QString &controlPath)
 {
-    // The messages MUX_MSG_HELLO and MUX_C_TERMINATE from OpenSSH's PROTOCOL.mux. The two replies
-    // have the same size as the requests.
+    // These bytes ask the ssh process that holds the shared connection to exit. They encode the
+    // messages MUX_MSG_HELLO and MUX_C_TERMINATE (see PROTOCOL.mux in OpenSSH). The replies have
+    // the same size as the messages.
     QByteArray messages =
         QByteArray::fromHex("00000008 00000001 00000004 00000008 10000005 00000000");
     constexpr timeval replyTimeout{.tv_sec = 0, .tv_usec = 200'000};
@@ -276,7 +283,8 @@ void closeSharedConnection(const QString &controlPath)
         ::send(controlSocket, messages.constData(), size_t(messages.size()), MSG_NOSIGNAL) > 0)
         ::recv(controlSocket, messages.data(), size_t(messages.size()), MSG_WAITALL);
     closeStream(controlSocket);
-    // ssh removes the socket too, but that would race with the removal of its folder.
+    // Remove the control socket now. ssh also removes it when it exits, but that could happen while
+    // this program is already deleting the socket's folder.
     QFile::remove(controlPath);
 }
 

@@ -19,7 +19,8 @@ struct SshCall {
     QStringList arguments;
     QStringList environment; ///< The complete environment, as NAME=VALUE entries.
     QByteArray input;
-    /// If set, the input is held back until this text appears in the standard output.
+    /// If not empty, `input` is sent to ssh only after ssh has printed this text to standard
+    /// output.
     QByteArray readyMarker;
     std::chrono::seconds timeout{};
 };
@@ -34,11 +35,13 @@ struct SshExit {
     QByteArray errors = {}; ///< The last few kilobytes of the standard error output.
 };
 
-/// The exit code with which ssh reports its own errors. It also stands for an end by a signal.
+/// The exit code with which ssh reports its own errors, such as a failed connection. DAS Setup also
+/// uses this code if ssh was killed by a signal.
 inline constexpr int kSshFailureCode = 255;
 inline constexpr qsizetype kMaxSshErrorBytes = 8192;
 
-/// Runs up to 20 calls at a time, and returns their results in the same order.
+/// Runs one ssh process for each of `calls`, up to 20 in parallel. Returns the results in the order
+/// of `calls`.
 QList<SshExit> runSshCalls(const QList<SshCall> &calls, const CancelCheck &isCancelled);
 
 /// Tells the ssh process that shares its connection through `controlPath` to exit, if there is one.

@@ -16,16 +16,17 @@ namespace das {
 
 namespace {
 
-/// Limits the attempts for a host that presents a new key each time.
+/// The maximum number of attempts to sign in over SSH. Without a limit, a host that presents a new
+/// host key on every attempt would cause an endless loop.
 constexpr int kMaxSignInRounds = 16;
 
 const QString kAskpassFile = u"askpass"_s;
 const QString kSshPasswordFile = u"ssh-password"_s;
 const QString kTrustedKeysFile = u"trusted-keys"_s;
 
-/// Answers the prompts of ssh from the files next to it. It records the fingerprint of a host key
-/// that is not trusted yet, so that the session can ask the user. It never answers the prompt for
-/// the passphrase of a key.
+/// The shell script that ssh runs (as SSH_ASKPASS) instead of prompting the user. It reads its
+/// answers from files in its own folder. For an unknown host key, it records the fingerprint, so
+/// that SshSession can ask the user. It never supplies the passphrase of a private key.
 constexpr QByteArrayView kAskpassScript = R"sh(#!/bin/sh
 folder=${0%/*}
 case $1 in
@@ -86,7 +87,8 @@ bool mayHideJumpHostError(const QString &errors)
            errors.contains("closed by UNKNOWN"_L1);
 }
 
-/// Returns the refusal for a call that did not run to its end.
+/// Returns the error message and advice for an ssh process that did not exit normally, for example
+/// because it failed to start or timed out.
 SshRefusal explainAbortedCall(const SshExit &exit, std::chrono::seconds timeout)
 {
     using enum SshRefusal::Kind;
@@ -109,7 +111,7 @@ SshRefusal explainAbortedCall(const SshExit &exit, std::chrono::seconds timeout)
     return {Cancelled, Text::tr("The command was cancelled")};
 }
 
-RemoteResult resultOfReply(const RemoteShellReply &reply, const QString &user)
+RemoteResult toRemoteResult(const RemoteShellReply &reply, const QString &user)
 {
     using enum RemoteShellReply::State;
     const RemoteOutput &result = reply.result;
@@ -131,14 +133,15 @@ RemoteResult resultOfReply(const RemoteShellReply &reply, const QString &user)
 
 } // namespace
 
-/// The progress of one command through the attempts to sign in.
+/// A remote command with its result and its sign-in state. The command is retried after the user
+/// has accepted a host key or entered a password.
 struct SshSession::Job {
     RemoteCommand command;
     QString unknownKeyFile; ///< The file in which the askpass script records a fingerprint.
     RemoteResult result = tl::unexpected(explainAbortedCall({}, {}));
     bool isPending = true;
-    bool isShared = true;
-    bool hadSshPassword = false;
+    bool usesSharedConnection = true;
+    bool wasSshPasswordAvailable = false;
     bool wasSignInDenied = false;
     RemoteShellOptions options = {};
     QString unknownKeyFingerprint = {};
@@ -150,7 +153,7 @@ SshSession::SshSession(SshAccess access, SignInQuestions questions)
     : m_access(std::move(access)),
       m_questions(std::move(questions)),
       m_sshAliasByHost(readHostAliases(userSshFolder())),
-      m_marker("das-" + QUuid::createUuid().toByteArray(QUuid::Id128)),
+      m_outputMarker("das-" + QUuid::createUuid().toByteArray(QUuid::Id128)),
       m_state(m_folder.check())
 {
     writePrivateFile(kAskpassFile, kAskpassScript.toByteArray());
@@ -173,10 +176,10 @@ QList<RemoteResult> SshSession::run(const QList<RemoteCommand> &commands,
     QList<Job> jobs;
     for (const RemoteCommand &command : commands) {
         jobs.append({command, m_folder.filePath(u"unknown-key-%1"_s.arg(jobs.size()))});
-        if (const std::optional<SshRefusal> &denial = loginFor(command).denial) {
-            jobs.last().result = tl::unexpected(*denial);
+        if (const std::optional<SshRefusal> &signInRefusal = loginFor(command).signInRefusal) {
+            jobs.last().result = tl::unexpected(*signInRefusal);
             jobs.last().isPending = false;
-            jobs.last().hadSshPassword = true;
+            jobs.last().wasSshPasswordAvailable = true;
         }
     }
     for (int round = 0; round < kMaxSignInRounds && m_state; ++round) {
@@ -193,7 +196,7 @@ QList<RemoteResult> SshSession::run(const QList<RemoteCommand> &commands,
         // Remember a denied SSH sign-in, so that it is not tried again. A denial by sudo is not
         // stored here, because commands without sudo can still succeed.
         if (job.wasSignInDenied)
-            loginFor(job.command).denial = job.result.error();
+            loginFor(job.command).signInRefusal = job.result.error();
     }
     return results;
 }
@@ -216,10 +219,11 @@ QProcessEnvironment SshSession::environment() const
 }
 
 SshConnection SshSession::connectionFor(const QString &host, const QString &user,
-                                        bool isShared) const
+                                        bool usesSharedConnection) const
 {
     const Login login = m_logins.value(user + u'@' + host);
-    // ssh uses the first value of each option, so the defaults follow the user's arguments.
+    // The user's own ssh arguments come before DAS Setup's defaults. They thus take precedence,
+    // because ssh uses the first value of each option.
     QStringList arguments;
     if (!user.isEmpty())
         arguments.append(u"-oUser="_s + user);
@@ -230,7 +234,7 @@ SshConnection SshSession::connectionFor(const QString &host, const QString &user
     if (!m_access.jumpHost.isEmpty())
         arguments.append(u"-oProxyJump="_s + m_access.jumpHost);
     arguments += m_access.extraArguments;
-    if (isShared && !login.controlPath.isEmpty())
+    if (usesSharedConnection && !login.controlPath.isEmpty())
         arguments += {u"-oControlMaster=auto"_s, u"-oControlPersist=60"_s,
                       u"-oControlPath="_s + login.controlPath};
     else
@@ -273,21 +277,23 @@ void SshSession::runPendingJobs(QList<Job> &jobs, const CancelCheck &isCancelled
             continue;
         const Login &login = loginFor(job.command);
         const bool needsSudo = job.command.privilege != RemoteCommand::Privilege::SshUser;
-        // Only a host that has asked for the sudo password receives it. Only one command tests it,
-        // because several failed attempts can lock the user out.
+        // Send the sudo password only to a host whose sudo has asked for it. Until sudo has
+        // accepted the password, only one command may try it, because repeated failures can lock
+        // the user out.
         const bool sendsPassword = needsSudo && login.sudoNeedsPassword && !login.sudoRefusal;
         if (sendsPassword && !login.isSudoPasswordAccepted) {
             if (hostsVerifyingSudoPassword.contains(job.command.host))
                 continue;
             hostsVerifyingSudoPassword.insert(job.command.host);
         }
-        job.options = {m_marker, sendsPassword ? sudoPassword() : QString(),
+        job.options = {m_outputMarker, sendsPassword ? sudoPassword() : QString(),
                        needsSudo && login.sudoNeedsTerminal};
-        job.hadSshPassword = !m_access.password.isEmpty();
+        job.wasSshPasswordAvailable = !m_access.password.isEmpty();
         const QString user = userFor(job.command);
         m_lastUserByHost.insert(job.command.host, user);
         calls.append(makeRemoteShellCall(
-            job.command, connectionFor(job.command.host, user, job.isShared), job.options));
+            job.command, connectionFor(job.command.host, user, job.usesSharedConnection),
+            job.options));
         calls.last().environment =
             variables + QStringList(u"DAS_SETUP_UNKNOWN_KEY_FILE="_s + job.unknownKeyFile);
         started.append(&job);
@@ -307,20 +313,20 @@ void SshSession::finishAttempt(Job &job, SshExit exit)
         job.result = tl::unexpected(explainAbortedCall(exit, job.command.timeout));
         return;
     }
-    const RemoteShellReply reply = parseRemoteShellReply(std::move(exit), m_marker);
-    job.result = resultOfReply(reply, userFor(job.command));
+    const RemoteShellReply reply = parseRemoteShellReply(std::move(exit), m_outputMarker);
+    job.result = toRemoteResult(reply, userFor(job.command));
     job.wasSignInDenied =
         reply.state == NotStarted && (job.wasRefused(SshRefusal::Kind::AccessDenied) ||
                                       job.wasRefused(SshRefusal::Kind::NeedsSshPassword));
     Login &login = loginFor(job.command);
-    const bool hadPassword = !job.options.sudoPassword.isEmpty();
+    const bool wasSudoPasswordSent = !job.options.sudoPassword.isEmpty();
     if (job.result) {
         login.usesSudo = reply.state == RanWithSudo;
-        login.isSudoPasswordAccepted |= hadPassword && login.usesSudo;
+        login.isSudoPasswordAccepted |= wasSudoPasswordSent && login.usesSudo;
     } else if (reply.state == SudoRefused && job.wasRefused(SshRefusal::Kind::NeedsTerminal)) {
         login.sudoNeedsTerminal = true;
         job.isPending = !job.options.usesTerminal;
-    } else if (reply.state == SudoRefused && hadPassword) {
+    } else if (reply.state == SudoRefused && wasSudoPasswordSent) {
         login.sudoRefusal = job.result.error();
     } else if (reply.state == SudoRefused && login.sudoRefusal) {
         job.result = tl::unexpected(*login.sudoRefusal);
@@ -328,9 +334,9 @@ void SshSession::finishAttempt(Job &job, SshExit exit)
         QFile::remove(job.unknownKeyFile);
         job.unknownKeyFingerprint = QString::fromLatin1(key->trimmed());
         job.result = tl::unexpected(explainSshError(u"Host key verification failed"_s, {}));
-    } else if (reply.state == NotStarted && job.isShared &&
+    } else if (reply.state == NotStarted && job.usesSharedConnection &&
                mayHideJumpHostError(reply.result.errors)) {
-        job.isShared = false;
+        job.usesSharedConnection = false;
         job.isPending = true;
     }
 }
@@ -344,14 +350,14 @@ bool SshSession::prepareRetries(QList<Job> &jobs)
     if (askToTrustHostKeys(jobs))
         return true;
     for (Job &job : jobs) {
-        if (job.wasRefused(SshRefusal::Kind::NeedsSshPassword) && !job.hadSshPassword) {
+        if (job.wasRefused(SshRefusal::Kind::NeedsSshPassword) && !job.wasSshPasswordAvailable) {
             job.isPending = obtainPassword(PasswordKind::Ssh, job.command.host);
         } else if (job.wasRefused(SshRefusal::Kind::NeedsSudoPassword) &&
                    job.options.sudoPassword.isEmpty() && !loginFor(job.command).sudoRefusal) {
             job.isPending = obtainPassword(PasswordKind::Sudo, job.command.host);
             loginFor(job.command).sudoNeedsPassword = job.isPending;
         }
-        job.isShared = true;
+        job.usesSharedConnection = true;
     }
     return std::ranges::any_of(jobs, &Job::isPending);
 }
@@ -361,13 +367,13 @@ bool SshSession::askToTrustHostKeys(QList<Job> &jobs)
     QList<HostKey> keys;
     for (const Job &job : std::as_const(jobs)) {
         const HostKey key{job.command.host, job.unknownKeyFingerprint};
-        if (!key.fingerprint.isEmpty() && !keys.contains(key) && !m_declinedKeys.contains(key))
+        if (!key.fingerprint.isEmpty() && !keys.contains(key) && !m_declinedHostKeys.contains(key))
             keys.append(key);
     }
     if (keys.isEmpty())
         return false;
     if (!m_questions.trustHostKeys || !m_questions.trustHostKeys(keys)) {
-        m_declinedKeys += keys;
+        m_declinedHostKeys += keys;
         return false;
     }
     for (const HostKey &key : std::as_const(keys))
@@ -375,7 +381,7 @@ bool SshSession::askToTrustHostKeys(QList<Job> &jobs)
     writePrivateFile(kTrustedKeysFile, m_trustedKeys);
     for (Job &job : jobs) {
         job.isPending = keys.contains(HostKey{job.command.host, job.unknownKeyFingerprint});
-        job.isShared = true;
+        job.usesSharedConnection = true;
     }
     return true;
 }

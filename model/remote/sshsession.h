@@ -29,7 +29,8 @@ struct HostKey {
 
 enum class PasswordKind : quint8 { Ssh, Sudo };
 
-/// The questions that signing in can raise. An empty function declines its question.
+/// The callbacks through which an SSH session asks the user to trust host keys or to enter
+/// passwords. A callback that is not set counts as the answer no.
 struct SignInQuestions {
     /// Asks whether ssh may add `keys` to the known hosts. A changed key is never offered.
     std::function<bool(const QList<HostKey> &keys)> trustHostKeys = {};
@@ -67,7 +68,8 @@ struct RemoteOutput {
 
 using RemoteResult = tl::expected<RemoteOutput, SshRefusal>;
 
-/// The settings with which another program, such as Ansible, reaches a host as the session does.
+/// The ssh settings with which another program, such as Ansible, can connect to a host in the same
+/// way as SshSession.
 struct SshConnection {
     QString destination;   ///< The host, or its alias in the user's SSH configuration.
     QStringList arguments; ///< All options for ssh, in the form that sftp and scp accept too.
@@ -75,8 +77,9 @@ struct SshConnection {
     bool sudoNeedsTerminal = false;
 };
 
-/// Keeps one shared connection to each host, and the answers to the sign-in questions. Use a
-/// session from one thread only.
+/// Runs commands on hosts over SSH. It keeps one connection to each host open for reuse, and
+/// remembers the host keys and passwords that the user has confirmed or entered. Use it from one
+/// thread only.
 class SshSession {
 public:
     SshSession(SshAccess access, SignInQuestions questions);
@@ -89,7 +92,8 @@ public:
 
     /// Returns the access settings, including the passwords that the user has entered.
     const SshAccess &access() const { return m_access; }
-    /// Returns the settings for a host on which run() has run a command.
+    /// Returns the ssh settings with which another program can connect to `host`. Call this only
+    /// after run() has run a command on that host.
     SshConnection connectionTo(const QString &host) const;
     /// Returns the environment that ssh needs with the arguments of connectionTo().
     QProcessEnvironment environment() const;
@@ -106,20 +110,23 @@ private:
         bool sudoNeedsTerminal = false;
         bool sudoNeedsPassword = false;
         bool isSudoPasswordAccepted = false;
-        /// Set if sudo refused although it had the password, which is then never sent again.
+        /// The error from sudo if it denied access although it was given the password. Once this is
+        /// set, the password is not sent again.
         std::optional<SshRefusal> sudoRefusal = {};
         /// Set if the host has denied access. The session does not try again, because repeated
         /// failures can lock the user out.
-        std::optional<SshRefusal> denial = {};
+        std::optional<SshRefusal> signInRefusal = {};
     };
 
-    SshConnection connectionFor(const QString &host, const QString &user, bool isShared) const;
+    SshConnection connectionFor(const QString &host, const QString &user,
+                                bool usesSharedConnection) const;
     QString userFor(const RemoteCommand &command) const;
     Login &loginFor(const RemoteCommand &command);
     QString sudoPassword() const;
     void runPendingJobs(QList<Job> &jobs, const CancelCheck &isCancelled);
     void finishAttempt(Job &job, SshExit exit);
-    /// Asks the questions that the jobs have raised. Returns true if a job should run again.
+    /// Asks the user for the host key confirmations and passwords that `jobs` need in order to sign
+    /// in. Returns true if at least one job should be retried.
     bool prepareRetries(QList<Job> &jobs);
     bool askToTrustHostKeys(QList<Job> &jobs);
     /// Returns true if the password is available, after asking for it if necessary.
@@ -130,12 +137,12 @@ private:
     SignInQuestions m_questions;
     RunFolder m_folder;
     QHash<QString, QString> m_sshAliasByHost;
-    QByteArray m_marker;
+    QByteArray m_outputMarker;
     Result<> m_state;                         ///< Holds an error if the folder cannot be written.
     QHash<QString, Login> m_logins;           ///< The logins by "USER@HOST".
     QHash<QString, QString> m_lastUserByHost; ///< The user of the last command, by host.
     QByteArray m_trustedKeys;                 ///< The accepted fingerprints, one on each line.
-    QList<HostKey> m_declinedKeys;
+    QList<HostKey> m_declinedHostKeys;
     QList<PasswordKind> m_askedPasswordKinds;
 };
 

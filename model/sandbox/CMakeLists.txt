@@ -1,4 +1,5 @@
-# The tests start their servers with this library too, so it depends on as little as possible.
+# This library starts local servers such as MariaDB. The tests link it too, so keep its dependencies
+# to a minimum.
 add_library(das_localserver STATIC localserver.cpp mariadb.cpp)
 target_link_libraries(das_localserver PUBLIC das_support PRIVATE das_options Qt6::Network)
 

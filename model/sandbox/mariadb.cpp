@@ -13,7 +13,8 @@ namespace {
 
 QStringList commonMariaDbOptions(const QString &dataFolder)
 {
-    // At its start, MariaDB deletes temporary tables in its tmpdir, even those of other servers.
+    // Give each server its own --tmpdir. When MariaDB starts, it deletes all temporary tables in
+    // that folder, even those of other running servers.
     return {u"--no-defaults"_s,
             u"--datadir="_s + dataFolder,
             u"--tmpdir="_s + dataFolder,
@@ -45,10 +46,11 @@ Result<> createMariaDbData(const QString &dataFolder, const QStringList &options
 
 LocalServerCommand mariaDbCommand(const QString &dataFolder, int port, const QString &logFile)
 {
-    // The Unix socket is turned off, because its path may have only 107 bytes.
+    // An empty --socket turns off the Unix socket. A socket path may have at most 107 bytes, which
+    // a path in the data folder could exceed.
     QStringList options{u"--socket="_s, u"--bind-address=127.0.0.1"_s, u"--port=%1"_s.arg(port),
                         u"--skip-name-resolve"_s, u"--skip-log-bin"_s};
-    // MariaDB runs as root only on request. With this option, it does not change its user.
+    // MariaDB refuses to run as root unless it is given --user=root.
     if (::geteuid() == 0)
         options.append(u"--user=root"_s);
     return {u"mariadbd"_s, commonMariaDbOptions(dataFolder) + options, port, logFile, true};

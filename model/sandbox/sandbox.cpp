@@ -69,11 +69,11 @@ Result<> Sandbox::start()
         .and_then([this] { return lockFolder(); })
         .and_then([this] { return QFile::exists(m_work.planFile) ? readPlan() : createPlan(); })
         .and_then([this] { return checkSandboxPlan(m_work); })
-        .and_then([this] { return addJars(); })
+        .and_then([this] { return addMissingJarsToPlan(); })
         .and_then([this] { return writePlanAndSecrets(); })
         .and_then([this] { return startServers(); })
         .and_then([this] { return createDatabases(); })
-        .and_then([this] { return unpackNodes(); })
+        .and_then([this] { return unpackInstallationFolders(); })
         .and_then([this] {
             return m_packContainsServer ? m_nodes.watch(m_work, serversFolder()) : Result<>();
         });
@@ -93,7 +93,8 @@ Result<> Sandbox::startNodes()
 
 Result<> Sandbox::checkServers()
 {
-    return m_database.checkIsRunning().and_then([this] { return m_subversion.checkIsRunning(); });
+    return m_databaseServer.checkIsRunning().and_then(
+        [this] { return m_subversionServer.checkIsRunning(); });
 }
 
 Result<> Sandbox::lockFolder()
@@ -151,7 +152,7 @@ Result<> Sandbox::readPlan()
     return {};
 }
 
-Result<> Sandbox::addJars()
+Result<> Sandbox::addMissingJarsToPlan()
 {
     const Result<std::unique_ptr<PackSource>> pack =
         openPackOfProduct(*m_work.profile, m_work.source);
@@ -204,9 +205,11 @@ Result<> Sandbox::writePlanAndSecrets()
 Result<> Sandbox::startServers()
 {
     m_options.reportStep(Text::tr("Starting MariaDB and Subversion..."));
-    return startSandboxSubversion(m_subversion, serversFolder(), m_work, m_options.isCancelled)
+    return startSandboxSubversion(m_subversionServer, serversFolder(), m_work,
+                                  m_options.isCancelled)
         .and_then([this] {
-            return startSandboxDatabase(m_database, serversFolder(), m_work, m_options.isCancelled);
+            return startSandboxDatabase(m_databaseServer, serversFolder(), m_work,
+                                        m_options.isCancelled);
         });
 }
 
@@ -223,7 +226,7 @@ Result<> Sandbox::createDatabases()
         .map([](const QStringList &) {});
 }
 
-Result<> Sandbox::unpackNodes()
+Result<> Sandbox::unpackInstallationFolders()
 {
     for (const NodePlan &node : std::as_const(m_work.plan.nodes)) {
         if (QFile::exists(node.home))

@@ -45,7 +45,8 @@ public:
 
     const DeploymentInput &work() const { return m_work; }
     QString secretsFile() const { return m_options.folder + u"/secrets.json"_s; }
-    /// Returns false for a pack such as the sample pack, whose nodes cannot be started.
+    /// Returns true if the product pack contains a WSO2 server that can be started. The built-in
+    /// sample pack does not.
     bool packContainsServer() const { return m_packContainsServer; }
 
 private:
@@ -53,19 +54,20 @@ private:
     Result<> lockFolder();
     Result<> createPlan();
     Result<> readPlan();
-    Result<> addJars();
+    Result<> addMissingJarsToPlan();
     Result<> writePlanAndSecrets();
     Result<> startServers();
     Result<> createDatabases();
-    Result<> unpackNodes();
+    Result<> unpackInstallationFolders();
 
     SandboxOptions m_options;
     DeploymentInput m_work;
     bool m_packContainsServer = false;
-    // The members are destroyed from the last to the first, so the nodes stop before their servers.
+    // The order of these members matters. C++ destroys them in reverse order, so the nodes stop
+    // before the database and Subversion servers that they use.
     std::optional<QLockFile> m_lock;
-    LocalServer m_database;
-    LocalServer m_subversion;
+    LocalServer m_databaseServer;
+    LocalServer m_subversionServer;
     SandboxNodes m_nodes;
 };
 

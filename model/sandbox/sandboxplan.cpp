@@ -13,20 +13,23 @@ namespace das {
 
 namespace {
 
-/// The nodes cannot use 127.0.0.1 (facts: clustering, addresses).
+/// The IP address of the sandbox's nodes. It differs from 127.0.0.1, which does not work as the
+/// address of a cluster member (facts: clustering, addresses).
 const QString kSandboxNodeAddress = u"127.0.0.2"_s;
 const QString kSandboxServerAddress = u"127.0.0.1"_s;
 
-/// Returns `port` if it is free, and otherwise a free port that `reservation` then holds.
-int keepOrFindPort(int port, QTcpServer &reservation)
+/// Returns `port` if it is free, and otherwise any free port. `reservation` listens on the returned
+/// port, so that a later call cannot choose the same one.
+int reservePreferredOrFreePort(int port, QTcpServer &reservation)
 {
     if (port <= 0 || !reservation.listen(QHostAddress::LocalHost, quint16(port)))
         reservation.listen(QHostAddress::LocalHost);
     return reservation.serverPort();
 }
 
-/// Raises the node's port and port offset until its ports are neither in use nor in `planned`, and
-/// adds them to `planned`. If that fails, the connection test reports the ports.
+/// Increments the node's Hazelcast port and port offset until none of its ports is in use on this
+/// computer or listed in `planned`, then adds its ports to `planned`. Gives up after 100 attempts;
+/// the connection test then reports the conflict.
 void moveNodeToFreePorts(const ClusterPlan &plan, const ProductProfile &profile, NodePlan &node,
                          QSet<int> &planned)
 {
@@ -56,8 +59,9 @@ ClusterPlan sandboxPlan(const ProductProfile &profile, const QString &folder)
     plan.connection().port = 0;
     plan.connection().user = u"das"_s;
     plan.deploymentSync.url = u"svn://%1/artifacts"_s.arg(kSandboxServerAddress);
-    // One host can have only one analyzer (facts: spark, symbolic link), and in DAS 3.0.x only one
-    // of two receivers (facts: ports, port offset). So the nodes divide the roles.
+    // The sandbox's two nodes share one host, so they get different roles. A host can run only one
+    // analyzer (facts: spark, symbolic link), and in DAS 3.0.x only one receiver
+    // (facts: ports, port offset).
     plan.pattern = Pattern::Custom;
     plan.nodes[0].roles = Role::Receiver | Role::Indexer;
     plan.nodes[1].roles = Role::Analyzer | Role::Dashboard;
@@ -84,10 +88,11 @@ bool isSandboxPlan(const ClusterPlan &plan, const QString &folder)
 void useFreePorts(ClusterPlan &plan, const ProductProfile &profile)
 {
     QTcpServer databasePortReservation;
-    plan.connection().port = keepOrFindPort(plan.connection().port, databasePortReservation);
+    plan.connection().port =
+        reservePreferredOrFreePort(plan.connection().port, databasePortReservation);
     QTcpServer svnPortReservation;
     QUrl svnUrl(plan.deploymentSync.url);
-    svnUrl.setPort(keepOrFindPort(svnUrl.port(), svnPortReservation));
+    svnUrl.setPort(reservePreferredOrFreePort(svnUrl.port(), svnPortReservation));
     plan.deploymentSync.url = svnUrl.toString();
     QSet<int> planned;
     for (NodePlan &node : plan.nodes)

@@ -5,8 +5,8 @@
 
 namespace das {
 
-/// Returns the plan of two nodes on this computer, with their installation folders in `folder`. The
-/// plan has no product pack yet, and its ports are those of useFreePorts().
+/// Returns a plan for a trial cluster of two nodes on this computer, with their installation
+/// folders in `folder`. The plan uses ports that are currently free, and names no product pack yet.
 ClusterPlan sandboxPlan(const ProductProfile &profile, const QString &folder);
 
 /// Returns false if the user has pointed `plan` to a database server, a repository or an

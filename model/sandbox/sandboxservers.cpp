@@ -27,17 +27,18 @@ constexpr std::array kSandboxPrograms{
     RequiredProgram{"svnserve"_L1, "subversion"_L1},
     RequiredProgram{"svnadmin"_L1, "subversion"_L1}};
 
-QString sandboxSqlString(QString text)
+QString toMariaDbStringLiteral(QString text)
 {
     return u'\'' + text.replace(u'\\', u"\\\\"_s).replace(u'\'', u"''"_s) + u'\'';
 }
 
-/// Returns the statements that create the user, with all privileges on every database.
+/// Returns the SQL that creates the plan's database user in the sandbox's MariaDB server, and
+/// grants that user all privileges on every database.
 QByteArray databaseUserSql(const DeploymentInput &work)
 {
     return u"CREATE OR REPLACE USER %1 IDENTIFIED BY %2;\nGRANT ALL ON `%`.* TO %1;\n"_s
-        .arg(sandboxSqlString(work.plan.connection().user),
-             sandboxSqlString(work.secrets.value(kDatabasePasswordName)))
+        .arg(toMariaDbStringLiteral(work.plan.connection().user),
+             toMariaDbStringLiteral(work.secrets.value(kDatabasePasswordName)))
         .toUtf8();
 }
 
@@ -72,15 +73,17 @@ Result<> startSandboxDatabase(LocalServer &server, const QString &folder,
                               const DeploymentInput &work, const CancelCheck &isCancelled)
 {
     const QString dataFolder = folder + u"/mariadb"_s;
-    const QString userFile = folder + u"/user.sql"_s;
+    const QString createUserSqlFile = folder + u"/user.sql"_s;
     LocalServerCommand command =
         mariaDbCommand(dataFolder, work.plan.connection().port, folder + u"/mariadb.log"_s);
-    command.arguments += {u"--init-file="_s + userFile, u"--max-connections=1000"_s};
+    command.arguments += {u"--init-file="_s + createUserSqlFile, u"--max-connections=1000"_s};
     const Result<> started =
         createMariaDbData(dataFolder, {}, isCancelled)
-            .and_then([&] { return writeFile(userFile, databaseUserSql(work), kPrivateFileMode); })
+            .and_then([&] {
+                return writeFile(createUserSqlFile, databaseUserSql(work), kPrivateFileMode);
+            })
             .and_then([&] { return server.start(command, isCancelled); });
-    QFile::remove(userFile);
+    QFile::remove(createUserSqlFile);
     return started;
 }
 

@@ -23,12 +23,13 @@ qint64 readServerPid(const QString &pidFile)
         return 0;
     const QString home = QFileInfo(QFileInfo(pidFile).absolutePath()).canonicalFilePath();
     const QList<QByteArray> arguments = commandLineFile.readAll().split('\0');
-    const bool isServerOfHome = std::ranges::any_of(arguments, [&](const QByteArray &argument) {
-        return argument.startsWith(homeOptionPrefix) &&
-               QFileInfo(QFile::decodeName(argument.mid(homeOptionPrefix.size())))
-                       .canonicalFilePath() == home;
-    });
-    return isServerOfHome ? processId : 0;
+    const bool runsFromInstallationFolder =
+        std::ranges::any_of(arguments, [&](const QByteArray &argument) {
+            return argument.startsWith(homeOptionPrefix) &&
+                   QFileInfo(QFile::decodeName(argument.mid(homeOptionPrefix.size())))
+                           .canonicalFilePath() == home;
+        });
+    return runsFromInstallationFolder ? processId : 0;
 }
 
 void waitForExitOrCancel(QProcess &process, const CancelCheck &isCancelled)

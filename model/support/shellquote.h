@@ -4,8 +4,8 @@
 
 namespace das {
 
-/// Returns `text` as one POSIX shell word. It is single-quoted only if it is empty or contains
-/// characters that may be special to the shell.
+/// Quotes `text` so that a POSIX shell treats it as one literal argument. Returns `text` unchanged
+/// if it is not empty and contains no characters that may be special to the shell.
 QString shellQuoted(const QString &text);
 
 } // namespace das

@@ -19,15 +19,15 @@ struct CardMetrics {
     qreal height;
     TextStyle name;
 };
-constexpr CardMetrics kFullCard{18, 35, 172, 290, 62, {13, true}};
-constexpr CardMetrics kCompactCard{15, 26, 84, 190, 27, {12}};
+constexpr CardMetrics kFullCardMetrics{18, 35, 172, 290, 62, {13, true}};
+constexpr CardMetrics kCompactCardMetrics{15, 26, 84, 190, 27, {12}};
 constexpr qreal kCardRightMargin = 7;
 constexpr qreal kCardLineHeight = 16;
 constexpr TextStyle kCardDetailStyle{12, false, ColourRole::Secondary};
 
 const CardMetrics &cardMetrics(CardStyle style)
 {
-    return style == CardStyle::Full ? kFullCard : kCompactCard;
+    return style == CardStyle::Full ? kFullCardMetrics : kCompactCardMetrics;
 }
 
 QString cardStatus(const ElementState &state)
@@ -70,7 +70,8 @@ DiagramBox cardBox(const Card &card, const QRectF &rect)
     return box;
 }
 
-/// Adds the badges from right to left on the top edge of the card, as far as they fit.
+/// Draws the card's badges (short labels such as "Active") along its top edge, from right to left.
+/// Badges for which there is no room are omitted.
 void addBadges(TopologyDiagram &diagram, const Card &card, const QRectF &cardRect)
 {
     constexpr qreal kBadgeHeight = 16;
@@ -120,16 +121,16 @@ QList<CardLine> cardLines(const Card &card, CardStyle style)
 QSizeF cardSize(const QList<Card> &cards, CardStyle style)
 {
     const CardMetrics &metrics = cardMetrics(style);
-    qreal widestText = 0;
+    qreal maxTextWidth = 0;
     bool hasRolesLine = false;
     for (Card card : cards) {
         card.state = {};
         hasRolesLine = hasRolesLine || (card.showsRoles && style == CardStyle::Full);
         for (const CardLine &line : cardLines(card, style))
-            widestText = std::max(widestText, textWidth(toDrawableText(line.text),
-                                                        line.style.pixelSize, line.style.bold));
+            maxTextWidth = std::max(maxTextWidth, textWidth(toDrawableText(line.text),
+                                                            line.style.pixelSize, line.style.bold));
     }
-    return {std::clamp(std::ceil(metrics.textIndent + widestText + kCardRightMargin + 1),
+    return {std::clamp(std::ceil(metrics.textIndent + maxTextWidth + kCardRightMargin + 1),
                        metrics.minimumWidth, metrics.maximumWidth),
             metrics.height + (hasRolesLine ? kCardLineHeight : 0)};
 }

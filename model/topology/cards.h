@@ -5,7 +5,8 @@
 
 namespace das {
 
-/// The content of the card of a node or a service.
+/// The content of a card, which is the box that represents one node or one service in the cluster
+/// diagram.
 struct Card {
     QString boxId;
     QString where; ///< The path of the node or service in the plan, such as "nodes/0".
@@ -13,7 +14,8 @@ struct Card {
     QString name;
     QString address;
     QString roles = {};
-    /// True if the roles are drawn, because the title of the card's group does not name them all.
+    /// True if the card lists the node's roles. This is needed when the title of the surrounding
+    /// group, such as "Receivers", does not name all of them.
     bool showsRoles = false;
     ElementState state = {};
 };
@@ -21,8 +23,8 @@ struct Card {
 /// Large clusters have compact cards, which show only the name and the icon of the state.
 enum class CardStyle : quint8 { Full, Compact };
 
-/// Returns the size that suits all of `cards`. It does not depend on their state, so that the
-/// drawing does not move when a state changes.
+/// Returns one common size that is large enough for each of `cards`. The size ignores status texts,
+/// so that the diagram's layout stays the same when a node's status changes.
 QSizeF cardSize(const QList<Card> &cards, CardStyle style);
 
 void addCard(TopologyDiagram &diagram, const Card &card, CardStyle style, const QRectF &rect);

@@ -9,9 +9,9 @@ namespace das {
 
 namespace {
 
-constexpr qreal kMargin = 38;
-constexpr qreal kTitleHeight = 62;
-constexpr qreal kMaxScale = 1.35;
+constexpr qreal kDiagramPageMargin = 38;
+constexpr qreal kDiagramPageTitleHeight = 62;
+constexpr qreal kMaxDiagramScale = 1.35;
 
 QString patternTitle(Pattern pattern)
 {
@@ -47,27 +47,30 @@ SvgTitle svgTitle(const QString &planName, const ClusterPlan &plan, const Produc
 
 DiagramPage diagramPage(const TopologyDiagram &diagram, const SvgTitle &title)
 {
-    const QSizeF availableSize(kDiagramPageSize.width() - 2 * kMargin,
-                               kDiagramPageSize.height() - 2 * kMargin - kTitleHeight);
+    const QSizeF availableSize(kDiagramPageSize.width() - 2 * kDiagramPageMargin,
+                               kDiagramPageSize.height() - 2 * kDiagramPageMargin -
+                                   kDiagramPageTitleHeight);
     const QString origin =
         elidedMiddle(toDrawableText(title.origin), availableSize.width() / 2, 12);
-    const qreal nameWidth = availableSize.width() - textWidth(origin, 12) - kMargin;
+    const qreal nameWidth = availableSize.width() - textWidth(origin, 12) - kDiagramPageMargin;
     DiagramPage page;
-    page.scale = std::min({kMaxScale, availableSize.width() / diagram.bounds.width(),
+    page.scale = std::min({kMaxDiagramScale, availableSize.width() / diagram.bounds.width(),
                            availableSize.height() / diagram.bounds.height()});
     page.origin =
-        QPointF(kDiagramPageSize.width() / 2, kMargin + kTitleHeight + availableSize.height() / 2) -
+        QPointF(kDiagramPageSize.width() / 2,
+                kDiagramPageMargin + kDiagramPageTitleHeight + availableSize.height() / 2) -
         diagram.bounds.center() * page.scale;
     constexpr TextStyle kNameStyle{20, true};
     constexpr TextStyle kSubtitleStyle{12, false, ColourRole::Secondary};
     const QString name = elidedMiddle(toDrawableText(title.name), nameWidth, 20, true);
     const QString summary = elidedMiddle(toDrawableText(title.summary), availableSize.width(), 12);
-    page.title = {{name, {kMargin, kMargin + 20}, TextAnchor::Left, kNameStyle},
-                  {summary, {kMargin, kMargin + 41}, TextAnchor::Left, kSubtitleStyle},
-                  {origin,
-                   {kDiagramPageSize.width() - kMargin, kMargin + 17},
-                   TextAnchor::Right,
-                   kSubtitleStyle}};
+    page.title = {
+        {name, {kDiagramPageMargin, kDiagramPageMargin + 20}, TextAnchor::Left, kNameStyle},
+        {summary, {kDiagramPageMargin, kDiagramPageMargin + 41}, TextAnchor::Left, kSubtitleStyle},
+        {origin,
+         {kDiagramPageSize.width() - kDiagramPageMargin, kDiagramPageMargin + 17},
+         TextAnchor::Right,
+         kSubtitleStyle}};
     return page;
 }
 

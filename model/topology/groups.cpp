@@ -46,7 +46,8 @@ int portNumberById(const QList<EffectivePort> &ports, QLatin1StringView id)
     return port == ports.end() ? 0 : port->number;
 }
 
-/// Returns the address on a node's card. The port is added if `httpsPort` is not 0.
+/// Returns the address text to show for `node` in the cluster diagram: its IP address, followed by
+/// ":PORT" unless `httpsPort` is 0.
 QString cardAddress(const NodePlan &node, int httpsPort)
 {
     if (node.ip.isEmpty())
@@ -62,9 +63,10 @@ void addNodeCards(ClusterGroups &groups, const ClusterPlan &plan, const ProductP
 {
     const QList<QList<EffectivePort>> ports = effectivePortsPerNode(plan, profile);
     const QStringList boxIds = nodeBoxIds(plan);
-    const bool doOffsetsDiffer = std::ranges::any_of(plan.nodes, [&plan](const NodePlan &node) {
-        return node.portOffset != plan.nodes.first().portOffset;
-    });
+    const bool hasDifferentPortOffsets =
+        std::ranges::any_of(plan.nodes, [&plan](const NodePlan &node) {
+            return node.portOffset != plan.nodes.first().portOffset;
+        });
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
         const NodePlan &node = plan.nodes[i];
         CardGroup &group = groupForRoles(groups, node.roles);
@@ -77,19 +79,20 @@ void addNodeCards(ClusterGroups &groups, const ClusterPlan &plan, const ProductP
         group.roles |= node.roles;
         if (plan.nodes.size() > kMaxNodesWithFullCards)
             group.style = CardStyle::Compact;
-        group.cards.append({.boxId = boxIds[i],
-                            .where = u"nodes/%1"_s.arg(i),
-                            .icon = u"server"_s,
-                            .name = node.id.isEmpty() ? Text::tr("(no name)") : node.id,
-                            .address = cardAddress(node, doOffsetsDiffer ? httpsPortNumber : 0),
-                            .roles = rolesText(node.roles),
-                            .showsRoles = rolesAsList(node.roles).size() > 1,
-                            .state = state.element(boxIds[i])});
+        group.cards.append(
+            {.boxId = boxIds[i],
+             .where = u"nodes/%1"_s.arg(i),
+             .icon = u"server"_s,
+             .name = node.id.isEmpty() ? Text::tr("(no name)") : node.id,
+             .address = cardAddress(node, hasDifferentPortOffsets ? httpsPortNumber : 0),
+             .roles = rolesText(node.roles),
+             .showsRoles = rolesAsList(node.roles).size() > 1,
+             .state = state.element(boxIds[i])});
     }
 }
 
 /// Gives the receivers' group a title of its own if each of its nodes has all roles.
-void retitleGroupWithAllRoles(CardGroup &group, const ClusterPlan &plan)
+void updateTitleIfNodesHaveAllRoles(CardGroup &group, const ClusterPlan &plan)
 {
     const auto hasAllRoles = [](const NodePlan &node) { return node.roles == kAllRoles; };
     if (!std::ranges::all_of(plan.nodesWith(Role::Receiver), hasAllRoles))
@@ -104,7 +107,7 @@ void retitleGroupWithAllRoles(CardGroup &group, const ClusterPlan &plan)
 }
 
 /// Returns the result of the ZooKeeper tests, or an empty string if no server was tested.
-QString quorumCaption(const ClusterPlan &plan, const TopologyState &state)
+QString zooKeeperStatusCaption(const ClusterPlan &plan, const TopologyState &state)
 {
     int testedServerCount = 0;
     int respondingServerCount = 0;
@@ -137,7 +140,7 @@ void addServiceCards(ClusterGroups &groups, const ClusterPlan &plan, const Produ
         (storesEvents ? groups.eventStore : groups.sharedServices).cards.append(card);
     }
     if (plan.eventStore.kind == EventStoreKind::HBase)
-        groups.eventStore.caption = quorumCaption(plan, state);
+        groups.eventStore.caption = zooKeeperStatusCaption(plan, state);
 }
 
 } // namespace
@@ -158,7 +161,7 @@ ClusterGroups clusterGroups(const ClusterPlan &plan, const ProductProfile *profi
         .eventStore = {.boxId = u"group:event-store"_s, .title = Text::tr("Event store")},
         .sharedServices = {.boxId = u"group:shared"_s, .title = Text::tr("Used by all nodes")}};
     addNodeCards(groups, plan, profile, state);
-    retitleGroupWithAllRoles(groups.receivers, plan);
+    updateTitleIfNodesHaveAllRoles(groups.receivers, plan);
     addServiceCards(groups, plan, profile, state);
     if (!plan.cluster.publicName.isEmpty())
         groups.loadBalancer = Card{.boxId = kLoadBalancerCardId,

@@ -9,7 +9,8 @@
 
 namespace das {
 
-/// Cards that are drawn on one background, under one title. A group without cards is not drawn.
+/// A titled area of the cluster diagram, such as "Receivers", that contains one card (box) for each
+/// of its nodes or services. A group without cards is not drawn.
 struct CardGroup {
     QString boxId;
     ColourRole fill = ColourRole::NeutralGroup;
@@ -19,9 +20,11 @@ struct CardGroup {
     QList<Card> cards = {};
     CardStyle style = CardStyle::Full;
     Roles roles = {}; ///< The roles that at least one node of the group has.
-    /// True for the two nodes of a high-availability pair that have all roles.
+    /// True if the group consists of two nodes that each have all roles and form an active/standby
+    /// pair.
     bool isHighAvailabilityPair = false;
-    /// The ports on which the nodes receive events and serve the dashboard, or 0 if they differ.
+    /// The Thrift port (for incoming events) and the HTTPS port (for dashboards) of the group's
+    /// nodes. Each is 0 if the nodes do not all use the same number.
     int thriftPort = 0;
     int httpsPort = 0;
 };
@@ -35,7 +38,8 @@ struct ClusterGroups {
     CardGroup dashboards;
     CardGroup nodesWithoutRole;
     CardGroup eventStore;
-    CardGroup sharedServices; ///< The other database servers, and Subversion.
+    /// The Subversion server and the database servers that do not hold the event store.
+    CardGroup sharedServices;
     /// The card of the load balancer, if the plan has a public name.
     std::optional<Card> loadBalancer = {};
 };

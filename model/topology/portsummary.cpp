@@ -12,7 +12,8 @@ namespace {
 /// The label of a port in the text that summarizes a node's ports. Ports with the same
 /// `sentenceIndex` number are listed together, as in "HTTPS 9443, HTTP 9763."
 struct PortLabel {
-    /// The port's ID in the profile. It also matches IDs of the form "ID.suffix".
+    /// The port's ID in the product profile. An ID such as "spark" also matches longer IDs that
+    /// start with "spark.".
     QLatin1StringView id;
     int sentenceIndex;
     const char *word;
@@ -33,13 +34,13 @@ constexpr std::array kPortLabels{
 };
 constexpr int kSentenceIndexOfOtherPorts = 8;
 
-struct NamedPort {
+struct LabelledPort {
     int sentenceIndex;
     QString word;
     int number;
 };
 
-NamedPort toNamedPort(const EffectivePort &port)
+LabelledPort toLabelledPort(const EffectivePort &port)
 {
     const auto *matchingLabel = std::ranges::find_if(kPortLabels, [&port](const PortLabel &word) {
         return port.id == word.id || port.id.startsWith(word.id + '.'_L1);
@@ -53,16 +54,16 @@ NamedPort toNamedPort(const EffectivePort &port)
 
 QString portSummary(const QList<EffectivePort> &ports, const NodePlan &node)
 {
-    QList<NamedPort> listedPorts;
+    QList<LabelledPort> listedPorts;
     for (const EffectivePort &port : ports)
         if (port.peerKind != "none"_L1)
-            listedPorts.append(toNamedPort(port));
+            listedPorts.append(toLabelledPort(port));
     if (listedPorts.isEmpty())
         listedPorts.append({0, Text::tr("Cluster"), node.port});
-    std::ranges::stable_sort(listedPorts, {}, &NamedPort::sentenceIndex);
+    std::ranges::stable_sort(listedPorts, {}, &LabelledPort::sentenceIndex);
     QString text;
     for (qsizetype i = 0; i < listedPorts.size(); ++i) {
-        const NamedPort &port = listedPorts[i];
+        const LabelledPort &port = listedPorts[i];
         const bool startsSentence =
             i == 0 || listedPorts[i - 1].sentenceIndex != port.sentenceIndex;
         const bool repeatsLabel = i > 0 && listedPorts[i - 1].word == port.word;

@@ -7,12 +7,12 @@ namespace das {
 void addText(TopologyDiagram &diagram, const QString &boxId, const QString &text,
              const TextPlace &place, const TextStyle &style)
 {
-    constexpr qreal kHalfCapitalHeight = 0.36;
+    constexpr qreal kHalfCapHeightInEms = 0.36;
     const QString elidedText =
         elidedMiddle(toDrawableText(text), place.width, style.pixelSize, style.bold);
     if (elidedText.isEmpty())
         return;
-    const QPointF baseline = place.middle + QPointF(0, style.pixelSize * kHalfCapitalHeight);
+    const QPointF baseline = place.middle + QPointF(0, style.pixelSize * kHalfCapHeightInEms);
     diagram.texts.append({elidedText, baseline, place.anchor, style, boxId});
 }
 
@@ -28,14 +28,14 @@ void addArrow(TopologyDiagram &diagram, const QString &id, const QLineF &line, M
     constexpr qreal kArrowTipGap = 2;
     const bool hasStatus = mark != Mark::None;
     const qreal headLength = hasStatus ? 10 : 8;
-    const QPointF direction = (line.p2() - line.p1()) / line.length();
-    const QPointF normal(-direction.y(), direction.x());
-    const QPointF tip = line.p2() - direction * kArrowTipGap;
-    const QPointF base = tip - direction * headLength;
-    const QPointF halfBase = normal * headLength * 0.55;
+    const QPointF unitDirection = (line.p2() - line.p1()) / line.length();
+    const QPointF normal(-unitDirection.y(), unitDirection.x());
+    const QPointF tip = line.p2() - unitDirection * kArrowTipGap;
+    const QPointF base = tip - unitDirection * headLength;
+    const QPointF arrowHeadHalfWidth = normal * headLength * 0.55;
     diagram.arrows.append({.id = id,
-                           .start = line.p1() + direction * kArrowTipGap,
-                           .head = {tip, base + halfBase, base - halfBase},
+                           .start = line.p1() + unitDirection * kArrowTipGap,
+                           .head = {tip, base + arrowHeadHalfWidth, base - arrowHeadHalfWidth},
                            .colour = hasStatus ? statusMarkColour(mark) : ColourRole::Link,
                            .width = hasStatus ? 2.6 : 1.6});
     if (hasStatus)

@@ -42,7 +42,8 @@ int databaseCount(const ClusterPlan &plan)
     return static_cast<int>(databases.size());
 }
 
-/// Describes the server of the only connection of `plan`; see planReducedToConnection().
+/// Returns the diagram's description of a database server. `plan` must have been reduced to the
+/// connection to that one server with planReducedToConnection().
 TopologyService databaseService(const ClusterPlan &plan, const QString &boxId,
                                 const TopologyState &state)
 {

@@ -11,7 +11,7 @@ namespace das {
 
 namespace {
 
-constexpr qreal kBoldFactor = 1.12;
+constexpr qreal kBoldTextWidthFactor = 1.12;
 constexpr char16_t kFirstCombiningMark = 0x0300;
 constexpr char16_t kFirstWideCharacter = 0x1100; // Full-width scripts begin here, with Hangul.
 
@@ -56,7 +56,7 @@ qreal graphemeWidthInEms(QStringView grapheme, bool bold)
     const bool isIndic = first >= 0x0900 && first < 0x0e00;
     if ((first >= kFirstWideCharacter && !isPunctuation) || isIndic)
         return 1;
-    return letterWidthInEms(grapheme.front()) * (bold ? kBoldFactor : 1);
+    return letterWidthInEms(grapheme.front()) * (bold ? kBoldTextWidthFactor : 1);
 }
 
 bool isUndrawable(QChar character)
@@ -69,16 +69,16 @@ bool isUndrawable(QChar character)
 
 qreal textWidth(const QString &text, qreal pixelSize, bool bold)
 {
-    qreal ems = 0;
+    qreal widthInEms = 0;
     // Nearly all texts have no combining marks, and do not need the slow search for graphemes.
     if (std::ranges::all_of(text, [](QChar c) { return c.unicode() < kFirstCombiningMark; })) {
         for (const QChar &character : text)
-            ems += graphemeWidthInEms({&character, 1}, bold);
+            widthInEms += graphemeWidthInEms({&character, 1}, bold);
     } else {
         for (const QStringView grapheme : graphemes(text))
-            ems += graphemeWidthInEms(grapheme, bold);
+            widthInEms += graphemeWidthInEms(grapheme, bold);
     }
-    return ems * pixelSize;
+    return widthInEms * pixelSize;
 }
 
 QString elidedMiddle(const QString &text, qreal width, qreal pixelSize, bool bold)
@@ -90,7 +90,7 @@ QString elidedMiddle(const QString &text, qreal width, qreal pixelSize, bool bol
     if (remainingEms < 0)
         return {};
     QString head;
-    QString tail;
+    QString textAfterEllipsis;
     qsizetype first = 0;
     qsizetype last = parts.size() - 1;
     // Keep characters from the beginning and the end alternately, until the width is used up.
@@ -103,11 +103,11 @@ QString elidedMiddle(const QString &text, qreal width, qreal pixelSize, bool bol
             head += part;
             ++first;
         } else {
-            tail.prepend(part.toString());
+            textAfterEllipsis.prepend(part.toString());
             --last;
         }
     }
-    return head + u'…' + tail;
+    return head + u'…' + textAfterEllipsis;
 }
 
 QString toDrawableText(const QString &text)

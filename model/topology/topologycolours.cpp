@@ -48,7 +48,7 @@ bool isDark(const DiagramPalette &palette)
 Rgb diagramColour(ColourRole role, const DiagramPalette &palette)
 {
     const bool dark = isDark(palette);
-    const auto tint = [&](ThemedColour shade) {
+    const auto tintedBackground = [&](ThemedColour shade) {
         return mixColours(palette.base, shade.forPalette(dark), dark ? 0.15 : 0.10);
     };
     switch (role) {
@@ -76,7 +76,7 @@ Rgb diagramColour(ColourRole role, const DiagramPalette &palette)
         // theme would give a brown background.
         return mixColours(palette.base, kWarningColour.dark, dark ? 0.15 : 0.18);
     case ColourRole::ErrorTint:
-        return tint(kErrorColour);
+        return tintedBackground(kErrorColour);
     case ColourRole::Receiver:
         return kReceiverColour.forPalette(dark);
     case ColourRole::Analyzer:
@@ -86,13 +86,13 @@ Rgb diagramColour(ColourRole role, const DiagramPalette &palette)
     case ColourRole::Dashboard:
         return kDashboardColour.forPalette(dark);
     case ColourRole::ReceiverGroup:
-        return tint(kReceiverColour);
+        return tintedBackground(kReceiverColour);
     case ColourRole::AnalyzerGroup:
-        return tint(kAnalyzerColour);
+        return tintedBackground(kAnalyzerColour);
     case ColourRole::IndexerGroup:
-        return tint(kIndexerColour);
+        return tintedBackground(kIndexerColour);
     case ColourRole::DashboardGroup:
-        return tint(kDashboardColour);
+        return tintedBackground(kDashboardColour);
     case ColourRole::NeutralGroup:
         return mixColours(palette.base, palette.text, dark ? 0.07 : 0.05);
     }

@@ -17,16 +17,17 @@ constexpr qreal kColumnGap = 42;
 constexpr qreal kRowGap = 30;
 constexpr qreal kFullWidthGroupGap = 14;
 constexpr qreal kSideTitleWidth = 176;
-constexpr qreal kClientHeight = 32;
+constexpr qreal kClientBoxHeight = 32;
 constexpr qreal kClientArrowLength = 38;
 /// Half the distance between two parallel arrows that point in opposite directions.
-constexpr qreal kArrowOffset = 9;
+constexpr qreal kParallelArrowOffset = 9;
 /// The aspect ratio (width to height) of the window's area for the drawing.
 constexpr qreal kPreferredAspectRatio = 1.75;
 
-/// The positions of the five groups that events pass through. The event store is centred on y = 0.
-struct Arrangement {
-    Arrangement(const ClusterGroups &groups, qsizetype sideColumns, qsizetype centreColumns)
+/// The layout of the main groups of the cluster diagram: receivers, analyzers, event store,
+/// indexers and dashboards. The event store is centred on y = 0.
+struct DiagramGroupLayout {
+    DiagramGroupLayout(const ClusterGroups &groups, qsizetype sideColumns, qsizetype centreColumns)
         : receivers(groups.receivers, sideColumns),
           analyzers(groups.analyzers, centreColumns),
           store(groups.eventStore, 2),
@@ -53,7 +54,7 @@ struct Arrangement {
     /// Returns the width of the smallest area with kPreferredAspectRatio that contains the drawing.
     qreal requiredWidth() const
     {
-        constexpr qreal kClientAreaHeight = kClientHeight + kClientArrowLength;
+        constexpr qreal kClientAreaHeight = kClientBoxHeight + kClientArrowLength;
         constexpr qreal kFullWidthGroupsHeight = 100;
         const QRectF bounds = receiversRect.adjusted(0, -kClientAreaHeight, 0, 0) | analyzersRect |
                               storeRect | indexersRect |
@@ -74,37 +75,38 @@ struct Arrangement {
     QRectF dashboardsRect;
 };
 
-/// Returns the arrangement of cards in columns that lets the drawing be shown at the largest scale.
-Arrangement bestArrangement(const ClusterGroups &groups, qsizetype nodeCount)
+/// Tries different numbers of card columns per group, and returns the layout with which the cluster
+/// diagram can be shown at the largest scale.
+DiagramGroupLayout findBestGroupLayout(const ClusterGroups &groups, qsizetype nodeCount)
 {
     const auto maxColumns = static_cast<qsizetype>(std::sqrt(nodeCount)) + 2;
-    Arrangement best(groups, 1, 2);
+    DiagramGroupLayout bestLayout(groups, 1, 2);
     for (qsizetype side = 1; side <= maxColumns; ++side) {
         for (qsizetype centre = 2; centre <= maxColumns; ++centre) {
-            if (const Arrangement candidate(groups, side, centre);
-                candidate.requiredWidth() < best.requiredWidth())
-                best = candidate;
+            if (const DiagramGroupLayout candidate(groups, side, centre);
+                candidate.requiredWidth() < bestLayout.requiredWidth())
+                bestLayout = candidate;
         }
     }
-    return best;
+    return bestLayout;
 }
 
-void addClient(TopologyDiagram &diagram, const QString &id, const QString &icon,
-               const QString &text, QPointF centre)
+void addClientBox(TopologyDiagram &diagram, const QString &id, const QString &icon,
+                  const QString &text, QPointF centre)
 {
-    constexpr TextStyle kStyle{12, true};
+    constexpr TextStyle kClientLabelStyle{12, true};
     constexpr qreal kIconAreaWidth = 31;
-    const qreal labelWidth = textWidth(text, kStyle.pixelSize, kStyle.bold);
-    QRectF rect(0, 0, kIconAreaWidth + labelWidth + 10, kClientHeight);
+    const qreal labelWidth = textWidth(text, kClientLabelStyle.pixelSize, kClientLabelStyle.bold);
+    QRectF rect(0, 0, kIconAreaWidth + labelWidth + 10, kClientBoxHeight);
     rect.moveCenter(centre);
     diagram.boxes.append(
-        {id, BoxKind::Client, rect, kClientHeight / 2, ColourRole::Canvas, ColourRole::Edge});
+        {id, BoxKind::Client, rect, kClientBoxHeight / 2, ColourRole::Canvas, ColourRole::Edge});
     addIcon(diagram, id, icon, {rect.left() + 20, centre.y()}, 16, ColourRole::Secondary);
     addText(diagram, id, text,
             {{rect.left() + kIconAreaWidth + labelWidth / 2, centre.y()},
              labelWidth + 1,
              TextAnchor::Middle},
-            kStyle);
+            kClientLabelStyle);
 }
 
 /// Writes a protocol and a port to the right of the vertical arrow `line`, unless `port` is 0.
@@ -119,13 +121,14 @@ void addPublishers(TopologyDiagram &diagram, const CardGroup &group, const QRect
 {
     const qreal x = rect.center().x();
     const QLineF line(x, rect.top() - kClientArrowLength, x, rect.top());
-    addClient(diagram, u"client:publishers"_s, u"publisher"_s, Text::tr("Publishers"),
-              line.p1() - QPointF(0, kClientHeight / 2));
+    addClientBox(diagram, u"client:publishers"_s, u"publisher"_s, Text::tr("Publishers"),
+                 line.p1() - QPointF(0, kClientBoxHeight / 2));
     addArrow(diagram, kPublishArrowId, line, mark);
     addPortLabel(diagram, line, u"Thrift"_s, group.thriftPort);
 }
 
-/// Adds the dashboard users below `group`, and the load balancer between them if there is one.
+/// Draws the "Dashboard users" box below the nodes of `group`. If the plan has a load balancer, its
+/// card is drawn between the nodes and that box.
 void addDashboardUsers(TopologyDiagram &diagram, const CardGroup &group, const QRectF &rect,
                        const std::optional<Card> &loadBalancer)
 {
@@ -134,7 +137,8 @@ void addDashboardUsers(TopologyDiagram &diagram, const CardGroup &group, const Q
     int port = group.httpsPort;
     if (loadBalancer) {
         QRectF cardRect({}, cardSize({*loadBalancer}, CardStyle::Full));
-        // The card may reach into the gaps beside a narrow group, but not into the next column.
+        // Limit the width of the load balancer's card. It may be wider than the group above it, but
+        // must not overlap the neighbouring column of the diagram.
         cardRect.setWidth(std::min(cardRect.width(), rect.width() + 1.5 * kColumnGap));
         cardRect.moveTopLeft({x - cardRect.width() / 2, line.y2()});
         addCard(diagram, *loadBalancer, CardStyle::Full, cardRect);
@@ -143,8 +147,8 @@ void addDashboardUsers(TopologyDiagram &diagram, const CardGroup &group, const Q
         line.translate(0, kClientArrowLength + cardRect.height());
         port = kPublicHttpsPort;
     }
-    addClient(diagram, u"client:users"_s, u"user"_s, Text::tr("Dashboard users"),
-              line.p2() + QPointF(0, kClientHeight / 2));
+    addClientBox(diagram, u"client:users"_s, u"user"_s, Text::tr("Dashboard users"),
+                 line.p2() + QPointF(0, kClientBoxHeight / 2));
     addArrow(diagram, u"flow:view"_s, line);
     addPortLabel(diagram, line, u"HTTPS"_s, port);
 }
@@ -152,20 +156,20 @@ void addDashboardUsers(TopologyDiagram &diagram, const CardGroup &group, const Q
 /// Adds the arrows between the receivers and the event store. Receivers with further roles also
 /// read from the store.
 void addReceiverArrows(TopologyDiagram &diagram, const ClusterGroups &groups,
-                       const Arrangement &arrangement, const TopologyState &state)
+                       const DiagramGroupLayout &arrangement, const TopologyState &state)
 {
     const qreal left = arrangement.receiversRect.right();
     const qreal right = arrangement.storeRect.left();
-    const bool readsEvents = groups.receivers.roles != Role::Receiver;
-    const qreal y = readsEvents ? kArrowOffset : 0;
+    const bool receiversAlsoReadStore = groups.receivers.roles != Role::Receiver;
+    const qreal y = receiversAlsoReadStore ? kParallelArrowOffset : 0;
     addArrow(diagram, kStoreArrowId, {left, y, right, y}, state.element(kStoreArrowId).mark);
-    if (readsEvents)
+    if (receiversAlsoReadStore)
         addArrow(diagram, u"flow:read"_s, {right, -y, left, -y},
                  arrangement.indexers.isEmpty() ? state.element(kIndexArrowId).mark : Mark::None);
 }
 
 void addEventFlowArrows(TopologyDiagram &diagram, const ClusterGroups &groups,
-                        const Arrangement &arrangement, const TopologyState &state)
+                        const DiagramGroupLayout &arrangement, const TopologyState &state)
 {
     const QRectF &store = arrangement.storeRect;
     const qreal x = store.center().x();
@@ -176,8 +180,10 @@ void addEventFlowArrows(TopologyDiagram &diagram, const ClusterGroups &groups,
     }
     if (!arrangement.analyzers.isEmpty()) {
         const qreal y = arrangement.analyzersRect.bottom();
-        addArrow(diagram, u"flow:analyze"_s, {x - kArrowOffset, store.top(), x - kArrowOffset, y});
-        addArrow(diagram, u"flow:results"_s, {x + kArrowOffset, y, x + kArrowOffset, store.top()});
+        addArrow(diagram, u"flow:analyze"_s,
+                 {x - kParallelArrowOffset, store.top(), x - kParallelArrowOffset, y});
+        addArrow(diagram, u"flow:results"_s,
+                 {x + kParallelArrowOffset, y, x + kParallelArrowOffset, store.top()});
     }
     if (!arrangement.indexers.isEmpty())
         addArrow(diagram, kIndexArrowId, {x, store.bottom(), x, arrangement.indexersRect.top()},
@@ -205,12 +211,13 @@ QRectF boundsOfShapes(const TopologyDiagram &diagram)
     return bounds;
 }
 
-/// Adds `group` below everything else, as wide as the drawing.
-void addFullWidthGroup(TopologyDiagram &diagram, const CardGroup &group, qreal cardsLeft)
+/// Draws `group` as a row across the whole width of the diagram, below all existing shapes.
+/// `firstCardX` is the x coordinate of the first card.
+void addFullWidthGroup(TopologyDiagram &diagram, const CardGroup &group, qreal firstCardX)
 {
     const QRectF existingBounds = boundsOfShapes(diagram);
     const GroupGrid grid =
-        GroupGrid::withSideTitle(group, cardsLeft - existingBounds.left(), existingBounds.width());
+        GroupGrid::withSideTitle(group, firstCardX - existingBounds.left(), existingBounds.width());
     grid.draw(diagram, {existingBounds.bottomLeft() + QPointF(0, kFullWidthGroupGap),
                         grid.size().expandedTo({existingBounds.width(), 0})});
 }
@@ -239,7 +246,7 @@ TopologyDiagram layoutTopology(const ClusterPlan &plan, const ProductProfile *pr
                                const TopologyState &state)
 {
     const ClusterGroups groups = clusterGroups(plan, profile, state);
-    const Arrangement arrangement = bestArrangement(groups, plan.nodes.size());
+    const DiagramGroupLayout arrangement = findBestGroupLayout(groups, plan.nodes.size());
     TopologyDiagram diagram;
     arrangement.receivers.draw(diagram, arrangement.receiversRect);
     arrangement.store.draw(diagram, arrangement.storeRect);
@@ -248,14 +255,15 @@ TopologyDiagram layoutTopology(const ClusterPlan &plan, const ProductProfile *pr
     arrangement.dashboards.draw(diagram, arrangement.dashboardsRect);
     addEventFlowArrows(diagram, groups, arrangement, state);
 
-    // In the full-width rows at the bottom, align the cards with the event store if a dashboard
-    // column is drawn to its right.
+    // Compute where the cards begin in the rows at the bottom of the diagram (nodes without a role,
+    // and shared services). If the diagram has dashboard nodes, these cards are aligned with the
+    // left edge of the event store.
     const QRectF bounds = boundsOfShapes(diagram);
-    const qreal cardsLeft =
+    const qreal firstCardX =
         std::max(bounds.left() + kSideTitleWidth,
                  arrangement.dashboards.isEmpty() ? 0 : arrangement.storeRect.left());
-    addFullWidthGroup(diagram, groups.nodesWithoutRole, cardsLeft);
-    addFullWidthGroup(diagram, groups.sharedServices, cardsLeft);
+    addFullWidthGroup(diagram, groups.nodesWithoutRole, firstCardX);
+    addFullWidthGroup(diagram, groups.sharedServices, firstCardX);
     diagram.bounds = boundsOfShapes(diagram);
     diagram.description = describeGroups(groups);
     return diagram;

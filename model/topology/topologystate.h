@@ -24,8 +24,8 @@ struct Badge {
 /// The state of a node, a service, a ZooKeeper server or an arrow.
 struct ElementState {
     Mark mark = Mark::None;
-    /// The state in a few words, such as "Running". If it is empty, the card derives a test result
-    /// from `mark` instead.
+    /// The status text on the card, such as "Running". If it is empty, the card shows a standard
+    /// text for the test result in `mark`.
     QString status = {};
     QString issue = {}; ///< The message of the worst issue.
     QList<Badge> badges = {};

@@ -35,7 +35,7 @@ QString colour(ColourRole role)
     return u'#' + QString::number(diagramColour(role, kLightPalette), 16).rightJustified(6, u'0');
 }
 
-/// Writes the elements of a drawing.
+/// Writes the boxes, arrows, texts and icons of a cluster diagram as SVG.
 class SvgWriter {
 public:
     explicit SvgWriter(QByteArray &bytes) : m_xml(&bytes)
@@ -46,7 +46,7 @@ public:
     }
 
     void page(const TopologyDiagram &diagram, const SvgTitle &title);
-    void figure(const TopologyDiagram &diagram);
+    void writeFigure(const TopologyDiagram &diagram);
 
 private:
     struct Attribute {
@@ -82,7 +82,7 @@ private:
     const QByteArray &iconSource(const QString &name);
 
     QXmlStreamWriter m_xml;
-    QHash<QString, QByteArray> m_icons;
+    QHash<QString, QByteArray> m_iconSvgByName;
 };
 
 void SvgWriter::page(const TopologyDiagram &diagram, const SvgTitle &title)
@@ -102,7 +102,7 @@ void SvgWriter::page(const TopologyDiagram &diagram, const SvgTitle &title)
     m_xml.writeEndDocument();
 }
 
-void SvgWriter::figure(const TopologyDiagram &diagram)
+void SvgWriter::writeFigure(const TopologyDiagram &diagram)
 {
     begin(diagram.bounds.size(), {{"role"_L1, u"img"_s}});
     m_xml.writeTextElement("title"_L1, diagram.description);
@@ -182,7 +182,8 @@ void SvgWriter::text(const DiagramText &text)
     m_xml.writeEndElement();
 }
 
-/// Copies the elements of the icon's file, and replaces its two placeholder colours.
+/// Writes `icon` by copying the shapes from its SVG resource file. The two placeholder colours in
+/// that file are replaced with the diagram's colours.
 void SvgWriter::icon(const DiagramIcon &icon)
 {
     m_xml.writeStartElement("g"_L1);
@@ -214,12 +215,12 @@ void SvgWriter::icon(const DiagramIcon &icon)
 
 const QByteArray &SvgWriter::iconSource(const QString &name)
 {
-    auto cachedIcon = m_icons.find(name);
-    if (cachedIcon == m_icons.end()) {
+    auto cachedIcon = m_iconSvgByName.find(name);
+    if (cachedIcon == m_iconSvgByName.end()) {
         QFile file(u":/das/icons/%1.svg"_s.arg(name));
         const bool isOpen = file.open(QIODevice::ReadOnly);
         Q_ASSERT_X(isOpen, "topologySvg", "no such icon");
-        cachedIcon = m_icons.insert(name, isOpen ? file.readAll() : QByteArray());
+        cachedIcon = m_iconSvgByName.insert(name, isOpen ? file.readAll() : QByteArray());
     }
     return *cachedIcon;
 }
@@ -236,7 +237,7 @@ QByteArray topologySvg(const TopologyDiagram &diagram, const SvgTitle &title)
 QByteArray topologyFigure(const TopologyDiagram &diagram)
 {
     QByteArray bytes;
-    SvgWriter(bytes).figure(diagram);
+    SvgWriter(bytes).writeFigure(diagram);
     return bytes + '\n';
 }
 

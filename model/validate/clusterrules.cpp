@@ -140,7 +140,7 @@ void checkPasswordsOutsideVault(const RuleInput &input, Issues &issues)
             manualFix(Text::tr("Allow only the server's user to read that file")));
 }
 
-void checkTooManyContactedMembers(const RuleInput &input, Issues &issues)
+void checkTooManyWellKnownMembers(const RuleInput &input, Issues &issues)
 {
     constexpr qsizetype kLargeClusterNodeCount = 50;
     const qsizetype nodeCount = input.plan.nodes.size();
@@ -398,9 +398,9 @@ void checkTooLongFailoverTime(const RuleInput &input, Issues &issues)
 
 void checkTooShortFailoverTime(const RuleInput &input, Issues &issues)
 {
-    constexpr int kShortestSafeSeconds = 10;
+    constexpr int kMinSafeFailoverSeconds = 10;
     const int seconds = input.plan.cluster.failoverSeconds;
-    if (seconds > 0 && seconds < kShortestSafeSeconds)
+    if (seconds > 0 && seconds < kMinSafeFailoverSeconds)
         issues.add(u"cluster/failoverSeconds"_s, Text::tr("The failover time is very short"),
                    Text::tr("A pause of Java that is longer than this time splits the cluster."),
                    recommendedFailoverFix());
@@ -415,7 +415,7 @@ constexpr Rule kClusterRules[] = {
     {"cluster.standalone", Severity::Hint, checkPlanIsStandalone, "clustering, members"},
     {"cluster.member.single", Severity::Warning, checkSingleNodeCluster, "clustering, members"},
     {"cluster.members.single", Severity::Warning, checkWellKnownMemberCount, "clustering, members"},
-    {"cluster.members.many", Severity::Hint, checkTooManyContactedMembers, "clustering, members"},
+    {"cluster.members.many", Severity::Hint, checkTooManyWellKnownMembers, "clustering, members"},
     {"cluster.vault.no-tool", Severity::Error, checkProductSupportsVault, "vault, ciphertool.sh"},
     {"cluster.vault.executors", Severity::Hint, checkPasswordsOutsideVault, "vault, spark"},
     {"cluster.role.missing", Severity::Error, checkMissingRoles, "clustering, roles"},

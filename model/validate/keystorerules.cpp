@@ -15,7 +15,7 @@ const QString kKeystoreSettingKey = u"security/keystore"_s;
 using KeystoreDefects = QList<KeystoreDefect>;
 /// A function that checks a keystore for one kind of problem.
 using DefectFinder = KeystoreDefects (*)(const RuleInput &input,
-                                         const KeystoreInspectionResult &survey);
+                                         const KeystoreInspectionResult &inspectedKeystore);
 
 QString createKeyPairInstruction()
 {
@@ -31,21 +31,22 @@ QString defaultKeyConsequence()
 }
 
 KeystoreDefects findStartupDefects(const RuleInput & /*input*/,
-                                   const KeystoreInspectionResult &survey)
+                                   const KeystoreInspectionResult &inspectedKeystore)
 {
-    return keystoreDefects(survey);
+    return keystoreDefects(inspectedKeystore);
 }
 
-KeystoreDefects findVaultDefects(const RuleInput &input, const KeystoreInspectionResult &survey)
+KeystoreDefects findVaultDefects(const RuleInput &input,
+                                 const KeystoreInspectionResult &inspectedKeystore)
 {
-    const std::optional<KeystoreDefect> defect = vaultKeyDefect(survey);
+    const std::optional<KeystoreDefect> defect = vaultKeyDefect(inspectedKeystore);
     return defect && input.plan.cluster.secureVault ? KeystoreDefects{*defect} : KeystoreDefects();
 }
 
 KeystoreDefects findFormatDefects(const RuleInput & /*input*/,
-                                  const KeystoreInspectionResult &survey)
+                                  const KeystoreInspectionResult &inspectedKeystore)
 {
-    if (!survey.isPkcs12)
+    if (!inspectedKeystore.isPkcs12)
         return {};
     return {
         {Text::tr("The keystore is in the PKCS12 format, which older versions of Java reject"),
@@ -55,42 +56,45 @@ KeystoreDefects findFormatDefects(const RuleInput & /*input*/,
 }
 
 KeystoreDefects findExpiryDefects(const RuleInput & /*input*/,
-                                  const KeystoreInspectionResult &survey)
+                                  const KeystoreInspectionResult &inspectedKeystore)
 {
     const QDateTime now = QDateTime::currentDateTimeUtc();
-    if (!survey.certificate || survey.certificate->expiryTime > now.addDays(kExpiryWarningDays))
+    if (!inspectedKeystore.certificate ||
+        inspectedKeystore.certificate->expiryTime > now.addDays(kExpiryWarningDays))
         return {};
-    const QDateTime &expiryTime = survey.certificate->expiryTime;
+    const QDateTime &expiryTime = inspectedKeystore.certificate->expiryTime;
     const QString message = expiryTime <= now ? Text::tr("The certificate has expired on %1")
                                               : Text::tr("The certificate expires on %1");
     return {{message.arg(expiryTime.date().toString(Qt::ISODate)),
              Text::tr("Browsers warn about an expired certificate, and clients that trust only its "
                       "issuer cannot send events."),
-             renewalInstruction(*survey.certificate)}};
+             renewalInstruction(*inspectedKeystore.certificate)}};
 }
 
 KeystoreDefects findMissingHostNameDefects(const RuleInput &input,
-                                           const KeystoreInspectionResult &survey)
+                                           const KeystoreInspectionResult &inspectedKeystore)
 {
-    const QStringList names = survey.certificate
-                                  ? hostNamesMissingFromCertificate(*survey.certificate, input.plan)
-                                  : QStringList();
+    const QStringList names =
+        inspectedKeystore.certificate
+            ? hostNamesMissingFromCertificate(*inspectedKeystore.certificate, input.plan)
+            : QStringList();
     if (names.isEmpty())
         return {};
     return {{Text::tr("The certificate lacks these names: %1").arg(joinFirstFewNames(names)),
              Text::tr("HTTPS clients refuse a server whose certificate lacks its name. Dashboards "
                       "stay empty without the name by which the server calls itself."),
-             renewalInstruction(*survey.certificate)}};
+             renewalInstruction(*inspectedKeystore.certificate)}};
 }
 
 KeystoreDefects findSkippedKeystoreChecks(const RuleInput & /*input*/,
-                                          const KeystoreInspectionResult &survey)
+                                          const KeystoreInspectionResult &inspectedKeystore)
 {
-    if (survey.keyHasKeystorePassword || !keystoreDefects(survey).isEmpty())
+    if (inspectedKeystore.keyHasKeystorePassword || !keystoreDefects(inspectedKeystore).isEmpty())
         return {};
     const Result<QString> keytool = findKeytool();
-    return {{survey.certificate ? Text::tr("The password of the key is not tested")
-                                : Text::tr("The contents of the keystore are not checked"),
+    return {{inspectedKeystore.certificate
+                 ? Text::tr("The password of the key is not tested")
+                 : Text::tr("The contents of the keystore are not checked"),
              Text::tr("This needs the keystore password and Java's keytool."),
              keytool ? Text::tr("Enter the keystore password, which is called %1 in a secrets file")
                            .arg(kKeystorePasswordName)
@@ -132,26 +136,26 @@ void addKeystoreIssuesForNodes(
 {
     if (!input.plan.security.keystore.isEmpty())
         return;
-    struct SharedDefect {
+    struct DefectWithAffectedNodes {
         KeystoreDefect defect;
         qsizetype firstNodeIndex = 0;
         QStringList nodes = {};
     };
-    QList<SharedDefect> sharedDefects;
+    QList<DefectWithAffectedNodes> defectsWithNodes;
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
         const PackInspectionResult *home = inspectedNodeFolder(input, i);
         for (const KeystoreDefect &defect :
              home == nullptr ? KeystoreDefects() : findDefects(*home)) {
-            auto sharedDefect =
-                std::ranges::find_if(sharedDefects, [&defect](const SharedDefect &candidate) {
+            auto matchingDefect = std::ranges::find_if(
+                defectsWithNodes, [&defect](const DefectWithAffectedNodes &candidate) {
                     return candidate.defect.message == defect.message;
                 });
-            if (sharedDefect == sharedDefects.end())
-                sharedDefect = sharedDefects.insert(sharedDefect, {defect, i});
-            sharedDefect->nodes.append(nodeLabel(input.plan, i));
+            if (matchingDefect == defectsWithNodes.end())
+                matchingDefect = defectsWithNodes.insert(matchingDefect, {defect, i});
+            matchingDefect->nodes.append(nodeLabel(input.plan, i));
         }
     }
-    for (const auto &[defect, firstNodeIndex, nodes] : std::as_const(sharedDefects))
+    for (const auto &[defect, firstNodeIndex, nodes] : std::as_const(defectsWithNodes))
         issues.add(nodePlanKey(firstNodeIndex, "home"_L1),
                    Text::tr("%1 (on %2)").arg(defect.message, joinFirstFewNames(nodes)),
                    defect.consequence, manualFix(defect.fix));
@@ -199,9 +203,9 @@ void checkInstalledCertificates(const RuleInput &input, Issues &issues)
     });
 }
 
-bool hasDefaultKey(const KeystoreInspectionResult &survey)
+bool hasDefaultKey(const KeystoreInspectionResult &inspectedKeystore)
 {
-    return survey.certificate && survey.certificate->isWso2Default;
+    return inspectedKeystore.certificate && inspectedKeystore.certificate->isWso2Default;
 }
 
 /// Returns true if a node will be installed from a product pack that still has WSO2's default

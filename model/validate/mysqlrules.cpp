@@ -392,8 +392,9 @@ const DatabaseType *serverTypeOfDriverClass(const ConnectionRuleContext &context
 void checkDriverClassMatchesServer(const ConnectionRuleContext &context)
 {
     const DatabaseType &connectionType = *context.connection.type;
-    // Skip a connection whose URLs are for another server type. Such URLs always get that type's
-    // default driver class.
+    // Skip the check if the plan's custom JDBC URLs name a different server type than the
+    // connection does. DAS Setup then ignores the connection's driver class and uses the default
+    // class for the URLs' type.
     if (driverTypeOf(context.input.plan, context.connection) != &connectionType)
         return;
     if (const DatabaseType *type = serverTypeOfDriverClass(context);

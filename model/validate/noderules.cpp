@@ -240,7 +240,7 @@ void checkDuplicateNodeHostNames(const RuleInput &input, Issues &issues)
             const QString &name = plan.nodes[index].hostName;
             if (name.compare(plan.cluster.publicName, Qt::CaseInsensitive) == 0)
                 return;
-            const bool canBePublicName =
+            const bool couldBeLoadBalancerName =
                 plan.cluster.publicName.isEmpty() && !isLoopback(name) &&
                 (plan.nodes[earlierNodeIndex].roles & plan.nodes[index].roles)
                     .testFlag(Role::Dashboard);
@@ -248,7 +248,7 @@ void checkDuplicateNodeHostNames(const RuleInput &input, Issues &issues)
                        Text::tr("%1 and %2 have the same host name, %3")
                            .arg(nodeLabel(plan, earlierNodeIndex), nodeLabel(plan, index), name),
                        Text::tr("DAS Setup leaves this name out of the hosts files."),
-                       canBePublicName
+                       couldBeLoadBalancerName
                            ? useAsPublicNameFix(name)
                            : manualFix(Text::tr("Keep it if it is the name of a load balancer. "
                                                 "Otherwise enter the node's own name")));

@@ -21,9 +21,9 @@ bool isMissingKeyError(unsigned code)
     return code == 3750 || code == 1173;
 }
 
-/// Returns true if an error of the test write says nothing about the nodes' writes: the table is
-/// locked, for example by a backup (1205), or a privilege is missing (1044, 1142).
-/// checkPrivileges() reports missing privileges separately.
+/// Returns true if the MySQL error `code` does not show whether the server would accept writes from
+/// the nodes: the table is locked, for example by a backup (1205), or the user lacks a privilege
+/// (1044, 1142). checkPrivileges() reports missing privileges separately.
 bool isInconclusiveError(unsigned code)
 {
     return code == 1205 || code == 1044 || code == 1142;
@@ -64,12 +64,14 @@ QStringList testWriteStatements(const ProbeInput &input, const MySqlServer &serv
 /// do, and in later versions one store for events does (facts: databases, kinds of table).
 bool storesRequestMyIsam(const ProbeInput &input)
 {
-    const bool isOnlyForEvents = productProfileOrDefault(input).traits.hasWriteOptimizedStore;
+    const bool onlyEventStoreUsesMyIsam =
+        productProfileOrDefault(input).traits.hasWriteOptimizedStore;
     return !input.plan.eventStore.innoDb &&
            std::ranges::any_of(sharedDatabases(), [&](const SharedDatabase &database) {
                return database.isNeededBy(input.plan) &&
-                      (isOnlyForEvents ? database.isEventStoreDatabase
-                                       : database.tables == TableCreationMethod::CreatedAtRuntime);
+                      (onlyEventStoreUsesMyIsam
+                           ? database.isEventStoreDatabase
+                           : database.tables == TableCreationMethod::CreatedAtRuntime);
            });
 }
 
@@ -193,13 +195,16 @@ MySqlTestWrite performTestWrite(MySqlSession &session, const ProbeInput &input, 
                                 const MySqlServer &server)
 {
     const QStringList statements = testWriteStatements(input, server);
-    // A read-only server is probably a replica, whose binary log must get no entries of its own.
+    // Do not attempt the test write on a read-only server. It is probably a replica, and a local
+    // write could add entries to its binary log that the primary server does not have.
     if (statements.isEmpty() || server.isVariableOn(u"read_only"_s) ||
         server.isVariableOn(u"innodb_read_only"_s))
         return {};
-    const QStringList preparation{u"SET SESSION lock_wait_timeout = 1"_s,
-                                  u"SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED"_s};
-    for (const QString &statement : preparation + statements + QStringList{u"ROLLBACK"_s}) {
+    const QStringList sessionSetupStatements{
+        u"SET SESSION lock_wait_timeout = 1"_s,
+        u"SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED"_s};
+    for (const QString &statement :
+         sessionSetupStatements + statements + QStringList{u"ROLLBACK"_s}) {
         if (!session.query(statement))
             return {false, session.errorCode(), lastMySqlSessionFault(session, input, run)};
     }

@@ -16,8 +16,8 @@ QString missingDatabaseStatementQuery(const DatabaseConnection &server,
                                       const QString &database)
 {
     DatabaseConnection ownerConnection = server;
-    // The URL parameters are cleared, because "currentSchema" would add an unwanted CREATE SCHEMA
-    // statement to the generated SQL.
+    // Clear the JDBC URL parameters before generating the CREATE DATABASE statement. With the
+    // parameter "currentSchema", creationSql() would add an unwanted CREATE SCHEMA statement.
     ownerConnection.urlOptions.clear();
     const auto datasource = std::ranges::find(datasources, database, &PlannedDatasource::database);
     if (datasource != datasources.end())
@@ -78,7 +78,8 @@ Result<> createPostgresDatabases(ProbeRun &run, const ProbeInput &input,
     session.statements.clear();
     for (qsizetype i = 0; i < databasesInPlan.size(); ++i) {
         for (const QStringList &row : statementQueryResult->rowsPerStatement[i]) {
-            // The plan lists a database once for each of its schemas, but it is created only once.
+            // Skip duplicates. A database that holds several schemas appears several times in the
+            // list, but must be created only once.
             if (databasesToCreate.contains(databasesInPlan[i].name))
                 continue;
             databasesToCreate.append(databasesInPlan[i].name);

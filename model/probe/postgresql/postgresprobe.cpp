@@ -21,7 +21,7 @@ constexpr qsizetype kMaxInspectedDatasources = 50;
 bool checkReachabilityAndTls(ProbeRun &run, const DatabaseConnection &server,
                              const PostgresHandshakeResult &handshake)
 {
-    const PostgresHandshake &possiblyPartialHandshake =
+    const PostgresHandshake &handshakeDetails =
         handshake ? *handshake : handshake.error().handshake;
     if (!handshake && handshake.error().check == kServerCheckId) {
         run.failAndSkipRemaining(kServerCheckId, handshake.error().fault,
@@ -37,18 +37,18 @@ bool checkReachabilityAndTls(ProbeRun &run, const DatabaseConnection &server,
         return false;
     }
     const TlsMode tlsMode = postgresTlsMode(server.urlOptions);
-    const QJsonObject facts{{u"offered"_s, possiblyPartialHandshake.offersTls},
-                            {u"used"_s, !possiblyPartialHandshake.tlsVersion.isEmpty()},
-                            {u"version"_s, possiblyPartialHandshake.tlsVersion}};
+    const QJsonObject facts{{u"offered"_s, handshakeDetails.offersTls},
+                            {u"used"_s, !handshakeDetails.tlsVersion.isEmpty()},
+                            {u"version"_s, handshakeDetails.tlsVersion}};
     if (tlsMode.policy == TlsMode::Policy::NeverEncrypt)
         run.report(kTlsCheckId, ProbeStatus::Passed,
                    Text::tr("The URL parameters turn off encryption"), {}, facts);
-    else if (possiblyPartialHandshake.tlsVersion.isEmpty())
+    else if (handshakeDetails.tlsVersion.isEmpty())
         run.report(kTlsCheckId, ProbeStatus::Passed, Text::tr("The connection is not encrypted"),
                    {}, facts);
     else
         reportEncryptedConnection(
-            run, tlsMode, possiblyPartialHandshake.tlsVersion,
+            run, tlsMode, handshakeDetails.tlsVersion,
             Text::tr(
                 "Add sslrootcert with the CA certificate to the JDBC URL, or set sslmode=require"),
             facts);
@@ -186,8 +186,9 @@ CheckResult testDriver(ProbeRun &run, const ProbeInput &input, const PostgresHan
     std::optional<CheckResult> jdbcResult =
         testWithJdbcDriver(run, input, missingDatabaseNames, relayPort);
     if (!jdbcResult) {
-        // If all databases of the plan are missing, test the database used for signing in. That can
-        // reveal a driver failure, but cannot prove that the driver connects to every datasource.
+        // None of the planned databases exists yet, so try the JDBC driver on the database of the
+        // handshake (usually "postgres"). A failure is reported, but a success is ignored, because
+        // it does not prove that the driver can connect to the planned databases.
         jdbcResult =
             testWithJdbcDriver(run, withOnlyDatabase(input, handshake.database), {}, relayPort);
         if (jdbcResult && jdbcResult->status != ProbeStatus::Failed)

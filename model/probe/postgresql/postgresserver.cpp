@@ -28,13 +28,13 @@ ProbeFault findPrivilegeFault(const PostgresDatasource &datasource)
     if (!datasource.inspectedSchema)
         return datasource.fault;
     const PostgresSchema &schema = *datasource.inspectedSchema;
-    const QString runAsOwnerText =
+    const QString runAsOwnerHintPrefix =
         Text::tr("As the owner of the database %1: ").arg(datasource.database);
     if (!schema.exists)
         return {Text::tr("%1 has no schema %2 for %3")
                     .arg(datasource.database, schema.name.isEmpty() ? u"public"_s : schema.name,
                          datasource.user),
-                runAsOwnerText +
+                runAsOwnerHintPrefix +
                     u"CREATE SCHEMA %1 AUTHORIZATION %2"_s.arg(
                         quotedName(schema.name.isEmpty() ? datasource.user : schema.name),
                         quotedName(datasource.user))};
@@ -43,15 +43,15 @@ ProbeFault findPrivilegeFault(const PostgresDatasource &datasource)
     const bool mustCreateTables = schema.tableCount == 0 || !areTablesCreatedByScript;
     if (mustCreateTables && !schema.canCreateTables)
         return {Text::tr("%1 cannot create tables in %2").arg(datasource.user, datasource.database),
-                runAsOwnerText + u"GRANT ALL ON SCHEMA %1 TO %2"_s.arg(
-                                     quotedName(schema.name), quotedName(datasource.user))};
+                runAsOwnerHintPrefix + u"GRANT ALL ON SCHEMA %1 TO %2"_s.arg(
+                                           quotedName(schema.name), quotedName(datasource.user))};
     if (schema.inaccessibleTableCount > 0)
         return {Text::tr("%1 cannot read and write %2 of the %3 tables in %4")
                     .arg(datasource.user, localizedNumber(schema.inaccessibleTableCount),
                          localizedNumber(schema.tableCount), datasource.database),
-                runAsOwnerText + u"GRANT ALL ON ALL TABLES IN SCHEMA %1 TO %2; "
-                                 "GRANT ALL ON ALL SEQUENCES IN SCHEMA %1 TO %2"_s.arg(
-                                     quotedName(schema.name), quotedName(datasource.user))};
+                runAsOwnerHintPrefix + u"GRANT ALL ON ALL TABLES IN SCHEMA %1 TO %2; "
+                                       "GRANT ALL ON ALL SEQUENCES IN SCHEMA %1 TO %2"_s.arg(
+                                           quotedName(schema.name), quotedName(datasource.user))};
     return {};
 }
 
@@ -179,12 +179,12 @@ CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &s
                  "PostgreSQL %1 does not support ON CONFLICT, which Spark and the event store use")
                  .arg(server.version),
              Text::tr("Use PostgreSQL 9.5 or newer")});
-    const QString supportedText =
+    const QString versionSupportedMessage =
         server.hasAcceptedWrite ? Text::tr("PostgreSQL %1 is supported, and a test write succeeded")
                                 : Text::tr("PostgreSQL %1 is supported, but no write was tested");
     return combineIssues(
         issues,
-        server.isWritable ? supportedText.arg(server.version)
+        server.isWritable ? versionSupportedMessage.arg(server.version)
                           : Text::tr("A standby, which the driver skips"),
         scriptsToRun.isEmpty()
             ? QString()

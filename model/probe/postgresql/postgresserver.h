@@ -22,7 +22,8 @@ struct PostgresSchema {
     int tableCount = 0;
     /// The number of tables in the schema that the user cannot both read and write.
     int inaccessibleTableCount = 0;
-    /// A few of the registry and user tables, those without a primary key first.
+    /// The names of a few of the product's registry and user tables, on which the connection test
+    /// tries a write. Tables without a primary key are listed first.
     QStringList sampleTables = {};
 };
 

@@ -254,15 +254,15 @@ PostgresHandshakeResult performPostgresHandshake(ProbeRun &run, const DatabaseCo
         performHandshakeForDatabase(run, server, user, u"postgres"_s);
     const auto firstDatasourceOfUser =
         std::ranges::find(datasources, user, &PlannedDatasource::user);
-    const QString ownDatabase =
+    const QString plannedDatabaseOfUser =
         firstDatasourceOfUser == datasources.end() ? QString() : firstDatasourceOfUser->database;
-    if (handshake && !ownDatabase.isEmpty() &&
+    if (handshake && !plannedDatabaseOfUser.isEmpty() &&
         (handshake->greeting.sqlState == kNoHbaEntrySqlState ||
          handshake->greeting.refusalReason.startsWith("no such database"_L1)))
-        handshake = performHandshakeForDatabase(run, server, user, ownDatabase);
+        handshake = performHandshakeForDatabase(run, server, user, plannedDatabaseOfUser);
     if (!handshake)
         return handshake;
-    handshake->fallbackDatabase = ownDatabase;
+    handshake->fallbackDatabase = plannedDatabaseOfUser;
     const PostgresGreeting &greeting = handshake->greeting;
     if (!greeting.refusalReason.isEmpty())
         return tl::unexpected(PostgresFault{

@@ -14,8 +14,9 @@ namespace das {
 
 namespace {
 
-/// Returns the statements of a write that leaves nothing behind, or an empty list if the user may
-/// not write. checkPrivileges() reports that case.
+/// Returns SQL statements that test whether the user can write to `schema`; the caller rolls them
+/// back. Returns an empty list if the user lacks the privileges, which checkPrivileges() reports
+/// separately.
 QStringList rolledBackWriteStatements(const DatabaseType &type, const PostgresSchema &schema)
 {
     const QString prefix = quotedIdentifier(type, schema.name) + u'.';
@@ -80,7 +81,8 @@ void performPostgresTrials(const ProbeRun &run, const ProbeInput &input,
 {
     const DatabaseConnection &connection = input.plan.connection();
     QList<SqlSession> sessions = writeTestSessions(*connection.type, server);
-    // If no database of the plan exists yet, the database used for signing in can reveal a pooler.
+    // If none of the planned databases exists yet, run the prepared statement test on the database
+    // of the handshake. That is enough to detect a connection pooler such as PgBouncer.
     if (server.databases.isEmpty() && server.users.contains(connection.user) &&
         urlOption(connection.urlOptions, u"prepareThreshold"_s) != "0"_L1)
         sessions.append({.database = handshake.database,

@@ -23,27 +23,29 @@ constexpr const char *kStatementName = "das_setup_test";
 template <typename... Arguments>
 bool callLibpq(const QSqlDatabase &database, const char *functionName, Arguments... arguments)
 {
-    constexpr int kCommandOk = 1;
-    constexpr int kTuplesOk = 2;
+    constexpr int kLibpqStatusCommandOk = 1;
+    constexpr int kLibpqStatusTuplesOk = 2;
     QLibrary libpq(u"pq"_s, 5);
-    const auto function =
+    const auto libpqFunction =
         reinterpret_cast<void *(*)(void *, Arguments...)>(libpq.resolve(functionName));
-    const auto resultStatus = reinterpret_cast<int (*)(void *)>(libpq.resolve("PQresultStatus"));
+    const auto pqResultStatus = reinterpret_cast<int (*)(void *)>(libpq.resolve("PQresultStatus"));
     const auto clear = reinterpret_cast<void (*)(void *)>(libpq.resolve("PQclear"));
-    if (function == nullptr || resultStatus == nullptr || clear == nullptr)
+    if (libpqFunction == nullptr || pqResultStatus == nullptr || clear == nullptr)
         return false;
     const QVariant handle = database.driver()->handle();
-    void *result = function(*static_cast<void *const *>(handle.constData()), arguments...);
-    const int status = resultStatus(result);
+    void *result = libpqFunction(*static_cast<void *const *>(handle.constData()), arguments...);
+    const int status = pqResultStatus(result);
     clear(result);
-    return status == kCommandOk || status == kTuplesOk;
+    return status == kLibpqStatusCommandOk || status == kLibpqStatusTuplesOk;
 }
 
-/// Runs statements until the first one fails, and keeps the error of that statement.
-struct StatementRunner {
+/// Runs SQL statements one after the other. After the first failure, it keeps the error message and
+/// skips all further statements.
+struct SqlStatementRunner {
     QString error;
 
-    /// Returns the first cell of the result, or an empty string.
+    /// Runs `statement`, and returns the first column of the first result row. Returns an empty
+    /// string if there is no row.
     QString run(const QSqlDatabase &database, const QString &statement)
     {
         QSqlQuery query(database);
@@ -53,9 +55,9 @@ struct StatementRunner {
     }
 };
 
-/// Returns true if a client changes its server process between transactions, or if two clients get
-/// the same process.
-bool sharesServerConnections(StatementRunner &runner, const QSqlDatabase &first,
+/// Returns true if a connection pooler shares PostgreSQL connections between clients. This is
+/// detected from the server's process IDs: one client sees several IDs, or both see the same ID.
+bool sharesServerConnections(SqlStatementRunner &runner, const QSqlDatabase &first,
                              const QSqlDatabase &second)
 {
     const QString query = u"SELECT pg_backend_pid()"_s;
@@ -70,17 +72,18 @@ bool sharesServerConnections(StatementRunner &runner, const QSqlDatabase &first,
            serverPidsOfFirstClient == serverPidsOfSecondClient;
 }
 
-bool survivesTransaction(StatementRunner &runner, const QSqlDatabase &database,
-                         bool areConnectionsShared)
+bool preparedStatementSurvivesCommit(SqlStatementRunner &runner, const QSqlDatabase &database,
+                                     bool areConnectionsShared)
 {
     const void *nullArgument = nullptr;
     runner.run(database, u"BEGIN"_s);
     if (runner.error.isEmpty() &&
         !callLibpq(database, "PQprepare", kStatementName, "SELECT 1", 0, nullArgument))
         runner.error = u"PQprepare failed"_s;
-    // A pooler that manages prepared statements gives them its own names. If the name is unchanged,
-    // the statement would pass to the next client, so it is removed before the transaction ends.
-    // Poolers close a server connection whose client disappears within a transaction.
+    // Detect whether the prepared statement would leak to another client of the connection pooler.
+    // A pooler that manages prepared statements renames them, so finding the original name means
+    // that this pooler does not. In that case, remove the statement before the transaction ends. A
+    // crash before then is harmless, because the pooler closes the server connection.
     const QString name = QString::fromLatin1(kStatementName);
     const QString nameQuery = u"SELECT name FROM pg_prepared_statements WHERE name = '%1'"_s;
     const bool isStatementLost =
@@ -99,11 +102,12 @@ QJsonObject tryPreparedStatement(const QSqlDatabase &first)
     QSqlDatabase second = QSqlDatabase::cloneDatabase(first, first.connectionName() + u"-second"_s);
     if (!second.open())
         return {{u"error"_s, second.lastError().databaseText()}};
-    StatementRunner runner;
+    SqlStatementRunner runner;
     runner.run(second, kUndoDriverSettingsSql);
     const bool areConnectionsShared = sharesServerConnections(runner, first, second);
     second.close();
-    const bool isStatementKept = survivesTransaction(runner, first, areConnectionsShared);
+    const bool isStatementKept =
+        preparedStatementSurvivesCommit(runner, first, areConnectionsShared);
     if (!runner.error.isEmpty())
         return {{u"error"_s, runner.error}};
     QJsonArray rows;

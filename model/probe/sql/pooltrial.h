@@ -5,8 +5,8 @@
 
 namespace das {
 
-/// The SQL that resets bytea_output, which Qt's driver sets when it connects to PostgreSQL. Behind
-/// a pooler, the next client of the server connection would otherwise inherit that setting.
+/// The SQL that resets the setting bytea_output, which Qt's PostgreSQL driver changes when it
+/// connects. A connection pooler would otherwise pass the changed setting on to other clients.
 inline const QString kUndoDriverSettingsSql = QStringLiteral("RESET bytea_output");
 
 /// Finds out whether a prepared statement of PostgreSQL's protocol survives its transaction. It

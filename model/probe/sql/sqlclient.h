@@ -17,7 +17,8 @@ struct SqlSession {
     QStringList statements;
     /// The database to open if PgBouncer has no entry for `database`.
     QString fallbackDatabase = {};
-    /// If true, tryPreparedStatement() runs first, and its outcome counts as the first result.
+    /// If true, the session starts by testing whether prepared statements work through a connection
+    /// pooler (see tryPreparedStatement()). That outcome precedes the results of `statements`.
     bool triesPreparedStatement = false;
 };
 

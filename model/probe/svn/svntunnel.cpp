@@ -14,7 +14,7 @@ namespace das {
 
 struct SvnTunnel::Connection {
     ProbeSocket socket;
-    qint64 bytesLeft = kMaxSvnConnectionBytes;
+    qint64 remainingByteAllowance = kMaxSvnConnectionBytes;
 
     static svn_error_t *readSome(void *baton, char *buffer, apr_size_t *size);
     static svn_error_t *writeAll(void *baton, const char *data, apr_size_t *size);
@@ -60,15 +60,15 @@ void connectToSvnServer(QTcpSocket *client, const QString &address, int port)
     QObject::connect(server, &QAbstractSocket::errorOccurred, client,
                      [client] { client->disconnectFromHost(); });
     QObject::connect(server, &QTcpSocket::connected, client, [client, server] {
-        auto *readyReadReceiver = new QObject(server);
-        const auto startForwarding = [client, server, readyReadReceiver] {
+        auto *readyReadSignalContext = new QObject(server);
+        const auto startForwarding = [client, server, readyReadSignalContext] {
             if (!tryConsumeConnectRequest(*client))
                 return;
-            delete readyReadReceiver;
+            delete readyReadSignalContext;
             forwardSocketData(client, server, kMaxSvnConnectionBytes);
             forwardSocketData(server, client, kMaxSvnConnectionBytes);
         };
-        QObject::connect(client, &QTcpSocket::readyRead, readyReadReceiver, startForwarding);
+        QObject::connect(client, &QTcpSocket::readyRead, readyReadSignalContext, startForwarding);
         startForwarding();
     });
     server->connectToHost(address, quint16(port));
@@ -80,11 +80,11 @@ void connectToSvnServer(QTcpSocket *client, const QString &address, int port)
 svn_error_t *SvnTunnel::Connection::readSome(void *baton, char *buffer, apr_size_t *size)
 {
     auto &tunnelConnection = *static_cast<Connection *>(baton);
-    const QByteArray bytes = tunnelConnection.socket.readSome(
-        std::min<qint64>(qint64(*size), std::max<qint64>(1, tunnelConnection.bytesLeft)));
+    const QByteArray bytes = tunnelConnection.socket.readSome(std::min<qint64>(
+        qint64(*size), std::max<qint64>(1, tunnelConnection.remainingByteAllowance)));
     *size = apr_size_t(bytes.size());
-    tunnelConnection.bytesLeft -= bytes.size();
-    if (tunnelConnection.bytesLeft < 0)
+    tunnelConnection.remainingByteAllowance -= bytes.size();
+    if (tunnelConnection.remainingByteAllowance < 0)
         return svn_error_create(SVN_ERR_RA_SVN_MALFORMED_DATA, nullptr, nullptr);
     if (bytes.isEmpty() && tunnelConnection.socket.failure() != SocketFailure::Closed)
         return toSvnError(tunnelConnection.socket);
