@@ -9,11 +9,12 @@ namespace das {
 
 namespace {
 
-/// The node.sh arguments of an action, and its effect on the progress of the node.
+/// Describes how a deployment action, such as a restart, is run: the arguments for node.sh, and the
+/// progress that is shown for the node during and after the action.
 struct ActionDetails {
     QStringList arguments;
     QString activity;
-    DeploymentStep stepAfterwards = DeploymentStep::Reached;
+    DeploymentStep progressAfterAction = DeploymentStep::Reached;
     bool installsFiles = false;
     bool startsServer = false;
 };
@@ -125,8 +126,9 @@ QStringList lockArguments(DeploymentRun &run, const QString &node)
     return arguments;
 }
 
-/// Returns the start command for the restored files. Version 1.0 did not record it in its backups,
-/// so it must be passed to node.sh.
+/// Returns the command that starts the server after a rollback with the node.sh `arguments`, or an
+/// empty string if the backup is unknown. Backups of DAS Setup 1.0 do not contain this command, so
+/// it must be passed to node.sh.
 QString previousStartCommand(const NodeState &state, const QStringList &arguments)
 {
     const qsizetype restoreTo = arguments.indexOf("--to"_L1);
@@ -165,7 +167,8 @@ Result<QList<NodeOutput>> performSteps(DeploymentRun &run, const QList<AnsibleSt
     return run.ansible.run(steps, [&run] { return run.stopRequest() == StopRequest::Now; });
 }
 
-/// Returns the running receiver that forms a pair with `node`, or an empty string.
+/// Returns the ID of the other event receiver in the high-availability pair of `node`. Returns an
+/// empty string if `node` is not part of such a pair, or if its partner is not running.
 QString findPartnerReceiver(const DeploymentRun &run, const QString &node)
 {
     const ClusterPlan &plan = run.work.plan;
@@ -179,9 +182,12 @@ QString findPartnerReceiver(const DeploymentRun &run, const QString &node)
     return {};
 }
 
-/// Runs the steps of `wave`, and returns their outputs in the same order. The output of an added
-/// AwaitTakeover follows them. Its failure only costs some events, so it does not stop the run.
-Result<QList<NodeOutput>> performWave(DeploymentRun &run, const Wave &wave)
+/// Runs the steps of `wave` (a group of steps that run in parallel), and returns their outputs in
+/// the same order.
+///
+/// When an event receiver restarts, a step may be appended that waits until its partner has taken
+/// over. If that step fails, only some events are lost, so the deployment continues.
+Result<QList<NodeOutput>> runStepsInParallel(DeploymentRun &run, const Wave &wave)
 {
     run.showActivity(nodesOfWave(wave), actionDetails(wave.first()).activity);
     QList<AnsibleStep> steps;
@@ -201,7 +207,8 @@ void appendSentence(QString &text, const QString &sentence)
     text = text.isEmpty() ? sentence : text + u". "_s + sentence;
 }
 
-/// Inspects the node after a failed step, and adds the state of its server to the remedy.
+/// Inspects the node after a failed step, and adds the state of its server to the advice that the
+/// user sees with the error.
 void explainServerState(DeploymentRun &run, const QString &node, const NodeOutput &output)
 {
     if (output.exitCode < 0) {
@@ -237,8 +244,8 @@ void recordOutput(DeploymentRun &run, const NodeStep &step, const NodeOutput &ou
             explainServerState(run, step.node, output);
         return;
     }
-    if (details.stepAfterwards > progress.step) {
-        progress.step = details.stepAfterwards;
+    if (details.progressAfterAction > progress.step) {
+        progress.step = details.progressAfterAction;
         progress.message.clear();
     }
     if (details.installsFiles && !porcelainValues(lines, "changed"_L1).isEmpty())
@@ -258,8 +265,8 @@ void recordOutput(DeploymentRun &run, const NodeStep &step, const NodeOutput &ou
         appendSentence(run.result.warning, step.node + u": "_s + updateNotesMessage(file));
     NodeState state = *run.state.find(step.node);
     state.isInstalled = state.isInstalled || details.installsFiles;
-    if (details.stepAfterwards == DeploymentStep::Starting || details.startsServer)
-        state.server = u"started"_s; // The next inspection identifies the process.
+    if (details.progressAfterAction == DeploymentStep::Starting || details.startsServer)
+        state.server = u"started"_s; // The process ID is known only after the next inspection.
     if (std::holds_alternative<StopServer>(step.action) ||
         std::holds_alternative<RemoveNode>(step.action))
         state.server.clear();
@@ -283,7 +290,7 @@ Result<> revertInstallation(DeploymentRun &run, const Wave &wave, const QList<No
     }
     if (rollbackSteps.isEmpty() || run.stopRequest() == StopRequest::Now)
         return {};
-    return performWave(run, rollbackSteps).map([&](const QList<NodeOutput> &results) {
+    return runStepsInParallel(run, rollbackSteps).map([&](const QList<NodeOutput> &results) {
         for (qsizetype i = 0; i < rollbackSteps.size(); ++i) {
             recordOutput(run, rollbackSteps[i], results[i]);
             run.progressOf(rollbackSteps[i].node).hasChangedFiles = results[i].failure.has_value();
@@ -291,7 +298,8 @@ Result<> revertInstallation(DeploymentRun &run, const Wave &wave, const QList<No
     });
 }
 
-/// Returns true if the nodes that take over from a restarting node are running now.
+/// Checks that the nodes that do the work of the node in `step` during its restart are running.
+/// Records a failure for each one that is not, and returns whether the deployment can continue.
 bool areTakeoverNodesRunning(DeploymentRun &run, const NodeStep &step)
 {
     const auto *restart = std::get_if<RestartServer>(&step.action);
@@ -310,8 +318,8 @@ bool areTakeoverNodesRunning(DeploymentRun &run, const NodeStep &step)
     return run.canContinue();
 }
 
-/// Chooses the node whose log is watched to see the nodes `started` join the cluster. A node that
-/// was already running is preferred.
+/// Returns the node whose log is read to confirm that the nodes in `started` have joined the
+/// cluster. A node that was already running is preferred.
 QString chooseNodeToWatchJoins(const DeploymentRun &run, const QStringList &started)
 {
     for (const NodeProgress &node : initialProgress(run.work.plan)) {
@@ -322,22 +330,24 @@ QString chooseNodeToWatchJoins(const DeploymentRun &run, const QStringList &star
     return started.first();
 }
 
-/// Waits until `started` have joined the cluster. Returns the nodes that have not.
-QStringList waitUntilJoined(DeploymentRun &run, const QStringList &started, const QString &witness)
+/// Waits until the nodes in `started` have joined the cluster, according to the log of the node
+/// `observerNode`. Returns the IDs of the nodes that did not join.
+QStringList waitUntilJoined(DeploymentRun &run, const QStringList &started,
+                            const QString &observerNode)
 {
     QStringList nodesToWaitFor = started;
-    nodesToWaitFor.removeAll(witness);
+    nodesToWaitFor.removeAll(observerNode);
     if (nodesToWaitFor.isEmpty())
         return {};
     run.showActivity(nodesToWaitFor, Text::tr("joins the cluster"));
-    const NodeState observed = run.inspector.waitUntilJoined(witness, nodesToWaitFor);
+    const NodeState observed = run.inspector.waitUntilJoined(observerNode, nodesToWaitFor);
     if (observed.failure) {
-        run.fail(witness, *observed.failure);
+        run.fail(observerNode, *observed.failure);
         return {};
     }
     run.state.update(observed);
     if (!observed.isRunning()) {
-        run.fail(witness, {Text::tr("Its server has ended while other nodes were joining")});
+        run.fail(observerNode, {Text::tr("Its server has ended while other nodes were joining")});
         return {};
     }
     nodesToWaitFor.removeIf([&](const QString &node) {
@@ -348,7 +358,7 @@ QStringList waitUntilJoined(DeploymentRun &run, const QStringList &started, cons
     run.inspect(nodesToWaitFor);
     nodesToWaitFor.removeIf([&](const QString &node) {
         const NodeState &state = *run.state.find(node);
-        return state.failure || state.members.contains(run.inspector.node(witness).endpoint());
+        return state.failure || state.members.contains(run.inspector.node(observerNode).endpoint());
     });
     return nodesToWaitFor;
 }
@@ -356,13 +366,13 @@ QStringList waitUntilJoined(DeploymentRun &run, const QStringList &started, cons
 Result<> checkJoined(DeploymentRun &run, const Wave &wave)
 {
     const QStringList started = nodesOfWave(wave);
-    const QString witness = chooseNodeToWatchJoins(run, started);
-    const QStringList unjoinedNodes = waitUntilJoined(run, started, witness);
+    const QString observerNode = chooseNodeToWatchJoins(run, started);
+    const QStringList unjoinedNodes = waitUntilJoined(run, started, observerNode);
     const bool isObserved = run.result.outcome != DeploymentResult::Outcome::Failed;
     for (const QString &node : started) {
         NodeProgress &progress = run.progressOf(node);
         if (unjoinedNodes.contains(node))
-            run.fail(node, notInClusterFailure(witness));
+            run.fail(node, notInClusterFailure(observerNode));
         else if (isObserved)
             progress.step = std::max(progress.step, DeploymentStep::Joined);
     }
@@ -372,7 +382,7 @@ Result<> checkJoined(DeploymentRun &run, const Wave &wave)
     const QString &node = wave.first().node;
     const RestartServer restore{.restoreTo =
                                     run.reviewedState.find(node)->history.lastBackupName()};
-    return performWave(run, {{node, restore}}).map([&](const QList<NodeOutput> &outputs) {
+    return runStepsInParallel(run, {{node, restore}}).map([&](const QList<NodeOutput> &outputs) {
         run.progressOf(node).hasChangedFiles = outputs.first().failure.has_value();
         explainServerState(run, node, outputs.first());
     });
@@ -382,7 +392,7 @@ Result<> runWave(DeploymentRun &run, const Wave &wave)
 {
     if (!areTakeoverNodesRunning(run, wave.first()))
         return {};
-    const Result<QList<NodeOutput>> outputs = performWave(run, wave);
+    const Result<QList<NodeOutput>> outputs = runStepsInParallel(run, wave);
     if (!outputs)
         return tl::unexpected(outputs.error());
     for (qsizetype i = 0; i < wave.size(); ++i)
@@ -394,8 +404,9 @@ Result<> runWave(DeploymentRun &run, const Wave &wave)
                : Result<>();
 }
 
-/// Returns the first running indexer that has dropped out of its group, or an empty string. The
-/// logs of `witnesses` are read too, because a server that has just started has the newest view.
+/// Returns the ID of the first running indexer node that the cluster no longer counts as an
+/// indexer, or an empty string. The logs of `witnesses` are read too, because a server that has
+/// just started logs the most recent membership.
 QString findDroppedIndexer(DeploymentRun &run, const QStringList &witnesses)
 {
     QStringList nodes = run.nodeIds();
@@ -411,7 +422,7 @@ QString findDroppedIndexer(DeploymentRun &run, const QStringList &witnesses)
     return {};
 }
 
-QStringList historyArguments(const DeploymentRun &run)
+QStringList deploymentHistoryArguments(const DeploymentRun &run)
 {
     QStringList arguments{u"--finished"_s};
     for (const KnownNode &node : run.schedule.removedNodes)
@@ -450,7 +461,7 @@ Result<> rejoinDroppedIndexers(DeploymentRun &run, const QStringList &witnesses)
             break;
         }
         const NodeStep step{indexer, RejoinIndexer{}};
-        const Result<QList<NodeOutput>> outputs = performWave(run, {step});
+        const Result<QList<NodeOutput>> outputs = runStepsInParallel(run, {step});
         if (!outputs)
             return tl::unexpected(outputs.error());
         recordOutput(run, step, outputs->first());
@@ -483,20 +494,21 @@ Result<> unlockNodes(DeploymentRun &run, bool isFinished)
     nodes.removeIf([&run](const QString &node) { return run.unreachableNodes.contains(node); });
     if (nodes.isEmpty() || run.stopRequest() == StopRequest::Now)
         return {};
-    const ActionDetails unlock{
-        QStringList{u"unlock"_s} + (isFinished ? historyArguments(run) : QStringList()), {}};
+    const ActionDetails unlock{QStringList{u"unlock"_s} +
+                                   (isFinished ? deploymentHistoryArguments(run) : QStringList()),
+                               {}};
     QList<AnsibleStep> steps;
     for (const QString &node : std::as_const(nodes))
         steps.append(createAnsibleStep(run, node, unlock));
     return performSteps(run, steps).map([&](const QList<NodeOutput> &outputs) {
-        bool holdsLocks = nodes.size() != run.lockedNodes.size();
+        bool areNodesStillLocked = nodes.size() != run.lockedNodes.size();
         for (qsizetype i = 0; i < nodes.size(); ++i) {
             const std::optional<NodeFailure> &failure = outputs[i].failure;
-            holdsLocks = holdsLocks || failure.has_value();
+            areNodesStillLocked = areNodesStillLocked || failure.has_value();
             if (failure && isFinished)
                 run.fail(nodes[i], *failure);
         }
-        run.identity.setHoldsLocks(holdsLocks);
+        run.identity.setHoldsLocks(areNodesStillLocked);
     });
 }
 

@@ -237,7 +237,8 @@ tl::unexpected<Error> duplicateKeyError(const SourceText &source, const QList<Pr
                 source.file(), source.lineAt(keyOffsets.last()));
 }
 
-/// Returns the edit that sets a key that is not commented out. Fails if the key is duplicated.
+/// Returns the text edit that changes the value of an existing property. `matches` are the file's
+/// entries with the requested key. Fails if there is more than one.
 Result<QList<TextEdit>> planExistingKeyEdit(const SourceText &source,
                                             const QList<Property> &matches, const EditOp &op)
 {

@@ -23,18 +23,18 @@ const QStringList kDefaultPasswords{u"admin"_s,  u"wso2carbon"_s, u"password"_s,
 /// the regular expressions.
 bool mayHoldSecret(QStringView text)
 {
-    constexpr auto threeLettersAsInteger = [](std::string_view letters) {
+    constexpr auto packLettersIntoInteger = [](std::string_view letters) {
         return quint32(letters[0] << 16 | letters[1] << 8 | letters[2]);
     };
     quint32 lastThreeCharacters = 0; // The last three characters, in lower case.
     for (const QChar c : text) {
         lastThreeCharacters = (lastThreeCharacters << 8 | (c.cell() | 0x20)) & 0xffffff;
-        if (lastThreeCharacters == threeLettersAsInteger("pas") ||
-            lastThreeCharacters == threeLettersAsInteger("pwd") ||
-            lastThreeCharacters == threeLettersAsInteger("sec") ||
-            lastThreeCharacters == threeLettersAsInteger("tok") ||
-            lastThreeCharacters == threeLettersAsInteger("key") ||
-            lastThreeCharacters == threeLettersAsInteger("cre"))
+        if (lastThreeCharacters == packLettersIntoInteger("pas") ||
+            lastThreeCharacters == packLettersIntoInteger("pwd") ||
+            lastThreeCharacters == packLettersIntoInteger("sec") ||
+            lastThreeCharacters == packLettersIntoInteger("tok") ||
+            lastThreeCharacters == packLettersIntoInteger("key") ||
+            lastThreeCharacters == packLettersIntoInteger("cre"))
             return true;
     }
     return text.contains(u'@') || text.contains("=["_L1);
@@ -47,7 +47,8 @@ QStringList secretRegexStrings()
     const QString secretNameGroup = u"(?<name>[\\w:.-]*"_s + kSecretNamePattern + u')';
     const QString elementTextPattern = uR"((?=\s*[^\s<])[^<]+)"_s;
     const QString quotedValuePattern = uR"(\s*=\s*(?<quote>["'])(?<value>[^<]+?)\k<quote>)"_s;
-    // Matches the "<Property" in a start tag such as <Property name="password">.
+    // Matches the beginning of an XML start tag whose name, key or id attribute indicates a secret,
+    // such as <Property name="password">.
     const QString namedPropertyTagPattern =
         uR"(<[\w:.-]+(?=\s[^<>]*(?:name|key|id)\s*=\s*["'](?<name>[^"'<>]*)"_s +
         kSecretNamePattern + uR"()["']))"_s;

@@ -155,7 +155,7 @@ Result<JavaCommand> findJavaCommand(const SourceText &source)
     return commands.first();
 }
 
-/// Locates the value within a shell word of the form `-Dname=value`.
+/// Returns the value of a Java option of the form `-Dname=value`, and its position in the script.
 ShellSetting parseJavaOption(QStringView text, const ShellWord &word, const QString &name)
 {
     const QString prefix = name + u'=';
@@ -222,9 +222,9 @@ std::optional<TextSpan> findHeapSizeSpan(const SourceText &source, const JavaCom
         if (wordText.contains(option))
             heapSizeOffsets = {word.span.begin + wordText.indexOf(option) + option.size()};
         const QString name = variableReferenceRegex.match(wordText).captured(1);
-        // Look for the heap option only in shell variables that the java command expands as a word,
-        // such as $JAVA_OPTS. A variable inside another option, as in -Dname=$VALUE, cannot supply
-        // it.
+        // The heap option can also come from a variable that is a separate argument of the java
+        // command, such as $JAVA_OPTS. Skip all other arguments, including options that merely
+        // contain a variable, such as -Dname=$VALUE.
         if (name.isEmpty() || wordText.startsWith(u'-'))
             continue;
         const QRegularExpression assignmentPattern(

@@ -20,7 +20,7 @@ public:
         word.span.end = m_position;
         while (areQuotesBalanced && m_position < m_text.size() && !endsWord(m_text[m_position])) {
             const bool isLineContinuation = m_text.sliced(m_position).startsWith("\\\n"_L1);
-            areQuotesBalanced = consumeCharacterOrConstruct(word);
+            areQuotesBalanced = consumeNextPartOfWord(word);
             if (!isLineContinuation)
                 word.span.end = m_position;
         }
@@ -36,7 +36,7 @@ private:
                c == u'<' || c == u'>' || c == u'(' || c == u')';
     }
 
-    bool consumeCharacterOrConstruct(ShellWord &word)
+    bool consumeNextPartOfWord(ShellWord &word)
     {
         switch (m_text[m_position].unicode()) {
         case u'\'':

@@ -10,7 +10,7 @@
 
 namespace das {
 
-/// One word of a shell command.
+/// One space-separated part of a shell command, such as the program name or an argument.
 struct ShellWord {
     TextSpan span;
     QString text;          ///< The word without quotes. Expansions such as $HOME are not evaluated.

@@ -159,8 +159,8 @@ Result<TextEdit> appendContent(const XmlFile &file, int parent, const QString &i
                     isEndTagOnOwnLine ? insertedMarkup : insertedMarkup + whitespaceBeforeEndTag};
 }
 
-/// Returns the edit that inserts each item on its own line. `appendMarkup` is called to append the
-/// indented markup of one item.
+/// Returns the text edit that inserts `items` as child elements of the XML element `parent`, each
+/// on its own line. `appendMarkup` is called to append the indented XML of one item.
 template <typename Items, typename AddMarkup>
 Result<TextEdit> insertOnSeparateLines(const XmlFile &file, int parent, int previousSibling,
                                        const Items &items, const AddMarkup &appendMarkup)

@@ -283,8 +283,8 @@ Result<XmlIndex> XmlIndex::build(const SourceText &source)
         source.m_xmlIndex = std::make_shared<const XmlIndex>(*updatedIndex);
         return *updatedIndex;
     }
-    // The index is cached by text, because several callers parse the same file and most files are
-    // identical on all nodes of a cluster.
+    // Cache the parse result with the file's contents as the key, because several callers parse the
+    // same file and most files are identical on all nodes of a cluster.
     thread_local QCache<QString, XmlIndex> indexCache(kMaxCachedCharacters);
     const QString text = source.m_text;
     if (const XmlIndex *cachedIndex = indexCache.object(text)) {

@@ -128,8 +128,7 @@ private:
     QHash<int, int> m_existingIdByDesiredId;
 };
 
-/// Collects the text edits of several operations. If any operation failed, editsOrLastError()
-/// returns the last error instead of the edits.
+/// Combines the results of several functions that each return text edits or an error.
 class EditCollector {
 public:
     void collect(Result<QList<TextEdit>> edits)
@@ -146,7 +145,7 @@ public:
         else
             m_edits.append(*edit);
     }
-    Result<QList<TextEdit>> editsOrLastError() const
+    Result<QList<TextEdit>> allEditsOrError() const
     {
         if (m_error)
             return tl::unexpected(*m_error);
@@ -190,7 +189,7 @@ Result<QList<TextEdit>> mergeChildElements(const XmlFile &file, int element,
     for (auto it = newElementsByPreviousSibling.cbegin(); it != newElementsByPreviousSibling.cend();
          ++it)
         edits.collect(insertElements(file, element, it.key(), it.value()));
-    return edits.editsOrLastError();
+    return edits.allEditsOrError();
 }
 
 } // namespace
@@ -216,7 +215,7 @@ Result<QList<TextEdit>> reconcileElement(const XmlFile &file, int element,
         edits.collect(setElementText(file, element, desiredContent.text, file.source));
     else if (!desiredContent.children.isEmpty())
         edits.collect(mergeChildElements(file, element, desiredElement));
-    return edits.editsOrLastError();
+    return edits.allEditsOrError();
 }
 
 Result<QList<TextEdit>> reconcileChildren(const XmlFile &file, int parent,
@@ -237,7 +236,7 @@ Result<QList<TextEdit>> reconcileChildren(const XmlFile &file, int parent,
         edits.collect(parseAndInsertElements(
             file, parent, existingChildIds.isEmpty() ? -1 : existingChildIds.last(),
             childFragments.mid(commonChildCount)));
-    return edits.editsOrLastError();
+    return edits.allEditsOrError();
 }
 
 } // namespace das

@@ -28,7 +28,7 @@ const QString kAnsibleResourceFolder = u":/das/ansible/"_s;
 const QString kAnsibleSettingsFile = u"settings.yml"_s;
 const QString kStepPlaybook = u"step.yml"_s;
 const QString kProgressPlugin = u"callback_plugins/das_progress.py"_s;
-const QByteArray kRunbookNote =
+const QByteArray kAnsibleNoteForRunbook =
     "\n"
     "**With Ansible**, the playbooks carry out sections 3, 5 and 7 for you. See `../README.md`. "
     "The bundles are `../bundles/HOST.zip`. They contain no passwords: Ansible adds them when it "
@@ -40,7 +40,8 @@ QByteArray readAnsibleResource(const QString &name)
         .value_or(QByteArray()); // Reading a built-in resource cannot fail.
 }
 
-/// Returns the names of the resources that every export contains unchanged.
+/// Returns the relative paths of the built-in Ansible files, such as playbooks, that are copied
+/// unchanged into every Ansible export.
 QStringList playbookFiles()
 {
     QStringList names;
@@ -64,8 +65,9 @@ QByteArray hashPlaceholder(const QString &path)
     return u"@das-setup:sha256:%1@"_s.arg(path).toUtf8();
 }
 
-/// Returns a placeholder for each password of the plan. Each placeholder contains a quotation mark.
-/// The way in which a file escapes that mark shows how the real password must be escaped there.
+/// Returns a placeholder text for each password of the plan, so that exported files contain no real
+/// passwords. Each placeholder includes a quotation mark. When the real password is inserted later,
+/// it is escaped in the same way as that quotation mark was, for example for XML.
 Secrets passwordPlaceholders(const ClusterPlan &plan)
 {
     Secrets placeholders;
@@ -116,17 +118,17 @@ public:
                 inputForImportedNodes.secrets.remove(name);
         }
         work.secrets = passwordPlaceholders(m_plan);
-        DeploymentChangeCalculator changesFromPack(work);
-        DeploymentChangeCalculator changesFromSnapshots(inputForImportedNodes);
+        DeploymentChangeCalculator calculatorForNewNodes(work);
+        DeploymentChangeCalculator calculatorForImportedNodes(inputForImportedNodes);
         const QList<NodeSource> nodeSources = bundleSources(work);
         for (qsizetype i = 0; i < m_hosts.size() && m_stagedOutput.check(); ++i) {
             const NodePlan &node = m_plan.nodes[i];
             if (progress && !progress(int(i)))
                 return fail(Text::tr("stopped; nothing was changed"));
-            Result<NodeChanges> changes =
-                (node.snapshot.isEmpty() && node.templateNodeId.isEmpty() ? changesFromPack
-                                                                          : changesFromSnapshots)
-                    .changesFor(nodeSources[i]);
+            Result<NodeChanges> changes = (node.snapshot.isEmpty() && node.templateNodeId.isEmpty()
+                                               ? calculatorForNewNodes
+                                               : calculatorForImportedNodes)
+                                              .changesFor(nodeSources[i]);
             if (!changes)
                 return tl::unexpected(changes.error());
             if (Result<> staged = stageNode(node, m_hosts[i], *changes); !staged)
@@ -152,7 +154,9 @@ private:
         m_stagedOutput.add(name, bytes, kPublicFileMode);
     }
 
-    /// Adds a file that the user edits, unless an earlier export of this plan has created it.
+    /// Adds a file that the user is meant to edit, such as the Ansible settings. If an earlier
+    /// export of the same plan has created the file, it is kept, so that the user's edits are not
+    /// lost.
     void addEditableFile(const QString &name, const QByteArray &bytes,
                          QFileDevice::Permissions permissions)
     {
@@ -178,7 +182,7 @@ private:
     {
         for (BundleFile file : clusterFolderFiles(m_profile, m_plan, m_changes)) {
             if (file.path == u"RUNBOOK.md"_s)
-                file.bytes.insert(file.bytes.indexOf("\n\n") + 1, kRunbookNote);
+                file.bytes.insert(file.bytes.indexOf("\n\n") + 1, kAnsibleNoteForRunbook);
             add(u"cluster/"_s + file.path, file.bytes);
         }
         m_stagedOutput.markOutdated(u"cluster/"_s, kCreationSqlFilePattern);

@@ -18,8 +18,8 @@ namespace das {
 
 namespace {
 
-/// Adds a text that Ansible must take literally. Quotes keep YAML from reading it as a number or a
-/// Boolean, and the tag !unsafe keeps Ansible from reading it as a template.
+/// Writes a string to `yaml` so that Ansible takes it literally. Quotes keep YAML from reading it
+/// as a number or a Boolean, and the tag !unsafe keeps Ansible from reading it as a template.
 void addText(YAML::Emitter &yaml, const QString &text)
 {
     if (text.contains(u'{'))
@@ -57,7 +57,7 @@ const QByteArray kGeneratedFileComment =
     "Created by DAS Setup from the plan. Each export replaces this file.";
 
 /// Returns a name that Ansible reads as one host, and not as a pattern, a group or localhost.
-QString hostNameFor(const QString &id)
+QString inventoryHostNameForNodeId(const QString &id)
 {
     static const QStringList reservedNames{u"all"_s,          u"ungrouped"_s,   u"localhost"_s,
                                            u"das"_s,          u"das_first"_s,   u"das_receiver"_s,
@@ -111,7 +111,8 @@ void addGroup(YAML::Emitter &yaml, const QString &name, const QStringList &hosts
     yaml << YAML::EndMap << YAML::EndMap;
 }
 
-QStringList portLines(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node)
+QStringList firewallPortDescriptions(const ProductProfile &profile, const ClusterPlan &plan,
+                                     const NodePlan &node)
 {
     QStringList lines;
     for (const EffectivePort &port : portsToOpen(profile, plan, node))
@@ -142,9 +143,10 @@ QString passwordExpression(const ClusterPlan &plan, const DatabaseConnection &co
                : u"vault_mysql_password"_s;
 }
 
-/// Adds the dictionary das_further_passwords, with the passwords of additional database connections
-/// and users. A user whose password is empty gets the password of the connection.
-void addFurtherPasswords(YAML::Emitter &yaml, const ClusterPlan &plan)
+/// Writes the Ansible variable das_further_passwords, a dictionary of the plan's optional and
+/// generated passwords. If a database has its own user but no password for it, the password of its
+/// database connection is used.
+void addOptionalPasswordVariables(YAML::Emitter &yaml, const ClusterPlan &plan)
 {
     const QStringList extraPasswordNames = optionalAndGeneratedPasswordNames(plan);
     if (extraPasswordNames.isEmpty())
@@ -166,8 +168,8 @@ void addFurtherPasswords(YAML::Emitter &yaml, const ClusterPlan &plan)
     yaml << YAML::EndMap;
 }
 
-/// Adds the connection variables. They are in the inventory because it has the lowest precedence,
-/// so the user's settings override them.
+/// Writes the SSH settings, such as ansible_user and ansible_port, into the Ansible inventory.
+/// Inventory variables have the lowest precedence, so the user's settings file can override them.
 void addConnectionVariables(YAML::Emitter &yaml, const SshPlan &ssh)
 {
     yaml << YAML::Key << "vars" << YAML::Value << YAML::BeginMap;
@@ -190,7 +192,7 @@ QStringList ansibleHosts(const ClusterPlan &plan)
     QStringList hosts;
     QSet<QString> reservedNames;
     for (const NodePlan &node : plan.nodes) {
-        const QString preferredName = hostNameFor(node.id);
+        const QString preferredName = inventoryHostNameForNodeId(node.id);
         QString host = preferredName;
         for (int n = 2; reservedNames.contains(host.toLower()); ++n)
             host = preferredName + u'_' + QString::number(n);
@@ -243,7 +245,7 @@ QByteArray ansibleGroupVars(const ProductProfile &profile, const ClusterPlan &pl
     addJinjaVariable(yaml, "das_mysql_password", u"vault_mysql_password"_s);
     if (hasSvn)
         addJinjaVariable(yaml, "das_svn_password", u"vault_svn_password"_s);
-    addFurtherPasswords(yaml, plan);
+    addOptionalPasswordVariables(yaml, plan);
     yaml << YAML::EndMap;
     return yamlDocument(yaml, kGeneratedFileComment);
 }
@@ -278,7 +280,7 @@ QByteArray ansibleHostVars(const ProductProfile &profile, const ClusterPlan &pla
     addVariable(yaml, "das_home", node.home);
     addVariable(yaml, "das_address", node.ip + u':' + QString::number(node.port));
     addVariable(yaml, "das_unit", serviceName(node));
-    addStringListVariable(yaml, "das_ports", portLines(profile, plan, node));
+    addStringListVariable(yaml, "das_ports", firewallPortDescriptions(profile, plan, node));
     yaml << YAML::EndMap;
     return yamlDocument(yaml, kGeneratedFileComment);
 }

@@ -24,9 +24,9 @@ namespace {
 
 const QString kClusterFolder = u"cluster"_s;
 
-/// Returns the staging path of each NODE.zip, in the order of the nodes. Fails if a node's name is
-/// not a valid file name or is not unique.
-Result<QStringList> stagedPaths(StagedFolder &stage, const ClusterPlan &plan)
+/// Returns the temporary path to which each node's bundle (NODE.zip) is written, in the order of
+/// the nodes. Fails if a node's name is not a valid file name or is not unique.
+Result<QStringList> temporaryBundlePaths(StagedFolder &stage, const ClusterPlan &plan)
 {
     QStringList paths;
     for (const NodePlan &node : plan.nodes) {
@@ -43,7 +43,7 @@ Result<QStringList> stagedPaths(StagedFolder &stage, const ClusterPlan &plan)
 
 /// Fails if the disk has no room for one copy of the product pack per node. Copying takes a long
 /// time, so the space is checked before it starts.
-Result<> checkSpace(const StagedFolder &stage, const WholePack &pack, qsizetype nodes)
+Result<> checkFreeDiskSpace(const StagedFolder &stage, const ProductPackZip &pack, qsizetype nodes)
 {
     const qint64 requiredBytes = pack.size * nodes;
     const QStorageInfo storage(stage.target());
@@ -62,7 +62,7 @@ Result<> checkSpace(const StagedFolder &stage, const WholePack &pack, qsizetype 
 /// Writes bundles one after another. Each worker thread has its own writer.
 class BundleWriter {
 public:
-    BundleWriter(const DeploymentInput &work, const std::optional<WholePack> &pack)
+    BundleWriter(const DeploymentInput &work, const std::optional<ProductPackZip> &pack)
         : m_pack(pack),
           m_bundles(*work.profile, work.plan)
     {
@@ -82,15 +82,17 @@ public:
     }
 
 private:
-    const std::optional<WholePack> &m_pack;
+    const std::optional<ProductPackZip> &m_pack;
     NodeBundles m_bundles;
     Zip m_previousZip;
 };
 
-/// Collects the parts of the nodes' changes that are still needed after their bundles are written.
-struct RetainedChanges {
+/// Holds the data that is needed after all node bundles are written: a summary of each node's
+/// changes for the runbook, and the original files, to verify that the product pack was not
+/// modified meanwhile. The new file contents are discarded to save memory.
+struct WrittenBundlesSummary {
     QList<NodeChanges> changes;               ///< The changes of each node, without their files.
-    QHash<QString, QByteArray> originalFiles; ///< The pack's files that were read, by path.
+    QHash<QString, QByteArray> originalFiles; ///< The unmodified file contents, by path.
 
     void add(NodeChanges node)
     {
@@ -129,7 +131,7 @@ Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &fo
                                   const Progress &progress, BundleKind kind,
                                   ForeignExportPolicy otherPlan)
 {
-    std::optional<WholePack> pack;
+    std::optional<ProductPackZip> pack;
     if (kind == BundleKind::WholePack) {
         for (const NodePlan &node : work.plan.nodes) {
             if (!node.snapshot.isEmpty())
@@ -137,7 +139,7 @@ Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &fo
                                      "product")
                                 .arg(node.id));
         }
-        const Result<WholePack> opened = openWholePack(work.source);
+        const Result<ProductPackZip> opened = openProductPackZip(work.source);
         if (!opened)
             return tl::unexpected(opened.error());
         pack = *opened;
@@ -146,28 +148,29 @@ Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &fo
     if (const Result<> ready = stage.check(); !ready)
         return tl::unexpected(ready.error());
     const QList<NodePlan> &nodes = work.plan.nodes;
-    const Result<QStringList> paths = stagedPaths(stage, work.plan);
+    const Result<QStringList> paths = temporaryBundlePaths(stage, work.plan);
     if (!paths)
         return tl::unexpected(paths.error());
-    if (const Result<> spaceCheck = pack ? checkSpace(stage, *pack, nodes.size()) : Result<>();
+    if (const Result<> spaceCheck =
+            pack ? checkFreeDiskSpace(stage, *pack, nodes.size()) : Result<>();
         !spaceCheck)
         return tl::unexpected(spaceCheck.error());
 
-    // The pack's entries are copied without unpacking them, so another thread checks them for
-    // damage.
+    // The product pack is copied into the bundles without being unpacked, so a damaged zip would go
+    // unnoticed. Verify its checksums in a second thread while the bundles are written.
     std::atomic<bool> isStopped = false;
     std::future<Result<>> integrityCheck;
     if (pack)
         integrityCheck = std::async(std::launch::async, [&] {
             return checkPackIntegrity(*pack, [&isStopped] { return isStopped.load(); });
         });
-    RetainedChanges retained;
+    WrittenBundlesSummary bundlesSummary;
     const auto newTask = [&]() -> NodeTask {
         return [&, writer = std::make_shared<BundleWriter>(work, pack)](
                    int index, const NodeChanges &changes,
                    const CancelCheck &isCancelled) -> Result<JobCompletion> {
             return writer->write(nodes[index], changes, paths->at(index), isCancelled).map([&] {
-                return JobCompletion([&retained, changes] { retained.add(changes); });
+                return JobCompletion([&bundlesSummary, changes] { bundlesSummary.add(changes); });
             });
         };
     };
@@ -179,15 +182,17 @@ Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &fo
     if (!integrity)
         return tl::unexpected(integrity.error());
     if (const Result<> unchanged =
-            pack ? checkPackUnchanged(*pack, retained.originalFiles) : Result<>();
+            pack ? checkPackUnchanged(*pack, bundlesSummary.originalFiles) : Result<>();
         !unchanged)
         return tl::unexpected(unchanged.error());
-    for (const BundleFile &file : clusterFolderFiles(*work.profile, work.plan, retained.changes))
+    for (const BundleFile &file :
+         clusterFolderFiles(*work.profile, work.plan, bundlesSummary.changes))
         stage.add(kClusterFolder + u'/' + file.path, file.bytes, kPublicFileMode);
     stage.markOutdated({}, u"*.zip"_s); // Any other zip belongs to a node that left the plan.
     stage.markOutdated(kClusterFolder + u'/', kCreationSqlFilePattern);
     return stage.place().map([&](const QStringList &placed) {
-        return ExportResult{placed, folderMoveNotes(work.plan) + notesOfNodes(retained.changes)};
+        return ExportResult{placed,
+                            folderMoveNotes(work.plan) + notesOfNodes(bundlesSummary.changes)};
     });
 }
 

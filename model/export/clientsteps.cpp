@@ -59,8 +59,10 @@ QString publisherUrls(const ProductProfile &profile, const ClusterPlan &plan)
            lines(kFailoverSeparator);
 }
 
-/// Returns a copy of `line` for each dashboard node, with ADDRESS and NUMBER filled in.
-QString dashboardLines(const ProductProfile &profile, const ClusterPlan &plan, const QString &line)
+/// Repeats `line`, a line of a load balancer configuration, for each dashboard node. ADDRESS is
+/// replaced by the node's address and HTTPS port, and NUMBER by a counter that starts at 1.
+QString repeatLineForDashboardNodes(const ProductProfile &profile, const ClusterPlan &plan,
+                                    const QString &line)
 {
     QString lines;
     int number = 0;
@@ -133,16 +135,16 @@ QString nginxConfiguration(const ProductProfile &profile, const ClusterPlan &pla
            "        proxy_pass https://das_dashboards;\n"
            "    }\n"
            "    location / { return 403; }\n"
-           "}\n"_s.arg(dashboardLines(profile, plan, u"    server ADDRESS;\n"_s),
+           "}\n"_s.arg(repeatLineForDashboardNodes(profile, plan, u"    server ADDRESS;\n"_s),
                        plan.cluster.publicName, kParentFolderPattern, kDashboardPaths,
                        kSignInServicePath, nodeAllowDirectives, kConsolePaths);
 }
 
 QString haproxyConfiguration(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    QString nodeConditions;
+    QString nodeAddressAclLines;
     for (const QString &address : dashboardAddresses(plan))
-        nodeConditions += u"    acl from_node src %1\n"_s.arg(address);
+        nodeAddressAclLines += u"    acl from_node src %1\n"_s.arg(address);
     return u"frontend das_https\n"
            "    mode http\n"
            "    timeout client 5m\n"
@@ -166,11 +168,12 @@ QString haproxyConfiguration(const ProductProfile &profile, const ClusterPlan &p
            "    timeout connect 5s\n"
            "    timeout server 5m\n"
            "    timeout tunnel 1h\n"
-           "%1"_s.arg(dashboardLines(profile, plan,
-                                     u"    server dashboardNUMBER ADDRESS check ssl verify none "
-                                     "cookie dashboardNUMBER\n"_s),
+           "%1"_s.arg(repeatLineForDashboardNodes(
+                          profile, plan,
+                          u"    server dashboardNUMBER ADDRESS check ssl verify none "
+                          "cookie dashboardNUMBER\n"_s),
                       plan.cluster.publicName, kParentFolderPattern, kDashboardPaths,
-                      kSignInServicePath, nodeConditions, kConsolePaths);
+                      kSignInServicePath, nodeAddressAclLines, kConsolePaths);
 }
 
 QString apiManagerAnalyticsXml(const ProductProfile &profile, const ClusterPlan &plan)
@@ -246,7 +249,7 @@ QString flowStatisticsProperty(const ProductProfile & /*profile*/, const Cluster
 
 /// Describes one setting that a client product needs in order to work with the cluster.
 struct ClientSetting {
-    QLatin1StringView productIdPrefix; ///< The row applies to profile IDs with this prefix.
+    QLatin1StringView productIdPrefix; ///< Selects the products by the start of their ID.
     const char *title;                 ///< The untranslated title of the step.
     const char *note;                  ///< The untranslated instructions.
     QString (*text)(const ProductProfile &profile, const ClusterPlan &plan);
@@ -358,8 +361,8 @@ QList<RunbookStep> clientSteps(const ProductProfile &profile, const ClusterPlan 
 
 QString consoleUrl(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    // Behind a load balancer, the redirect to the sign-in page would drop the node's port
-    // (facts: clients, public name).
+    // If there is a load balancer, link directly to the sign-in page. "/carbon" would redirect to
+    // that page with a URL that lacks the node's port (facts: clients, public name).
     return pageUrlOnFirstNode(plan.nodes, profile, plan,
                               plan.cluster.publicName.isEmpty() ? "/carbon"_L1
                                                                 : "/carbon/admin/login.jsp"_L1);

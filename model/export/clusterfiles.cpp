@@ -59,14 +59,15 @@ QByteArray firewallLine(const FirewallEndpoint &from, const FirewallEndpoint &to
         {from.name, to.name, port, purpose, from.addresses.join(u' '), to.addresses.join(u' ')});
 }
 
-/// Returns the ports.csv lines for the ports on which the nodes listen. A cluster-internal port
-/// must be reachable from the nodes that also open it, as with Spark's ports on the analyzers
-/// (facts: ports, port list).
+/// Returns the firewall rules, as lines of ports.csv, for the ports on which the nodes listen. For
+/// a port that is used only within the cluster, the allowed sources are the nodes that listen on it
+/// too. For example, only analyzers connect to Spark's ports (facts: ports, port list).
 QByteArray nodePortLines(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QList<EffectivePort> ports;
     QList<QList<NodePlan>> nodesByPort;
-    // Keyed by port ID, because the port number varies with each node's port offset.
+    // The nodes that listen on each port. The key is the port's ID instead of its number, because
+    // the number depends on each node's port offset.
     QHash<QString, QList<NodePlan>> nodesByPortId;
     for (const NodePlan &node : plan.nodes) {
         for (const EffectivePort &port : portsToOpen(profile, plan, node)) {

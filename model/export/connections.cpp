@@ -10,7 +10,7 @@ namespace das {
 
 namespace {
 
-constexpr qsizetype kMaxPeers = 20;
+constexpr qsizetype kMaxPeerNodesToCheck = 20;
 
 NetworkEndpoint endpointFromHostAndPort(const QString &hostAndPort, const QString &purpose)
 {
@@ -39,7 +39,8 @@ QList<NetworkEndpoint> hadoopDataServers(const ProductProfile &profile, const Cl
         hosts.append(host.name);
     if (hosts.isEmpty())
         hosts = {u"every host of Hadoop"_s};
-    // If the master uses the default port of HBase before 1.0, the region servers do so too.
+    // HBase changed its default ports in version 1.0. If the HBase master has the old port 60000,
+    // assume that the region servers have the old port 60020 too.
     const bool usesLegacyPorts = plan.eventStore.hbaseMaster.endsWith(u":60000"_s);
     QList<NetworkEndpoint> connections;
     for (const QString &host : std::as_const(hosts)) {
@@ -89,7 +90,7 @@ QList<NetworkEndpoint> peerEndpoints(const ClusterPlan &plan, const PortAllocato
     for (const NodePlan &peer : plan.nodes) {
         if (peer.id == node.id || peer.ip.isEmpty())
             continue;
-        if (++peerCount > kMaxPeers)
+        if (++peerCount > kMaxPeerNodesToCheck)
             break;
         for (const EffectivePort &port : ports.portsOf(peer)) {
             if (ownClusterPortIds.contains(port.id))

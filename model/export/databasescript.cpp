@@ -31,8 +31,9 @@ QString tableCreationCommands(const ProductProfile &profile, const ClusterPlan &
              lenientModeCommands, strictModeCommands);
 }
 
-/// Returns `commands` as comments that the user must complete, for a database server without a host
-/// in the plan. Without a host, the client would connect to the computer on which it runs.
+/// Comments out the shell `commands` and adds a request to enter the database server's address.
+/// This is used if the plan has no host for the server, because the database client would then
+/// connect to the local computer.
 QString commentedOutCommands(const QString &title, const QString &commands)
 {
     static const QRegularExpression lineStart(u"^(?=.)"_s, QRegularExpression::MultilineOption);

@@ -28,8 +28,8 @@ void addOrMergeDatabase(QList<PlannedDatabase> &databases, const PlannedDatabase
         existing->purpose += u", "_s + database.purpose;
 }
 
-QString tablesComment(const DatabaseType &type, const ProductProfile &profile,
-                      TableCreationMethod tables)
+QString sqlCommentOnTableCreation(const DatabaseType &type, const ProductProfile &profile,
+                                  TableCreationMethod tables)
 {
     if (const QString creationNote = tableCreationNote(tables); !creationNote.isEmpty())
         return creationNote;
@@ -79,8 +79,9 @@ QString creationSqlForServer(const ProductProfile &profile, const ClusterPlan &p
     for (const PlannedDatabase &database : plannedDatabases(plan)) {
         const bool usesLatin1Charset =
             characterSetOf(profile, database.tables, true) == "latin1"_L1;
-        sql += u"\n-- %1; %2\n"_s.arg(oneLine(database.purpose),
-                                      tablesComment(*connection.type, profile, database.tables));
+        sql += u"\n-- %1; %2\n"_s.arg(
+            oneLine(database.purpose),
+            sqlCommentOnTableCreation(*connection.type, profile, database.tables));
         if (!connection.type->usesUserAsDatabase && database.user != connection.user)
             sql += u"-- The user %1 needs all privileges on it, not %2.\n"_s.arg(
                 oneLine(database.user), oneLine(connection.user));

@@ -60,7 +60,7 @@ QString markdownCodeList(QStringList names)
     return names.join(u", "_s);
 }
 
-QString nodeList(const QStringList &ids)
+QString abbreviatedNodeListMarkdown(const QStringList &ids)
 {
     return markdownCodeList(ids.mid(0, kMaxListedNodes)) +
            (ids.size() > kMaxListedNodes ? u" and %1 more"_s.arg(ids.size() - kMaxListedNodes)
@@ -95,7 +95,8 @@ QString requiredDatabases(const ClusterPlan &plan, const NodePlan &node)
     return text.isEmpty() ? text : wrapMarkdown(u'-' + text);
 }
 
-/// Names the nodes that start before `node` and together with it, as the runbook orders them.
+/// Returns a Markdown list item that tells the administrator which nodes must be started before
+/// `node`, and which together with it.
 QString startOrderListItem(const ClusterPlan &plan, const NodePlan &node)
 {
     QStringList earlierNodeIds;
@@ -111,15 +112,16 @@ QString startOrderListItem(const ClusterPlan &plan, const NodePlan &node)
     group.removeAll(node.id);
     QString text;
     if (!earlierNodeIds.isEmpty()) {
-        text = u"- These nodes must be running first: %1."_s.arg(nodeList(earlierNodeIds));
+        text = u"- These nodes must be running first: %1."_s.arg(
+            abbreviatedNodeListMarkdown(earlierNodeIds));
         if (!group.isEmpty())
-            text += u" Start this node together with %1."_s.arg(nodeList(group));
+            text += u" Start this node together with %1."_s.arg(abbreviatedNodeListMarkdown(group));
     } else if (group.isEmpty()) {
         text = u"- This node starts first."_s;
     } else if (first == node.id) {
         text =
             u"- This node starts first. Start %1 right after it, while it is still starting."_s.arg(
-                nodeList(group));
+                abbreviatedNodeListMarkdown(group));
     } else {
         text =
             u"- %1 starts first. Start this node right after it, while it is still starting."_s.arg(
@@ -163,10 +165,10 @@ QString networkRequirementsText(const ProductProfile &profile, const ClusterPlan
                          : QString());
 }
 
-/// Returns the note on turning the machine learner off. An option on the command line does not
-/// suffice, because with "start" the launcher appends its own -DdisableMl=false (facts: launcher,
-/// flags).
-QString machineLearnerHint(const ProductProfile &profile, const NodePlan &node)
+/// Returns the README note on how to disable WSO2's Machine Learner component by editing the start
+/// script. A command line option does not suffice, because the script's "start" command appends its
+/// own -DdisableMl=false (facts: launcher, flags).
+QString disableMachineLearnerNote(const ProductProfile &profile, const NodePlan &node)
 {
     if (!startFlags(profile, node.roles).contains(u"disableMl"_s))
         return {};
@@ -185,7 +187,7 @@ QString startRequirements(const ProductProfile &profile, const ClusterPlan &plan
     if (!linkCommands(profile, plan, node).isEmpty())
         text += u"- Spark needs symbolic links. `node.sh check` shows how to create the missing "
                 "ones.\n"_s;
-    text += machineLearnerHint(profile, node);
+    text += disableMachineLearnerNote(profile, node);
     for (const QString &note : changes.notes)
         text += wrapMarkdown(u"- Note: "_s + markdownText(note));
     return text;
@@ -209,15 +211,16 @@ QString unzipCommands(const NodePlan &node, const QString &topFolder)
                                        shellQuoted(home.filePath()));
 }
 
-/// Returns a line that runs `command` of node.sh in the current folder, with a comment.
-QString commentedCommand(const NodePlan &node, const QString &command, const QString &comment)
+/// Returns a shell line for the README, of the form "sh das-setup/node.sh COMMAND  # COMMENT".
+QString nodeScriptCommandWithComment(const NodePlan &node, const QString &command,
+                                     const QString &comment)
 {
     return u"sh das-setup/node.sh %1  # %2\n"_s.arg(
         (command + homeFolderArgument(node)).leftJustified(7 + homeFolderArgument(node).size()),
         comment);
 }
 
-QString updateSteps(const NodePlan &node, const FolderMove &move)
+QString productUpdateInstructions(const NodePlan &node, const FolderMove &move)
 {
     return u"\n## Update\n\n"_s +
            wrapMarkdown(u"Unpack the updated product pack as %2 for the server's user, but do not "
@@ -227,9 +230,10 @@ QString updateSteps(const NodePlan &node, const FolderMove &move)
                         "too:"_s.arg(markdownCode(move.from), markdownCode(move.to))) +
            u"\n```sh\numask 077; unzip -q %1 -d %2 && cd %2\n"_s.arg(
                shellQuoted(node.id + u".zip"_s), shellQuoted(node.id)) +
-           commentedCommand(node, u"check"_s, u"checks whether this host is ready"_s) +
-           commentedCommand(node, u"restart --install"_s,
-                            u"stops the server, moves the node, and starts it again"_s) +
+           nodeScriptCommandWithComment(node, u"check"_s, u"checks whether this host is ready"_s) +
+           nodeScriptCommandWithComment(
+               node, u"restart --install"_s,
+               u"stops the server, moves the node, and starts it again"_s) +
            u"```\n"_s;
 }
 
@@ -237,7 +241,7 @@ QString installSteps(const NodePlan &node, const NodeChanges &changes,
                      const std::optional<QString> &topFolder)
 {
     if (const std::optional<FolderMove> move = plannedFolderMove(node))
-        return updateSteps(node, *move);
+        return productUpdateInstructions(node, *move);
     const QString folder = node.home.isEmpty() ? u"`$DAS_HOME`"_s : markdownCode(node.home);
     QString preparationStepText =
         u"Unpack the product pack as %1, but do not start it."_s.arg(folder);
@@ -253,17 +257,18 @@ QString installSteps(const NodePlan &node, const NodeChanges &changes,
     text += topFolder ? unzipCommands(node, *topFolder) + u"cd %1\n"_s.arg(shellQuotedHome(node))
                       : u"umask 077; unzip -q %1 -d %2 && cd %2\n"_s.arg(
                             shellQuoted(node.id + u".zip"_s), shellQuoted(node.id));
-    text += commentedCommand(node, u"check"_s, u"checks whether this host is ready"_s);
+    text += nodeScriptCommandWithComment(node, u"check"_s, u"checks whether this host is ready"_s);
     if (!topFolder)
-        text += commentedCommand(node, u"install"_s,
-                                 u"lists the changes, then installs them with a backup"_s);
+        text += nodeScriptCommandWithComment(
+            node, u"install"_s, u"lists the changes, then installs them with a backup"_s);
     return text +
-           commentedCommand(node, u"start"_s,
-                            u"starts the server, and waits until it has started"_s) +
+           nodeScriptCommandWithComment(node, u"start"_s,
+                                        u"starts the server, and waits until it has started"_s) +
            u"```\n"_s;
 }
 
-QString vaultStep(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node)
+QString secureVaultInstructions(const ProductProfile &profile, const ClusterPlan &plan,
+                                const NodePlan &node)
 {
     if (!plan.cluster.secureVault)
         return {};
@@ -299,7 +304,7 @@ QString nodeReadme(const ProductProfile &profile, const ClusterPlan &plan, const
 {
     return introduction(profile, plan, node) +
            startRequirements(profile, plan, node, changes, !hosts.isEmpty()) +
-           installSteps(node, changes, topFolder) + vaultStep(profile, plan, node) +
+           installSteps(node, changes, topFolder) + secureVaultInstructions(profile, plan, node) +
            serverManagementSection(profile, node, topFolder.has_value());
 }
 

@@ -38,10 +38,12 @@ const QString kCommonScriptPartNames =
     u"output owner common server links hosts backups history pack move check undo service job "
     "events keystore observe status stream"_s;
 
-/// A node that starts for the first time waits until one of this many earlier nodes responds.
+/// Before its first start, a node waits until a node that precedes it in the start order responds.
+/// This is the maximum number of such nodes that it tries to reach.
 constexpr qsizetype kMaxEarlierNodesToWaitFor = 3;
 
-/// Joins the files of resources/node/ that `names` lists, separated by spaces and without suffix.
+/// Returns the concatenated contents of shell files in resources/node/. `names` is a
+/// space-separated list of their file names without ".sh".
 QString joinScriptParts(const QString &names)
 {
     initNodeResources();
@@ -76,12 +78,13 @@ QString shellForEachFunction(QLatin1StringView name, QLatin1StringView arguments
     return table + u"}\n"_s;
 }
 
-/// Returns the shell function that lists the symbolic links of the node, as links.sh describes
-/// them.
+/// Generates the shell function each_link, which tells node.sh which symbolic links Spark needs on
+/// the node.
 QString symlinkListShellFunction(const ClusterPlan &plan, const NodePlan &node)
 {
     QStringList lines;
-    // Only analyzers use the link (facts: spark, settings).
+    // Spark needs the server's folder at the same path on all analyzer nodes, which a symbolic link
+    // can provide. Other nodes do not need the link (facts: spark, settings).
     if (node.roles.testFlag(Role::Analyzer) && !plan.spark.symbolicLink.isEmpty())
         lines.append(shellQuoted(plan.spark.symbolicLink) + u" server || return 1"_s);
     for (const QString &home : requiredSparkLinkPaths(plan, node))
@@ -89,7 +92,7 @@ QString symlinkListShellFunction(const ClusterPlan &plan, const NodePlan &node)
     return shellForEachFunction("each_link"_L1, "LINK KIND"_L1, lines);
 }
 
-QStringList connectionRows(const QList<NetworkEndpoint> &connections, bool mustBeOpen)
+QStringList endpointsAsShellArguments(const QList<NetworkEndpoint> &connections, bool mustBeOpen)
 {
     QStringList lines;
     for (const NetworkEndpoint &target : connections) {
@@ -137,8 +140,9 @@ QStringList passwordFreeHashRows(const QList<FileChange> &files)
     return rows;
 }
 
-/// Returns the paths whose hashes `node.sh status` reports: all that a plan can change.
-QStringList statusPaths(const ProductProfile &profile, const ClusterPlan &plan)
+/// Returns the paths of all files that a deployment can change on a node. `node.sh status` reports
+/// the hash of each one.
+QStringList pathsChangedByDeployment(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QStringList paths;
     for (const FileEditRules &file : profile.files)
@@ -170,8 +174,8 @@ QString productVariables(const ProductProfile &profile)
                            profile.driverFolder + u'\n' + profile.osgiBundleFolder);
 }
 
-/// Returns the shell variables for move.sh. They list the paths that are carried over when a node
-/// moves to another installation folder (facts: files, updated pack).
+/// Returns the shell variables that tell node.sh which files and folders to carry over from the old
+/// installation folder to the new one in a product update (facts: files, updated pack).
 QString folderMoveShellVariables(const ProductProfile &profile, const ClusterPlan &plan)
 {
     const QString server = applicationFolder(profile) + u"/../../../"_s;
@@ -179,7 +183,8 @@ QString folderMoveShellVariables(const ProductProfile &profile, const ClusterPla
     const QStringList userAddedPaths{profile.driverFolder, profile.osgiBundleFolder,
                                      applicationFolder(profile),
                                      QDir::cleanPath(server + u"repository/tenants"_s)};
-    QStringList settings = pathsCopiedFromTemplateNode(profile) + statusPaths(profile, plan);
+    QStringList settings =
+        pathsCopiedFromTemplateNode(profile) + pathsChangedByDeployment(profile, plan);
     settings.append(QDir::cleanPath(server + u"password-persist"_s));
     settings.removeIf([&](const QString &path) {
         return path == patches || userAddedPaths.contains(path) ||
@@ -200,7 +205,7 @@ QString clusterVariables(const ProductProfile &profile, const ClusterPlan &plan)
            shellAssignment("cluster_nodes"_L1, nodes.join(u'\n')) +
            shellAssignment("hosts_lines"_L1, QString::fromUtf8(hostsLines(plan)).trimmed()) +
            shellFlagAssignment("synchronizes"_L1, plan.deploymentSync.kind == SyncKind::Svn) +
-           shellAssignment("status_files"_L1, statusPaths(profile, plan).join(u'\n'));
+           shellAssignment("status_files"_L1, pathsChangedByDeployment(profile, plan).join(u'\n'));
 }
 
 } // namespace
@@ -214,8 +219,8 @@ NodeScripts::NodeScripts(const ProductProfile &profile, const ClusterPlan &plan)
                               clusterVariables(profile, plan))
 {
     for (const QList<NodePlan> &group : startOrder(plan))
-        m_firstNodes += group;
-    m_firstNodes = m_firstNodes.mid(0, kMaxEarlierNodesToWaitFor + 1);
+        m_firstNodesInStartOrder += group;
+    m_firstNodesInStartOrder = m_firstNodesInStartOrder.mid(0, kMaxEarlierNodesToWaitFor + 1);
 }
 
 QByteArray NodeScripts::scriptFor(const NodePlan &node, const NodeChanges &changes,
@@ -244,7 +249,8 @@ QByteArray NodeScripts::shortScriptFor(const NodePlan &node, const NodeChanges &
     return QString(commonScriptHeader(node, changes) + code).toUtf8();
 }
 
-/// Returns the start of a script, with the variables and tables that kCommonScriptPartNames need.
+/// Returns the beginning of node.sh, which defines the variables and functions that describe the
+/// node and its cluster.
 QString NodeScripts::commonScriptHeader(const NodePlan &node, const NodeChanges &changes) const
 {
     return kScriptHeader +
@@ -255,10 +261,10 @@ QString NodeScripts::commonScriptHeader(const NodePlan &node, const NodeChanges 
 
 QString NodeScripts::nodeVariables(const NodePlan &node, const NodeChanges &changes) const
 {
-    QStringList earlierMembers;
-    for (const NodePlan &other : m_firstNodes) {
-        if (other.id != node.id && node.id != m_firstNodes.first().id)
-            earlierMembers.append(other.ip + u' ' + QString::number(other.port));
+    QStringList endpointsOfEarlierStartingNodes;
+    for (const NodePlan &other : m_firstNodesInStartOrder) {
+        if (other.id != node.id && node.id != m_firstNodesInStartOrder.first().id)
+            endpointsOfEarlierStartingNodes.append(other.ip + u' ' + QString::number(other.port));
     }
     QStringList eventPorts;
     for (const EffectivePort &port : m_ports.portsOf(node)) {
@@ -266,8 +272,9 @@ QString NodeScripts::nodeVariables(const NodePlan &node, const NodeChanges &chan
             eventPorts.append(QString::number(port.number));
     }
     const QString &heapSize = node.heapSize.isEmpty() ? m_profile.traits.heapSize : node.heapSize;
-    // Only a node that is still in the plan can move to another installation folder. Any other node
-    // gets an empty cluster port, which stops node.sh from searching for a previous folder.
+    // In a product update, node.sh finds the node's old installation folder by its cluster port. If
+    // the plan no longer has this node at this address and folder, leave the port empty to disable
+    // that search.
     const NodePlan *planned = m_plan.node(node.id);
     const bool isCurrentPlanNode =
         planned != nullptr && planned->ip == node.ip && planned->home == node.home;
@@ -283,24 +290,26 @@ QString NodeScripts::nodeVariables(const NodePlan &node, const NodeChanges &chan
                            startCommandLine(m_profile, node, changes.launcherHasRoleFlags)) +
            shellAssignment("roleless_command"_L1, startCommandLine(m_profile, NodePlan(), false)) +
            shellAssignment("event_ports"_L1, eventPorts.join(u',')) +
-           shellAssignment("earlier_members"_L1,
-                           earlierMembers.mid(0, kMaxEarlierNodesToWaitFor).join(u'\n')) +
+           shellAssignment(
+               "earlier_members"_L1,
+               endpointsOfEarlierStartingNodes.mid(0, kMaxEarlierNodesToWaitFor).join(u'\n')) +
            shellFlagAssignment("runs_spark"_L1, runsSparkWorker(m_plan, node)) +
            shellAssignment("heap"_L1, QString::number(heapSizeInMegabytes(heapSize)));
 }
 
 QString NodeScripts::portListShellFunctions(const NodePlan &node) const
 {
-    QStringList ownPorts;
+    QStringList listeningPortRows;
     for (const EffectivePort &port : m_ports.portsOf(node))
-        ownPorts.append(QString::number(port.number) + u' ' + shellQuoted(port.description));
+        listeningPortRows.append(QString::number(port.number) + u' ' +
+                                 shellQuoted(port.description));
     const QList<NetworkEndpoint> connections =
         m_serviceEndpoints + peerEndpoints(m_plan, m_ports, node);
-    return shellForEachFunction("each_port"_L1, "PORT PURPOSE"_L1, ownPorts) +
+    return shellForEachFunction("each_port"_L1, "PORT PURPOSE"_L1, listeningPortRows) +
            shellForEachFunction("each_service"_L1, "HOST PORT PURPOSE"_L1,
-                                connectionRows(connections, true)) +
+                                endpointsAsShellArguments(connections, true)) +
            shellForEachFunction("each_peer"_L1, "HOST PORT PURPOSE"_L1,
-                                connectionRows(connections, false));
+                                endpointsAsShellArguments(connections, false));
 }
 
 QByteArray snapshotScript(const QList<ProductProfile> &profiles, const QString &usualHome)

@@ -41,9 +41,9 @@ private:
     const ClusterPlan &m_plan;
     PortAllocator m_ports;
     QList<NetworkEndpoint> m_serviceEndpoints;
-    QList<NodePlan> m_firstNodes; ///< The first few nodes in the start order.
+    QList<NodePlan> m_firstNodesInStartOrder; ///< The first few nodes in the start order.
     QString m_clusterShellVariables;
-    mutable QString m_snapshotVariables; ///< Computed when the first script needs them.
+    mutable QString m_snapshotVariables; ///< Cached shell variables for `node.sh snapshot`.
 };
 
 /// Returns a script that finds servers of the given products and prints a copy of their

@@ -152,7 +152,7 @@ QString reportBody(const ProductProfile *profile, const ClusterPlan &plan,
 QString deploymentHistoryHtml(const ClusterPlan &plan)
 {
     const EnglishTextScope english;
-    QMap<QString, QStringList> rows; // The keys start with the time, which sorts the rows.
+    QMap<QString, QStringList> rows; // Table rows, sorted by backup time and then by node ID.
     for (const NodePlan &node : plan.nodes) {
         if (!QFileInfo(node.folderOnThisComputer()).isDir())
             continue;

@@ -21,8 +21,8 @@ struct ReportDetails {
     TopologyState state{}; ///< The test results, including the versions of the services.
 };
 
-/// Returns an HTML table of the deployments to those installation folders that are on this
-/// computer. It reads their backups, so do not call it in the GUI thread.
+/// Returns an HTML table of past deployments. It covers only nodes whose installation folder is on
+/// this computer. The function reads the nodes' backups, so do not call it in the GUI thread.
 QString deploymentHistoryHtml(const ClusterPlan &plan);
 
 /// Returns a self-contained HTML page with the cluster's diagram, nodes, databases and services.

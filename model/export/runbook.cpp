@@ -43,22 +43,22 @@ QString introductionWithNodeTable(const ProductProfile &profile, const ClusterPl
     return table;
 }
 
-/// Returns the notice for bundles that move nodes to an updated product pack, to which the steps of
-/// a first installation do not apply. It is empty if no node moves.
+/// Returns the runbook paragraph that tells the administrator to skip the installation steps for
+/// nodes that are only updated to a new product pack. It is empty if there are no such nodes.
 QString packUpdateNotice(const ClusterPlan &plan)
 {
-    QStringList movingNodeIds;
+    QStringList idsOfNodesToUpdate;
     for (const NodePlan &node : plan.nodes) {
         if (plannedFolderMove(node))
-            movingNodeIds.append(markdownText(node.id));
+            idsOfNodesToUpdate.append(markdownText(node.id));
     }
-    if (movingNodeIds.isEmpty())
+    if (idsOfNodesToUpdate.isEmpty())
         return {};
     return u"\n**These nodes move to an updated product pack: %1.** For them, skip sections 2 to "
            u"5. "
            "Follow the section \"Update\" of `das-setup/README.md` in the bundle instead, one node "
            "at a time. Each node keeps its settings, node ID, index and applications.\n"_s.arg(
-               movingNodeIds.join(u", "_s));
+               idsOfNodesToUpdate.join(u", "_s));
 }
 
 /// Returns a Markdown list item for each database server, with the connection limit that it needs.
@@ -196,7 +196,8 @@ QString requirementsSection(const ProductProfile &profile, const ClusterPlan &pl
 
 const QString kNodePlaceholder = u"NODE"_s;
 
-/// Returns the command with NODE in place of its node's name.
+/// Returns the shell command with the node's name replaced by the word NODE, so that the runbook
+/// can show one command for several nodes.
 QString withNodePlaceholder(const NodeCommand &command)
 {
     if (command.node.isEmpty() || command.command.contains(kNodePlaceholder))
@@ -272,7 +273,7 @@ QString databasesTable(const ClusterPlan &plan)
 
 /// Returns the subsection on creating the tables with -Dsetup, whose limits depend on the product
 /// version (facts: databases, tables). It is empty unless the database server is MySQL.
-QString dsetupSubsection(const ProductProfile &profile, const ClusterPlan &plan)
+QString automaticTableCreationSubsection(const ProductProfile &profile, const ClusterPlan &plan)
 {
     if (!isMySql(*plan.connection().type) ||
         !unsupportedJdbcScheme(plan, plan.connection()).isEmpty())
@@ -309,7 +310,7 @@ QString databaseSection(const ProductProfile &profile, const ClusterPlan &plan,
            u"\n"
            "To create the databases by hand instead, open `databases.sh` and run its commands "
            "one by one.\n"_s +
-           dsetupSubsection(profile, plan) +
+           automaticTableCreationSubsection(profile, plan) +
            stepSubsections(plan, steps, {RunbookTopic::EventStore}) + purgingSection(profile, plan);
 }
 
@@ -371,7 +372,8 @@ QString startSection(const ProductProfile &profile, const ClusterPlan &plan,
            u"\nFor the settings of the clients, see `clients.md`.\n"_s;
 }
 
-/// Returns the options of `das-setup status` for logs that were copied as NODE.log.
+/// Returns the option `--logs NODE=NODE.log` for each node, for the runbook's example of checking
+/// copied log files with `das-setup status`.
 QString statusLogOptions(const ClusterPlan &plan)
 {
     QString options;
@@ -444,7 +446,8 @@ QString undoSection(const ClusterPlan &plan)
     return text + commandBlocks(plan, restoreCommands(plan));
 }
 
-/// Returns the paragraph about the cluster's key pair.
+/// Returns the runbook paragraph that says whether the bundles install a keystore for the cluster,
+/// and how to create one if they do not.
 QString keyPairText(const ClusterPlan &plan)
 {
     if (hasKeystoreFile(plan))
@@ -464,7 +467,8 @@ QString keyPairText(const ClusterPlan &plan)
                 : QString());
 }
 
-/// Returns the paragraph about the administrator's password (facts: registry, administrator).
+/// Returns the runbook paragraph that says which administrator password the nodes get, and how to
+/// change it (facts: registry, administrator).
 QString adminPasswordText(const ClusterPlan &plan)
 {
     const QString source =
@@ -478,8 +482,9 @@ QString adminPasswordText(const ClusterPlan &plan)
                     "user database was used before, only the management console can change it."_s;
 }
 
-/// Returns the section that replaces the pack's password and keys. It ends with Secure Vault,
-/// which must encrypt with the new key (facts: vault, new key).
+/// Returns the runbook section on replacing the product's default administrator password and key
+/// pair. Encrypting the passwords with Secure Vault comes last, because it must use the new key
+/// (facts: vault, new key).
 QString passwordAndKeySection(const ProductProfile &profile, const ClusterPlan &plan,
                               const QList<RunbookStep> &steps)
 {

@@ -144,11 +144,11 @@ QString startStepNote(const ClusterPlan &plan, const QList<NodePlan> &group, boo
     QStringList notes;
     if (!isFirstGroup)
         notes.append(u"First wait until all earlier nodes log \"WSO2 Carbon started in\"."_s);
-    const QString committer = plan.deploymentSync.autoCommitNode;
+    const QString svnCommitterNodeId = plan.deploymentSync.autoCommitNode;
     if (plan.deploymentSync.kind == SyncKind::Svn && group.size() > 1 &&
-        group.first().id == committer)
-        notes.append(
-            u"Start %1 first, because it creates the folder in Subversion."_s.arg(committer));
+        group.first().id == svnCommitterNodeId)
+        notes.append(u"Start %1 first, because it creates the folder in Subversion."_s.arg(
+            svnCommitterNodeId));
     if (group.size() > 1 && isFirstGroup)
         notes.append(u"When the cluster starts for the first time, start the other nodes "
                      "only after %1 has logged \"Cluster initialization "

@@ -52,16 +52,17 @@ QList<RunbookStep> runbookSteps(const ProductProfile &profile, const ClusterPlan
 /// Returns the commands that stop each server and undo the installation of its bundle.
 QList<NodeCommand> restoreCommands(const ClusterPlan &plan);
 
-/// Returns the last argument of node.sh with a leading space. It is empty if the plan contains the
-/// installation folder, which is then the script's default.
+/// Returns the installation folder argument for a node.sh command line, with a leading space. It is
+/// empty if the plan specifies the folder, because node.sh then uses that folder by default.
 QString homeFolderArgument(const NodePlan &node);
 
 /// Returns the shell lines that make the server a systemd service. Root unzips its own copy of
 /// node.sh, because the server's user could have changed any other copy.
 QString serviceCommands(const NodePlan &node);
 
-/// Returns the shell commands that create the symbolic links that Spark needs on `node`: the link
-/// of the plan, and the installation folders of the other analyzers. Other nodes need none.
+/// Returns the `ln` commands for an analyzer node, or an empty list for other nodes. Spark expects
+/// the same paths on all analyzers, so symbolic links make the node's installation available at the
+/// common path (`plan.spark.symbolicLink`) and at the paths of the other analyzers.
 QStringList linkCommands(const ProductProfile &profile, const ClusterPlan &plan,
                          const NodePlan &node);
 

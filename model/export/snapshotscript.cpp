@@ -29,8 +29,8 @@ constexpr const char *kXmlPathsReadWithoutEditRule[]{
     "/wso2registry/remoteInstance/dbConfig",
 };
 
-/// The parameters of JDBC URLs that contain no secret, in lower case. secrets.sh also keeps boolean
-/// parameters, and numbers such as timeouts and sizes.
+/// The lower-case names of JDBC URL parameters that never contain a secret. Their values are not
+/// masked when a node's configuration is copied. Neither are booleans, timeouts and sizes.
 constexpr QLatin1StringView kHarmlessUrlParameters{
     "address address_list applicationintent applicationname authentication authenticationscheme "
     "autosave characterencoding charactersetresults charset clientcertificatekeystoretype "
@@ -163,8 +163,8 @@ QStringList nameOnlyFilePatterns(const ProductProfile &profile)
 
 QStringList comparedFilePatterns(const ProductProfile &profile)
 {
-    // The list leaves out the files that each server writes itself, such as its index ID and the
-    // encrypted passwords (facts: files, own files of a node).
+    // Do not compare files that each server writes itself, such as its index ID and its encrypted
+    // passwords, because they are expected to differ (facts: files, own files of a node).
     QStringList patterns{profile.launcher, userStoreFolder(profile) + u"/*.xml"_s};
     for (const QString &pattern :
          u"*.xml *.properties analytics/*.xml analytics/spark/*.xml analytics/spark/*.conf "

@@ -23,10 +23,12 @@ namespace {
 /// sha256sum, so that the next export can detect edits. Bundles can be large, so they are listed
 /// with a # instead of a hash.
 const QString kExportRecordFile = u".das-setup-files"_s;
-/// The prefix of the record line that identifies the plan that created the files.
+/// Each export stores a list of its files in the output folder. The line with this prefix
+/// identifies the plan that was exported.
 const QByteArray kPlanLinePrefix = "#plan ";
 
-/// Returns the part of a record line that follows the hash: two spaces, `name` and a line break.
+/// Returns the text that follows the hash in a line of the list of exported files: two spaces, the
+/// file `name` and a line break.
 QByteArray recordLineSuffix(const QString &name)
 {
     return "  " + name.toUtf8() + '\n';
@@ -83,7 +85,8 @@ bool isSamePlan(const QJsonObject &current, const QJsonObject &recorded)
                                [&nodes](const QJsonValue &node) { return nodes.contains(node); });
 }
 
-/// Moves staged files into a folder: all of them or, when destroyed before keep(), none.
+/// Moves the files of an export from their temporary folder to the output folder. Unless keep() is
+/// called, the destructor undoes all moves.
 class FileMoveTransaction {
 public:
     FileMoveTransaction(QString staged, QString replaced, QString folder)
@@ -253,7 +256,8 @@ void StagedFolder::markOutdated(const QString &folder, const QString &pattern)
     }
 }
 
-/// Fails if the path of a staged file or of its folder is taken by something of another type.
+/// Fails if something in the output folder is in the way of the export: a folder or symbolic link
+/// where a file must be written, or a file where a folder is needed.
 Result<> StagedFolder::checkTargetPaths() const
 {
     for (const QString &name : subfolders()) {

@@ -67,9 +67,9 @@ public:
     /// Stages a file with the given contents. After a failure, which check() and place() return,
     /// further calls do nothing.
     void add(const QString &name, const QByteArray &bytes, QFileDevice::Permissions permissions);
-    /// Marks the files that match `pattern` and are not staged as outdated. If an earlier export
-    /// created them, place() renames them, so that nobody mistakes them for part of this export.
-    /// `folder` is "" or "cluster/".
+    /// Marks leftover files as outdated: those in `folder` that match the wildcard `pattern` but
+    /// are not part of this export. If an earlier export created them, place() renames them, so
+    /// that nobody uses them by mistake. `folder` is "" or "cluster/".
     void markOutdated(const QString &folder, const QString &pattern);
     /// Moves all staged files into the target, replacing older files. On failure, the older files
     /// are restored. A file that was edited, is outdated, or was not created by this plan is kept

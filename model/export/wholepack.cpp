@@ -39,16 +39,17 @@ Result<> checkSourceIsNotFolder(const QString &source)
                 source);
 }
 
-Result<WholePack> openWholePack(const QString &source)
+Result<ProductPackZip> openProductPackZip(const QString &source)
 {
     if (const Result<> usable = checkSourceIsNotFolder(source); !usable)
         return tl::unexpected(usable.error());
     return findZipTopFolder(source).map([&](const QString &folder) {
-        return WholePack{source, folder, QFileInfo(source).size()};
+        return ProductPackZip{source, folder, QFileInfo(source).size()};
     });
 }
 
-Result<> checkPackUnchanged(const WholePack &pack, const QHash<QString, QByteArray> &originalFiles)
+Result<> checkPackUnchanged(const ProductPackZip &pack,
+                            const QHash<QString, QByteArray> &originalFiles)
 {
     const Result<std::unique_ptr<PackSource>> source = openPack(pack.zip);
     if (!source)
@@ -64,7 +65,7 @@ Result<> checkPackUnchanged(const WholePack &pack, const QHash<QString, QByteArr
     return {};
 }
 
-Result<> checkPackIntegrity(const WholePack &pack, const CancelCheck &isCancelled)
+Result<> checkPackIntegrity(const ProductPackZip &pack, const CancelCheck &isCancelled)
 {
     const QDir cache(QStandardPaths::writableLocation(QStandardPaths::GenericCacheLocation) +
                      u"/das-setup"_s);

@@ -11,23 +11,25 @@
 namespace das {
 
 /// The zip of a product pack that is copied into each bundle.
-struct WholePack {
+struct ProductPackZip {
     QString zip;
     QString topFolder; ///< The folder that contains all entries, or empty if there is none.
     qint64 size = 0;
 };
 
-/// Fails if `source` is a folder. A whole pack needs a zip, whose compressed entries are copied.
+/// Fails if the product pack at `source` is an unpacked folder. Bundles that contain the whole
+/// product are made by copying the pack's zip, so they need the zip file.
 Result<> checkSourceIsNotFolder(const QString &source);
 
-Result<WholePack> openWholePack(const QString &source);
+Result<ProductPackZip> openProductPackZip(const QString &source);
 
-/// Fails if the pack no longer contains `originalFiles`, the contents by path that were read
-/// earlier.
-Result<> checkPackUnchanged(const WholePack &pack, const QHash<QString, QByteArray> &originalFiles);
+/// Fails if the product pack was modified during the export. `originalFiles` maps paths in the pack
+/// to the contents that were read from them earlier.
+Result<> checkPackUnchanged(const ProductPackZip &pack,
+                            const QHash<QString, QByteArray> &originalFiles);
 
 /// Fails if an entry of the pack is damaged. The check takes as long as unpacking, so it is skipped
 /// if the same unchanged zip was the last one to pass it.
-Result<> checkPackIntegrity(const WholePack &pack, const CancelCheck &isCancelled);
+Result<> checkPackIntegrity(const ProductPackZip &pack, const CancelCheck &isCancelled);
 
 } // namespace das

@@ -127,11 +127,11 @@ Result<> writeChangedCopy(QFile &original, QFile &copy, const QList<BundleFile> 
         return tl::unexpected(index.error());
     for (const BundleFile &file : files) {
         const auto found = index->entries.constFind(file.path);
-        Result<> stored = found == index->entries.constEnd()
-                              ? addToZip(archive, index->root + file.path, file)
-                              : replaceInZip(archive, *found, file);
-        if (!stored)
-            return stored;
+        Result<> writeEntryResult = found == index->entries.constEnd()
+                                        ? addToZip(archive, index->root + file.path, file)
+                                        : replaceInZip(archive, *found, file);
+        if (!writeEntryResult)
+            return writeEntryResult;
     }
     zip_register_cancel_callback_with_state(archive, zipCancelCallback, nullptr, &isCancelled);
     if (zip_close(archive) == 0) {            // libzip writes the copy only now.

@@ -10,8 +10,9 @@ namespace das {
 
 namespace {
 
-// These MS-DOS fields mean 1980-01-01 12:00, the earliest day in the zip format. The time is noon
-// because libzip converts it to local time and back, and daylight saving never starts at noon.
+// New zip entries get the fixed timestamp 1980-01-01 12:00 (in MS-DOS format), so that the same
+// input always gives the same zip. Noon is used because libzip converts the time to local time and
+// back, and daylight saving never starts at noon.
 constexpr zip_uint16_t kDosDate = 1U << 5U | 1U;
 constexpr zip_uint16_t kDosTime = 12U << 11U;
 
@@ -55,11 +56,11 @@ Result<> addToZip(zip_t *archive, const QString &name, const BundleFile &file, z
 
 Result<> replaceInZip(zip_t *archive, zip_uint64_t index, const BundleFile &file)
 {
-    zip_stat_t originalStatus;
-    zip_stat_init(&originalStatus);
+    zip_stat_t originalEntryInfo;
+    zip_stat_init(&originalEntryInfo);
     zip_uint8_t system = ZIP_OPSYS_UNIX;
     zip_uint32_t attributes = 0;
-    if (zip_stat_index(archive, index, 0, &originalStatus) != 0 ||
+    if (zip_stat_index(archive, index, 0, &originalEntryInfo) != 0 ||
         zip_file_get_external_attributes(archive, index, 0, &system, &attributes) != 0)
         return zipFailure(zip_get_error(archive), file.path);
     ZipSource source = createZipSource(archive, file);
@@ -73,7 +74,7 @@ Result<> replaceInZip(zip_t *archive, zip_uint64_t index, const BundleFile &file
     }
     // Restores the entry's date and attributes. libzip would otherwise give it the current time.
     if (zip_set_file_compression(archive, index, ZIP_CM_DEFLATE, kBestCompressionLevel) != 0 ||
-        zip_file_set_mtime(archive, index, originalStatus.mtime, 0) != 0 ||
+        zip_file_set_mtime(archive, index, originalEntryInfo.mtime, 0) != 0 ||
         zip_file_set_external_attributes(archive, index, 0, system, attributes) != 0)
         return zipFailure(zip_get_error(archive), file.path);
     return {};

@@ -40,9 +40,10 @@ Result<ZipArchive> openZipFromBytes(const QByteArray &bytes, zip_error_t *error)
     return archive;
 }
 
-/// Returns the compressed data of `file` from `previous`, which is open as `previousArchive`, or
-/// nullptr if `previous` has no identical file. Also returns nullptr for an empty file, because
-/// libzip 1.10 and later would copy it in a different form than they write it.
+/// Returns the already compressed data of `file` from the previously written zip, so that it need
+/// not be compressed again. Returns nullptr if that zip has no identical file. Also returns nullptr
+/// for an empty file, which libzip 1.10 and later would copy in a different form than they write
+/// it.
 ZipSource reusableCompressedSource(const Zip &previous, zip_t *previousArchive,
                                    const BundleFile &file, zip_t *archive)
 {
@@ -72,7 +73,7 @@ Result<Zip> createZipInMemory(const QList<BundleFile> &files, const Zip &previou
     ZipArchive archive(zip_open_from_source(target.get(), ZIP_TRUNCATE, &error));
     if (!archive)
         return zipFailure(&error);
-    zip_source_keep(target.get()); // The source must outlive the archive, to be read back.
+    zip_source_keep(target.get()); // Keep the buffer, to read the zip from it after closing.
     for (const BundleFile &file : files) {
         if (const Result<> added = addToZip(
                 archive.get(), file.path, file, kFastCompressionLevel,

@@ -233,8 +233,8 @@ void collectDatasourceNames(Home &home)
     }
 }
 
-/// Records the names that registry.xml uses for its connections to the shared registry, so that a
-/// deployment can keep these names. The result is stored in `home.names`.
+/// Stores the IDs of the <remoteInstance> elements and the names of the <dbConfig> elements of
+/// registry.xml in `home.names`, so that a deployment does not rename them.
 void collectRegistryNames(Home &home)
 {
     const auto hasUsableDatasource = [](const Mount &mount) {

@@ -92,9 +92,9 @@ QString findFolderMovedTo(const ProductProfile &profile, const QString &home)
     while (const Result<QByteArray> text =
                readRegularFile(visitedFolders.last() + kMovedToMarkerPath)) {
         const QFileInfo nextFolder(QString::fromUtf8(*text).section(u'\n', 0, 0));
-        // The marker file names the folder to which the installation has moved. Accept that folder
-        // only if it has the same owner, so that a forged marker cannot redirect DAS Setup to
-        // another user's files.
+        // After a product update, a marker file in the old installation folder names the new
+        // folder. Accept the new folder only if both have the same owner, so that a forged marker
+        // cannot redirect DAS Setup to another user's files.
         if (!nextFolder.isAbsolute() || visitedFolders.contains(nextFolder.filePath()) ||
             nextFolder.ownerId() != QFileInfo(home).ownerId() ||
             !isUsedInstallationFolder(profile, nextFolder.filePath()))

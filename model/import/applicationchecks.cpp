@@ -7,7 +7,8 @@ namespace das {
 
 namespace {
 
-/// The content hash of a deployed artifact, and the node against which other nodes are compared.
+/// The copy of a deployed artifact with which the copies on other nodes are compared: its content
+/// hash and the node that has it.
 struct ReferenceApplication {
     QByteArray hash;
     QString nodeId;
@@ -44,14 +45,14 @@ void compareApplications(ImportState &state)
     for (const HomeReading &home : std::as_const(state.homes)) {
         if (!home.applications)
             continue;
-        QMap<QString, QStringList> missingNamesByOtherNode;
-        QMap<QString, QStringList> differentNamesByOtherNode;
+        QMap<QString, QStringList> missingArtifactsByReferenceNode;
+        QMap<QString, QStringList> differingArtifactsByReferenceNode;
         for (const auto &[path, reference] : applicationsByPath.asKeyValueRange()) {
             const auto hashOnNode = home.applications->constFind(path);
             if (hashOnNode == home.applications->cend())
-                missingNamesByOtherNode[reference.nodeId].append(displayNameOf(path));
+                missingArtifactsByReferenceNode[reference.nodeId].append(displayNameOf(path));
             else if (!hashOnNode->isEmpty() && *hashOnNode != reference.hash)
-                differentNamesByOtherNode[reference.nodeId].append(displayNameOf(path));
+                differingArtifactsByReferenceNode[reference.nodeId].append(displayNameOf(path));
         }
         const auto reportDifferences = [&](const QMap<QString, QStringList> &namesByNode,
                                            const QString &message, const QString &fix) {
@@ -63,11 +64,11 @@ void compareApplications(ImportState &state)
                                          "A receiver drops the events of a stream that it lacks."),
                                 fix.arg(otherNodeId), Severity::Warning});
         };
-        reportDifferences(missingNamesByOtherNode,
+        reportDifferences(missingArtifactsByReferenceNode,
                           Text::tr("%1 lacks applications that %2 has: %3"),
                           Text::tr("Copy them from %1, unless the difference is intended"));
         reportDifferences(
-            differentNamesByOtherNode,
+            differingArtifactsByReferenceNode,
             Text::tr("%1 and %2 have different versions of applications: %3"),
             Text::tr("Compare them with those of %1, and keep the right version on both"));
     }

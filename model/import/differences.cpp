@@ -27,8 +27,8 @@ bool wouldEditChangeValue(const ConfigValue &value, const EditOp &op, const QStr
 {
     if (op.verb == EditVerb::Ensure)
         return !value.exists;
-    // If the file lacks the value, only an Uncomment edit changes it. A Set edit never adds a
-    // value.
+    // A setting that is missing from the file is added by EditVerb::Uncomment, but not by
+    // EditVerb::Set.
     return value.text.trimmed() != plannedValue.trimmed() &&
            (op.verb == EditVerb::Uncomment || (op.verb == EditVerb::Set && value.exists));
 }
@@ -106,7 +106,7 @@ ConfigValue ImportState::resolveByMajority(const NodeValues &nodeValues, const Q
 {
     ConfigValue majorityValue = mostCommonValue(nodeValues);
     const QStringList nodeIds = nodeIdsWithValue(majorityValue.text, nodeValues);
-    const QString onMajorityNodesText = nodeIds.size() <= 2
+    const QString majorityNodesPhrase = nodeIds.size() <= 2
                                             ? Text::tr("on %1").arg(nodeIds.join(u", "_s))
                                             : Text::tr("on %1 others").arg(nodeIds.size());
     for (const NodeValue &nodeValue : nodeValues) {
@@ -129,7 +129,7 @@ ConfigValue ImportState::resolveByMajority(const NodeValues &nodeValues, const Q
             {issueId,
              Text::tr(R"(%1: %2 is "%3", but "%4" %5)")
                  .arg(nodeValue.home->id, settingName, value.text, majorityValue.text,
-                      onMajorityNodesText),
+                      majorityNodesPhrase),
              Text::tr("All nodes must use the same value."),
              Text::tr("Set \"%1\" there, or this value on all others").arg(majorityValue.text)});
         if (!planKey.isEmpty())

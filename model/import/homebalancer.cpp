@@ -11,8 +11,10 @@ namespace das {
 namespace {
 
 /// Returns the host name of the load balancer in front of the dashboard nodes, or an empty value if
-/// there is none. All dashboard nodes must have this name. In addition, nodes with different
-/// addresses must share it, or Tomcat must have a proxy port.
+/// there is none.
+///
+/// A load balancer is assumed if all dashboard nodes are configured with the same host name, and
+/// either their addresses differ or Tomcat has a proxy port.
 ConfigValue findPublicName(const ImportState &state)
 {
     NodeValues hostNames = state.collectNodeValues(u"server.hostName"_s);

@@ -212,11 +212,11 @@ void addConnectionToPlan(ImportState &state, const QList<ImportedDatabase> &data
         connection.user = mostCommonValue(userOfEachDatabase).text;
     for (const ImportedDatabase &importedDatabase : databasesOnServer) {
         const QString user = importedDatabase.databaseValuesByField.value(u"user"_s);
-        const bool needsNoSeparateUser =
+        const bool canOmitDatabaseUser =
             user == connection.user || connection.type->usesUserAsDatabase;
         *importedDatabase.database = {false, connection.name,
                                       importedDatabase.databaseValuesByField[u"name"_s],
-                                      needsNoSeparateUser ? QString() : user};
+                                      canOmitDatabaseUser ? QString() : user};
         importedDatabase.database->schema = importedDatabase.databaseValuesByField[u"schema"_s];
         importedDatabase.database->url = importedDatabase.databaseValuesByField[u"ownUrl"_s];
     }

@@ -48,14 +48,15 @@ void checkAnnouncedAddress(ImportState &state, QSet<QString> &importedEndpoints)
     const QString unmatchedMemberEndpoint =
         unknownMemberEndpoints.size() == 1 ? *unknownMemberEndpoints.cbegin() : QString();
     const QString host = hostOf(unmatchedMemberEndpoint);
-    // Returns true if the node synchronizes high-availability events on the host of the unmatched
-    // member list entry, but announces a different address to the cluster.
-    const auto usesUnmatchedHostInternally = [&](const HomeReading &home) {
+    // `host` appears in a cluster member list, but no node announces it as its address. Returns
+    // true if this node uses `host` in its high-availability settings, which suggests that the
+    // member list entry refers to this node.
+    const auto usesListedHostForEventSync = [&](const HomeReading &home) {
         return home.names.address != host && home.settingValue(u"ha.eventSync"_s).text == host;
     };
     const auto isAbsentFromMemberLists = [&](const HomeReading &home) {
         return isIpv4(home.names.address) &&
-               (!memberListEndpoints.contains(home.endpoint) || usesUnmatchedHostInternally(home));
+               (!memberListEndpoints.contains(home.endpoint) || usesListedHostForEventSync(home));
     };
     const auto listsUnmatchedEndpoint = [&unmatchedMemberEndpoint](const HomeReading &home) {
         return home.listsMember(unmatchedMemberEndpoint);
@@ -75,7 +76,7 @@ void checkAnnouncedAddress(ImportState &state, QSet<QString> &importedEndpoints)
          Text::tr("The other nodes connect to this address."),
          Text::tr("Correct this line, or the member lists")});
     importedEndpoints.insert(home.endpoint = unmatchedMemberEndpoint);
-    if (isLoopback(node.ip) || listsUnmatchedEndpoint(home) || usesUnmatchedHostInternally(home)) {
+    if (isLoopback(node.ip) || listsUnmatchedEndpoint(home) || usesListedHostForEventSync(home)) {
         node.ip = host;
         node.port = unmatchedMemberEndpoint.section(u':', -1).toInt();
     }

@@ -9,8 +9,8 @@ namespace das {
 
 namespace {
 
-/// Returns the value of a setting on the nodes that schedule the purging task. These are the
-/// receivers, and any node that may have been started with all roles (facts: event store, purging).
+/// Returns the values of a setting on the nodes that periodically delete old events. These are the
+/// receivers, and nodes whose roles are unknown (facts: event store, purging).
 NodeValues valuesOfPurgingNodes(const ImportState &state, const QString &settingId)
 {
     NodeValues values = state.collectNodeValues(settingId);
@@ -61,8 +61,9 @@ void importPurging(ImportState &state)
         state.resolveByMajority(retentionDays, issueId, daysSettingName);
     for (const NodeValue &value : std::as_const(retentionDays))
         checkPurgedTables(state, *value.home);
-    // Import the purging period only if all nodes purge exactly as a deployment would configure it.
-    // Otherwise deploying the plan could delete more records than the nodes do now.
+    // Import the number of days to keep events only if all nodes already have the purging settings
+    // that DAS Setup would write. Otherwise a deployment could delete more events than the nodes do
+    // now.
     const QStringList plannedTables = plannedPurgedTables(state.profile);
     const auto purgesAsPlanned = [&](const HomeReading &home) {
         return home.names.isPurgingOn && home.names.purgedTables == plannedTables &&

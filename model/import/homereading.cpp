@@ -60,8 +60,8 @@ bool HomeReading::isSettingUnused(const QString &settingId) const
     if (const auto parentSettingValue = values.constFind(settingId.section(u'.', 0, -2));
         parentSettingValue != values.cend())
         return !parentSettingValue->exists;
-    // A port offset option overrides the configured offset. Only analyzers read the Spark settings
-    // (facts: spark, settings).
+    // The port offset in the configuration file is unused if a Java option overrides it. Spark
+    // settings are unused on nodes that are not analyzers (facts: spark, settings).
     return (settingId == "server.offset"_L1 && names.hasPortOffsetOption) ||
            (settingIdPrefix == "store"_L1 && !settingValue(settingId).exists) ||
            (settingIdPrefix == "ha"_L1 && !isHaWorker) ||
@@ -74,16 +74,17 @@ const InstalledDatasource *HomeReading::unusedUserDatasource() const
     if (currentDatasource == nullptr ||
         currentDatasource != datasourceForDatabase(kLocalRegistryJsonKey))
         return nullptr;
-    // Matches the names in WSO2's guides and Puppet modules, such as WSO2_DAS_UM and WSO2UM_DB.
+    // Matches the names that WSO2's guides and Puppet modules give to the datasource for user
+    // management ("UM"), such as WSO2_DAS_UM and WSO2UM_DB.
     static const QRegularExpression namePattern(u"(?i)user|(?<![a-z])um(?:db)?(?![a-z])"_s);
     QList<const InstalledDatasource *> candidates;
     for (const InstalledDatasource &source : datasources) {
-        const auto usesSource = [&](const QString &key) {
+        const auto databaseUsesDatasource = [&](const QString &key) {
             return datasourceForDatabase(key) == &source;
         };
         if (source.url.startsWith("jdbc:"_L1) && !isEmbeddedUrl(source.url) &&
             (source.name + u' ' + source.jndiName).contains(namePattern) &&
-            std::ranges::none_of(datasourceNamesByDatabase.keys(), usesSource))
+            std::ranges::none_of(datasourceNamesByDatabase.keys(), databaseUsesDatasource))
             candidates.append(&source);
     }
     return candidates.size() == 1 ? candidates.first() : nullptr;

@@ -129,18 +129,18 @@ std::optional<Roles> rolesFromJavaOptions(const HomeReading &home, const Product
 
 void assignNodeIds(QList<HomeReading> &homes)
 {
-    QList<QStringList> nodeIdsPerNamingScheme(6);
+    QList<QStringList> candidateNodeIdLists(6);
     for (const HomeReading &home : homes) {
         const QString host = home.snapshot == nullptr ? QString() : home.snapshot->host;
         const auto folder = [&home](int pathSegmentFromEnd) {
             return home.path.section(u'/', -pathSegmentFromEnd, -pathSegmentFromEnd);
         };
         QStringList names{folder(1), host.section(u'.', 0, 0), folder(2), folder(3), folder(4)};
-        names.append(u"node%1"_s.arg(nodeIdsPerNamingScheme.first().size() + 1));
+        names.append(u"node%1"_s.arg(candidateNodeIdLists.first().size() + 1));
         for (qsizetype i = 0; i < names.size(); ++i)
-            nodeIdsPerNamingScheme[i].append(toNodeId(names[i]));
+            candidateNodeIdLists[i].append(toNodeId(names[i]));
     }
-    const QStringList ids = *std::ranges::find_if(nodeIdsPerNamingScheme, areUsableNodeIds);
+    const QStringList ids = *std::ranges::find_if(candidateNodeIdLists, areUsableNodeIds);
     for (qsizetype i = 0; i < homes.size(); ++i)
         homes[i].id = ids[i];
 }
@@ -162,8 +162,8 @@ Pattern assignRoles(QList<HomeReading> &homes, const ProductProfile &profile)
         home.roles = declaredOrNamedRoles.value_or(Roles());
     }
     guessRolesFromSettings(homes);
-    // Java options do not reveal which node serves the dashboard. If no node has that role, it is
-    // given to the last node in the list, provided that this node has declared roles.
+    // A server's Java options do not reveal whether it serves the dashboard. If no node has the
+    // dashboard role, give it to the last node, unless that node's roles were only guessed.
     Roles rolesOfAllNodes;
     for (const HomeReading &home : std::as_const(homes))
         rolesOfAllNodes |= home.roles;

@@ -107,8 +107,8 @@ void inferImplicitPlanSettings(ImportState &state)
                         Text::tr("the external Spark master"));
 }
 
-/// Returns true if the plan's setting eventStore/innoDb has an effect on this cluster, and all
-/// nodes already have the values that it would write.
+/// Returns true if all nodes are already configured to store events with MySQL's InnoDB engine.
+/// Returns false if the InnoDB option (eventStore/innoDb) does not apply to this cluster.
 bool usesInnoDbInAllStores(const ImportState &state)
 {
     ClusterPlan plan = state.plan;
@@ -120,8 +120,9 @@ bool usesInnoDbInAllStores(const ImportState &state)
     for (const EditRule &editRule : state.profile.settingRules) {
         if (!editRule.op.id.endsWith(".innoDb"_L1) || !variables.satisfies(editRule.condition))
             continue;
-        const NodeValues categories = state.collectNodeValues(editRule.op.id);
-        if (!isUnanimous(categories) || categories.first().value.text != editRule.op.value)
+        const NodeValues storageEngineValues = state.collectNodeValues(editRule.op.id);
+        if (!isUnanimous(storageEngineValues) ||
+            storageEngineValues.first().value.text != editRule.op.value)
             return false;
         hasEffect = true;
     }

@@ -115,8 +115,9 @@ void addValidationIssues(ImportState &state, const PackInspectionResults &folder
         };
         issue.place = state.sourcePlacesByPlanKey.value(
             issue.where, state.sourcePlacesByPlanKey.value(node + u"/home"_s));
-        // The imported folders may be local copies, whose paths differ from those on the hosts. So
-        // differing Spark paths are not reported, and a missing symbolic link is only a warning.
+        // Spark needs the same installation path on all analyzers. However, the imported folders
+        // may be local copies whose paths differ from those on the hosts. So do not report
+        // differing paths, and report a missing symbolic link only as a warning.
         if (issue.id == "spark.home.different"_L1 && needsProductPack(state.plan))
             continue;
         if (issue.id == "spark.symbolic-link.missing"_L1 && needsProductPack(state.plan)) {
@@ -125,8 +126,8 @@ void addValidationIssues(ImportState &state, const PackInspectionResults &folder
                 Text::tr("If these are copies, enter the installation folders in the plan. "
                          "Otherwise use a symbolic link")};
         }
-        // Skip two validation rules. The import reports datasource files itself, and purging that
-        // is turned off is no defect of the imported nodes; `das-setup check` mentions it.
+        // Skip "pack.datasources", because the import checks the datasource files itself. Also skip
+        // "pack.purging", because it is no defect if the imported nodes never delete old events.
         if (issue.id != "pack.datasources"_L1 && issue.id != "pack.purging"_L1 &&
             std::ranges::none_of(alreadyReportedIssues, isSameIssue))
             state.issues.append(issue);

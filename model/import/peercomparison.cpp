@@ -18,8 +18,8 @@ namespace {
 /// file was rewritten completely.
 constexpr int kMaxDifferencesPerFile = 5;
 
-/// The placeholder for a node-specific value, such as the node's address. secrets.sh writes the
-/// same placeholder.
+/// The text that replaces node-specific values, such as the node's address, so that they do not
+/// count as differences between nodes. It must match the placeholder in resources/node/secrets.sh.
 const QString kNodeSpecificValuePlaceholder = u"__kept_0_0__"_s;
 
 /// Describes how the secrets in a node's files are masked. Only files that are masked in the same
@@ -40,8 +40,9 @@ SecretMasking secretMaskingOf(const HomeReading &home)
 
 using PeerNodes = QList<const HomeReading *>;
 
-/// Returns the groups of nodes whose files must agree: the nodes with each role or, if
-/// `needsEqualRoles` is true, the nodes with exactly the same roles.
+/// Returns the groups of nodes whose configuration files are compared with each other. If
+/// `needsEqualRoles` is true, the nodes of a group have exactly the same roles. Otherwise they have
+/// one role in common.
 QList<PeerNodes> groupNodesByRoles(const QList<HomeReading> &homes, bool needsEqualRoles)
 {
     QMap<std::pair<Roles::Int, SecretMasking>, PeerNodes> peersByRoles;
@@ -190,8 +191,8 @@ public:
     }
 
 private:
-    /// Returns true if `text` contains a numbered placeholder, whose masked value cannot be
-    /// compared.
+    /// Returns true if `text` contains a secret that was masked with a serial number, such as
+    /// __kept_1_2__. Such a placeholder does not show whether two nodes have the same secret.
     static bool hasNumberedPlaceholder(const QString &text)
     {
         static const QRegularExpression numberedPlaceholder(u"__kept_[1-9]"_s);
@@ -348,11 +349,11 @@ void reportDifferingSettings(ImportState &state)
         for (const QString &path : comparedFilePaths(home, state.profile))
             nodesByFilePath[path].insert(&home);
     }
-    const QList<PeerNodes> groupsWithEqualRoles = groupNodesByRoles(state.homes, true);
-    const QList<PeerNodes> groupsWithOneRole = groupNodesByRoles(state.homes, false);
+    const QList<PeerNodes> nodeGroupsWithIdenticalRoles = groupNodesByRoles(state.homes, true);
+    const QList<PeerNodes> nodeGroupsSharingARole = groupNodesByRoles(state.homes, false);
     for (const auto &[path, nodesWithFile] : nodesByFilePath.asKeyValueRange()) {
         for (const PeerNodes &peers :
-             dependsOnRoles(path) ? groupsWithEqualRoles : groupsWithOneRole)
+             dependsOnRoles(path) ? nodeGroupsWithIdenticalRoles : nodeGroupsSharingARole)
             compareFileAcrossNodes(state, path, peers, nodesWithFile);
     }
 }

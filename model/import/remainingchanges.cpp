@@ -24,17 +24,17 @@ void reportFileChange(ImportState &state, const HomeReading &home, const FileCha
 {
     const QString path = home.snapshot == nullptr ? home.path + u'/' + file.path
                                                   : home.snapshot->describe(file.path);
-    // Skip a file that already has an error or warning, because correcting that issue accounts for
-    // further changes.
-    const auto isAboutFile = [&path](const Issue &issue) {
+    // Do not add a hint for a file that already has an error or warning. That issue already tells
+    // the user that the file needs to change.
+    const auto isErrorOrWarningForFile = [&path](const Issue &issue) {
         return issue.place.file == path && issue.severity != Severity::Hint;
     };
-    if (std::ranges::any_of(state.issues, isAboutFile) ||
+    if (std::ranges::any_of(state.issues, isErrorOrWarningForFile) ||
         std::ranges::count(state.secondaryIssuePlaces, path, &FileLocation::file) > 0)
         return;
-    // If the folder was deployed to before, the listed edits are relative to the original file, so
-    // they do not describe the pending change.
-    const bool areEditsCurrent =
+    // If DAS Setup has deployed to this installation folder before, `file.changes` lists the
+    // differences from the product's original file, not from the file that is there now.
+    const bool areChangesRelativeToCurrentFile =
         home.snapshot != nullptr || !QFileInfo::exists(backupFolder(home.path));
     const auto isAlreadyReported = [&](const Change &change) {
         const FileLocation place = home.settingValue(change.editId).place;
@@ -42,14 +42,14 @@ void reportFileChange(ImportState &state, const HomeReading &home, const FileCha
     };
     QStringList reasons;
     for (const Change &change : file.changes) {
-        if (areEditsCurrent && !isAlreadyReported(change))
+        if (areChangesRelativeToCurrentFile && !isAlreadyReported(change))
             reasons.append(change.reason);
     }
     reasons.removeDuplicates();
-    const bool hasHint = std::ranges::any_of(state.issues, [&path](const Issue &issue) {
+    const bool fileHasImportIssue = std::ranges::any_of(state.issues, [&path](const Issue &issue) {
         return issue.place.file == path && issue.id.startsWith("import."_L1);
     });
-    if (reasons.isEmpty() && hasHint)
+    if (reasons.isEmpty() && fileHasImportIssue)
         return;
     state.addIssue(
         home, {path, 0},

@@ -197,20 +197,21 @@ bool isJarDownloaded(const JarSource &jar)
 
 QList<Result<QString>> downloadJars(const QList<JarSource> &jars, const Progress &progress)
 {
-    QList<JarSource> absentJars = jars;
-    absentJars.removeIf(isJarDownloaded);
+    QList<JarSource> jarsToDownload = jars;
+    jarsToDownload.removeIf(isJarDownloaded);
     const QTemporaryDir folder;
     const auto reportOverallProgress = [&](int count) {
-        return progress(int(jars.size() - absentJars.size()) + count);
+        return progress(int(jars.size() - jarsToDownload.size()) + count);
     };
-    const Result<bool> mavenResult = absentJars.isEmpty()
+    const Result<bool> mavenResult = jarsToDownload.isEmpty()
                                          ? Result<bool>(true)
-                                         : runMaven(absentJars, folder, reportOverallProgress);
-    const QStringList absentNames = jarFileNames(absentJars);
+                                         : runMaven(jarsToDownload, folder, reportOverallProgress);
+    const QStringList fileNamesToDownload = jarFileNames(jarsToDownload);
     QList<Result<QString>> paths;
     for (const JarSource &jar : jars)
-        paths.append(absentNames.contains(jar.name) ? storeDownloadedJar(jar, folder, mavenResult)
-                                                    : Result<QString>(downloadedJarPath(jar)));
+        paths.append(fileNamesToDownload.contains(jar.name)
+                         ? storeDownloadedJar(jar, folder, mavenResult)
+                         : Result<QString>(downloadedJarPath(jar)));
     return paths;
 }
 

@@ -45,7 +45,8 @@ QString manifestValue(const QByteArray &manifest, const char *key)
     return {};
 }
 
-/// The sort key for jars that were found. The members are compared in order; lower is preferred.
+/// Orders the jars found on this computer by preference. The members are compared in order, and the
+/// jar with the lowest key is preferred.
 struct JarSortKey {
     JarKind kind;
     /// True for MySQL Connector/J 8, later or unknown versions, which sort last. Version 5.1 is
@@ -63,7 +64,8 @@ JarSortKey jarSortKey(const JarInfo &jar)
             .lacksOsgiManifest = !jar.isOsgiBundle};
 }
 
-/// Searches the usual folders for JDBC drivers and SVN client libraries, and returns their paths.
+/// Returns the paths of the JDBC drivers and SVN client libraries found on this computer, for
+/// example in the download folders, in /usr/share/java or next to the product pack.
 QStringList findLocalJars(const JarSearchPaths &searchPaths)
 {
     QStringList folders{jarDownloadFolder(), u"/usr/share/java"_s,
