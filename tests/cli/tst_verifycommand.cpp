@@ -216,8 +216,8 @@ private slots:
                  run.err.constData());
     }
 
-    /// The console log, which `docker logs` prints, has no tenant prefix and names the class only
-    /// once.
+    /// A server's console output, which `docker logs` prints, has shorter lines than its log file:
+    /// they lack the leading "TID: [...]" and the trailing "{class name}". Both forms must be read.
     void console_log_is_accepted()
     {
         static const QRegularExpression fileLinePattern(

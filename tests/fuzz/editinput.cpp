@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const std::array kDifficultSuffixes{
+const std::array kHardToEscapeSuffixes{
     QString(),        u"]]>"_s,
     u"-->"_s,         u"\r\n"_s,
     u"\r"_s,          u" "_s,
@@ -33,8 +33,8 @@ QString takeText(FuzzedDataProvider &input, std::size_t maxLength)
 QString takeValue(FuzzedDataProvider &input)
 {
     const QString text = takeText(input, 2000);
-    return text + kDifficultSuffixes.at(
-                      std::size_t(takeChoice(input, qsizetype(kDifficultSuffixes.size()))));
+    return text + kHardToEscapeSuffixes.at(
+                      std::size_t(takeChoice(input, qsizetype(kHardToEscapeSuffixes.size()))));
 }
 
 QString takeName(FuzzedDataProvider &input)

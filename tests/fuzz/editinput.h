@@ -15,7 +15,8 @@
 
 namespace das::fuzz {
 
-/// Consumes a text, and appends characters that are difficult to escape, or nothing.
+/// Takes a text from the fuzzer's input. Depending on the input, the text gets a suffix of
+/// characters that are difficult to escape in a configuration file.
 QString takeValue(FuzzedDataProvider &input);
 
 /// Consumes a text of at most 40 bytes.

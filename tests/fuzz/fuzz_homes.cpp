@@ -33,10 +33,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     static const ProductProfile *profile = profileById(kSamplePackProductId);
 
     FuzzedDataProvider input(data, size);
-    const qsizetype fileIndex = input.ConsumeIntegral<uint8_t>() % files.size();
-    const PackSource *otherFiles = input.ConsumeBool() ? sample.get() : &emptyPack;
+    const qsizetype replacedFileIndex = input.ConsumeIntegral<uint8_t>() % files.size();
+    const PackSource *packWithRemainingFiles = input.ConsumeBool() ? sample.get() : &emptyPack;
     FileChange change;
-    change.path = files[fileIndex];
+    change.path = files[replacedFileIndex];
     change.after = QByteArray::fromStdString(input.ConsumeRemainingBytesAsString());
 
     NodeChanges changes;
@@ -44,7 +44,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
 
     OpenedHomes opened{profile, {}};
     opened.homes.push_back(
-        {u"/home/a"_s, std::make_unique<test::OverlayPack>(*otherFiles, changes)});
+        {u"/home/a"_s, std::make_unique<test::OverlayPack>(*packWithRemainingFiles, changes)});
     const Result<ImportedCluster> cluster = importHomes(opened);
     if (!cluster)
         return 0;

@@ -13,16 +13,16 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     if (!plan)
         return 0;
     const QByteArray written = planToJson(*plan);
-    const Result<ClusterPlan> reread = planFromJson(written, u"file"_s);
-    fuzz::require(reread.has_value(), u"a plan that was written can be read"_s);
-    fuzz::require(*reread == *plan, u"a plan that was written is read as the same plan"_s);
-    fuzz::require(planToJson(*reread) == written, u"a plan is written as the same bytes"_s);
+    const Result<ClusterPlan> reloadedPlan = planFromJson(written, u"file"_s);
+    fuzz::require(reloadedPlan.has_value(), u"a plan that was written can be read"_s);
+    fuzz::require(*reloadedPlan == *plan, u"a plan that was written is read as the same plan"_s);
+    fuzz::require(planToJson(*reloadedPlan) == written, u"a plan is written as the same bytes"_s);
     for (const Issue &issue : validate(*plan, profileById(plan->product))) {
         fuzz::require(!issue.fix.label.isEmpty(), u"an issue has a fix"_s);
         if (issue.fix.apply) {
-            ClusterPlan fixedPlan = *plan;
-            issue.fix.apply(fixedPlan);
-            fuzz::require(fixedPlan != *plan, u"a fix changes the plan: "_s + issue.id);
+            ClusterPlan planAfterAutomaticFix = *plan;
+            issue.fix.apply(planAfterAutomaticFix);
+            fuzz::require(planAfterAutomaticFix != *plan, u"a fix changes the plan: "_s + issue.id);
         }
     }
     return 0;

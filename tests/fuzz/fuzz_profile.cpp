@@ -1,4 +1,5 @@
-// Fuzzes the profile reader. The text after a line "---" is the profile part named "other".
+// Fuzzes the reader for product profiles. A profile can include other files, called parts. If the
+// input has a line "---", the text after it serves as an includable file named "other".
 #include "fuzz.h"
 #include "profile/profilereader.h"
 
@@ -9,12 +10,12 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
 {
     const QByteArray bytes = fuzz::bytesOf(data, size);
     const qsizetype separatorOffset = bytes.indexOf("\n---\n");
-    const QByteArray otherPart =
+    const QByteArray includableFileContent =
         separatorOffset < 0 ? QByteArray() : bytes.mid(separatorOffset + 5);
-    const auto readPart = [&otherPart](const QString &name) -> Result<QByteArray> {
+    const auto readPart = [&includableFileContent](const QString &name) -> Result<QByteArray> {
         if (name != "other"_L1)
             return fail(u"there is no part "_s + name);
-        return otherPart;
+        return includableFileContent;
     };
     const Result<ProductProfile> profile =
         readProfile(bytes.left(separatorOffset), u"file"_s, readPart);

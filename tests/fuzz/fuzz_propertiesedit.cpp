@@ -20,7 +20,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     const QList<Property> entries = parseProperties(*source);
     if (entryIndex < entries.size())
         op.location = entries[entryIndex].key;
-    // An edit may be refused. applyAndVerifyEdit() itself aborts if a result is wrong.
+    // The result is ignored, because the editor may refuse a random edit. If the editor produces a
+    // wrong file, applyAndVerifyEdit() aborts the program.
     std::ignore = fuzz::applyAndVerifyEdit(DocumentKind::Properties, *source, op);
     return 0;
 }

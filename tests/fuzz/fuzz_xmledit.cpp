@@ -42,7 +42,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     fuzz::require(index.has_value(), u"a file that decodes has an index"_s);
     const int id = int(element % index->elements().size());
     op.location = choosePath(*index, id, choice, name).text();
-    // An edit may be refused. applyAndVerifyEdit() itself aborts if a result is wrong.
+    // The result is ignored, because the editor may refuse a random edit. If the editor produces a
+    // wrong file, applyAndVerifyEdit() aborts the program.
     std::ignore = fuzz::applyAndVerifyEdit(DocumentKind::Xml, *source, op);
     return 0;
 }

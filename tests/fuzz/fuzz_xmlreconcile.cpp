@@ -10,16 +10,17 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns the path step for the fragment's root element. With `byAttribute`, the step also tests
-/// the first attribute of that element.
-XmlStep stepToRoot(const QString &fragment, bool byAttribute)
+/// Returns the path step for the fragment's root element. With `matchesByAttribute`, the step also
+/// tests the first attribute of that element.
+XmlStep stepToRoot(const QString &fragment, bool matchesByAttribute)
 {
     const Result<XmlFile> parsed = parseFragment(fragment, u"file"_s);
     if (!parsed)
         return {u"broken"_s, {}};
     const XmlElement &root = parsed->index.element(0);
     XmlStep step{root.name, {}};
-    if (byAttribute && !root.attributes.isEmpty() && !root.attributes.first().value.contains(u'"'))
+    if (matchesByAttribute && !root.attributes.isEmpty() &&
+        !root.attributes.first().value.contains(u'"'))
         step.predicates.append({XmlPredicate::TestedPart::Attribute, root.attributes.first().name,
                                 root.attributes.first().value});
     return step;
@@ -33,7 +34,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     EditOp op;
     op.verb = fuzz::takeChoice(input, 2) == 0 ? EditVerb::Ensure : EditVerb::SetChildren;
     const qsizetype element = fuzz::takeChoice(input, 256);
-    const bool byAttribute = fuzz::takeChoice(input, 2) == 1;
+    const bool matchesByAttribute = fuzz::takeChoice(input, 2) == 1;
     const qsizetype sibling = fuzz::takeChoice(input, 8);
     const QString fragment = fuzz::takeValue(input);
     for (qsizetype count = fuzz::takeChoice(input, 4); count > 0; --count)
@@ -46,12 +47,13 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     XmlPath path = test::withoutChildPredicates(test::xmlPathToElement(*index, id));
     if (op.verb == EditVerb::Ensure) {
         op.value = fragment;
-        path.steps.append(stepToRoot(fragment, byAttribute));
+        path.steps.append(stepToRoot(fragment, matchesByAttribute));
         if (const auto &children = index->element(id).children; sibling < children.size())
             op.precedingSiblingPath = test::xmlPathToElement(*index, children[sibling]).text();
     }
     op.location = path.text();
-    // An edit may be refused. applyAndVerifyEdit() itself aborts if a result is wrong.
+    // The result is ignored, because the editor may refuse a random edit. If the editor produces a
+    // wrong file, applyAndVerifyEdit() aborts the program.
     std::ignore = fuzz::applyAndVerifyEdit(DocumentKind::Xml, *source, op);
     return 0;
 }

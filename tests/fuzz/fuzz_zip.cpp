@@ -30,8 +30,8 @@ private:
     int m_descriptor;
 };
 
-/// Limits the time for one input, because each entry can unpack to far more than the size of the
-/// input.
+/// The maximum number of zip entries to read from one fuzz input. The limit keeps each run short,
+/// because a small entry can unpack to a very large file.
 constexpr qsizetype kMaxEntries = 16;
 
 } // namespace
@@ -50,10 +50,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     names.sort();
     names = names.first(std::min(names.size(), kMaxEntries));
     for (const QString &name : std::as_const(names)) {
-        const qsizetype slash = name.lastIndexOf(u'/');
+        const qsizetype lastSlashIndex = name.lastIndexOf(u'/');
         fuzz::require((*pack)
-                          ->fileNames(name.left(std::max(slash, qsizetype(0))))
-                          .contains(name.mid(slash + 1)),
+                          ->fileNames(name.left(std::max(lastSlashIndex, qsizetype(0))))
+                          .contains(name.mid(lastSlashIndex + 1)),
                       u"an entry is one of its folder's files: "_s + name);
         const Result<std::optional<PackFile>> read = (*pack)->read(name);
         fuzz::require(!read || read->has_value(), u"an entry of the index exists: "_s + name);

@@ -17,7 +17,8 @@ write_log() { printf 'TID: [-1234] [] [%s,000]  INFO {org.example} -  %s {org.ex
 # cluster_parameter NAME: prints the value of a clustering parameter in axis2.xml.
 cluster_parameter() { sed -n "s/.*name=\"$1\">\([^<]*\)<.*/\1/p" "$home/repository/conf/axis2/axis2.xml" | tail -n 1; }
 
-# notify_members joined|left: reports the change of this server in the log of every running server.
+# notify_members joined|left: appends "Member joined" or "Member left" with this server's address to every running server's
+# log.
 notify_members() {
     for member in /srv/members/*; do
         [ -f "$member" ] && read -r member_log <"$member" && echo "INFO Member $1 [x]: /$address" >>"$member_log"

@@ -27,7 +27,8 @@ SERVICES_ADDRESS = '192.0.2.2'
 SERVICE_PORTS = (80, 2181, 3306, 9000, 50010, 60000, 60010, 60020)
 SHARED_ETC_FILES = 'pam.d security login.defs ld.so.cache nsswitch.conf localtime shells os-release alternatives profile sudo.conf'
 
-# A host sees the folder of the lab as /srv, and all programs of this computer in /srv/real.
+# Starts the SSH server of one simulated host. Inside the host, /srv is the test's working folder, and /srv/real contains all
+# programs of this computer.
 BOOT_SCRIPT = '''set -e
 mount --rbind "$WORK" /srv
 for folder in opt etc run tmp var/tmp; do mount --rbind "/srv/hosts/$NAME/$folder" "/$folder"; done

@@ -192,8 +192,8 @@ private slots:
         QCOMPARE(variable.Tag() == "!unsafe", isTemplate);
     }
 
-    /// Each node's installation folder contains some of the values with special characters, so that
-    /// one export covers all of them.
+    /// Ansible must read values with special characters, such as quotes and braces, unchanged. To
+    /// cover all test values in one export, they are spread over the nodes' installation paths.
     void ansible_reads_hostile_values_literally()
     {
         DAS_NEEDS_PROGRAM("ansible");
@@ -201,7 +201,7 @@ private slots:
         qsizetype valueIndex = 0;
         for (const test::HostileValue &value : test::hostileValues()) {
             if (!value.value.isValidUtf16() || value.value.contains(QChar(0xffff)))
-                continue; // Validation refuses these values.
+                continue; // A plan with invalid Unicode fails validation and is never exported.
             NodePlan &node = m_plan.nodes[valueIndex++ % m_plan.nodes.size()];
             node.home = homes.value(node.id, u"/home"_s) + u'/' + value.value;
             homes.insert(node.id, node.home);

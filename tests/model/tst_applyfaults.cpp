@@ -82,20 +82,20 @@ private slots:
         int successCount = 0;
         for (int freeKiB = 0; freeKiB <= 200; freeKiB += 4) {
             const QStorageInfo storage(disk.folder());
-            QFile filler(disk.folder() + u"/filler"_s);
-            QVERIFY(filler.open(QIODevice::WriteOnly | QIODevice::Unbuffered));
+            QFile diskFillerFile(disk.folder() + u"/filler"_s);
+            QVERIFY(diskFillerFile.open(QIODevice::WriteOnly | QIODevice::Unbuffered));
             const QByteArray block(4 * kKiB, 'x');
             for (qint64 bytesToFill = storage.bytesAvailable() - freeKiB * kKiB; bytesToFill > 0;
                  bytesToFill -= 4 * kKiB)
-                filler.write(block);
-            filler.close();
+                diskFillerFile.write(block);
+            diskFillerFile.close();
             const ScriptRun run = m_fixture->run(kShell, u"install"_s);
             verifyOutcome(run, m_installedFiles, m_originalFiles);
             if (run.exitCode == 0) {
                 ++successCount;
                 verifyOutcome(m_fixture->run(kShell, u"undo"_s), m_originalFiles, m_installedFiles);
             }
-            QVERIFY(filler.remove());
+            QVERIFY(diskFillerFile.remove());
             if (!filesMatch(m_originalFiles))
                 verifyOutcome(m_fixture->run(kShell, u"undo"_s), m_originalFiles, m_installedFiles);
             QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"%1 KiB free"_s.arg(freeKiB)));
@@ -112,9 +112,11 @@ private slots:
         for (int faultPoint = 1; runUntilKilled(u"install"_s, faultPoint, killCommand);
              ++faultPoint) {
             verifyOutcome(m_fixture->run(kShell, u"undo"_s), m_originalFiles, m_originalFiles);
-            removeBackups(); // Without backups, the next run executes the same commands.
+            // Delete the backups, so that the next installation runs the same sequence of commands
+            // and is killed at the same point.
+            removeBackups();
             if (!runUntilKilled(u"install"_s, faultPoint, killCommand))
-                break; // This run needed fewer commands and finished.
+                break; // The script finished before it reached the command chosen for the kill.
             verifyOutcome(m_fixture->run(kShell, u"install"_s), m_installedFiles, m_installedFiles);
             verifyOutcome(m_fixture->run(kShell, u"undo"_s), m_originalFiles, m_originalFiles);
             QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"install, %1"_s.arg(faultPoint)));
@@ -168,13 +170,13 @@ private slots:
     {
         setUpInstallationFolder(QFileInfo(u"/dev/shm"_s).isWritable() ? u"/dev/shm"_s
                                                                       : QDir::tempPath());
-        const QString twoInstallsCommand =
+        const QString concurrentInstallsCommand =
             u"dash \"$1\" install --no-host-check \"$2\" >\"$3/1\" 2>&1 & dash "
             u"\"$1\" install --no-host-check \"$2\" >\"$3/2\" "
             "2>&1; a=$?; wait $!; echo $a $?"_s;
         for (int attempt = 0; attempt < 50; ++attempt) {
             const QList<QByteArray> exitCodes =
-                test::runProgram(u"dash"_s, {u"-c"_s, twoInstallsCommand, u"-"_s,
+                test::runProgram(u"dash"_s, {u"-c"_s, concurrentInstallsCommand, u"-"_s,
                                              m_fixture->script(), m_fixture->home, m_folder.path()})
                     .simplified()
                     .split(' ');

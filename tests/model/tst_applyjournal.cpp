@@ -148,7 +148,8 @@ private slots:
             run(u"undo"_s, {}, asUser(BundleScriptFixture::kInstallationOwnerUid));
         QVERIFY2(undoRun.exitCode == 0, qPrintable(undoRun.output));
         QCOMPARE(test::firstDifference(productFiles(), m_originalFiles), QString());
-        // Earlier versions left the backup folder owned by root.
+        // Simulate an earlier version of DAS Setup, which left the backup folder owned by root. The
+        // owner of the installation folder then cannot undo the deployment.
         QCOMPARE(install().exitCode, 0);
         QCOMPARE(::chown(qPrintable(m_fixture->home + u"/das-setup-backup"_s), 0, 0), 0);
         const ScriptRun refusedRun =
@@ -192,7 +193,9 @@ private slots:
         const ScriptRun undoRun = undo();
         QVERIFY2(undoRun.exitCode == 0, qPrintable(undoRun.output));
         FolderSnapshot expected = m_originalFiles;
-        addJarFolders(expected); // The first backup format did not record created folders.
+        // A backup in the oldest format does not list the folders that the installation created, so
+        // undo leaves the jar's folders in place.
+        addJarFolders(expected);
         QCOMPARE(test::firstDifference(productFiles(), expected), QString());
     }
 

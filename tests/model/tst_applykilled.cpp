@@ -83,8 +83,8 @@ QList<HomeChanges> plannedChanges(const QString &folder)
     return homes;
 }
 
-/// The distance between the system calls at which faults are injected. Builds with a sanitizer skip
-/// calls, because fork() is slow there.
+/// A fault is injected at every Nth system call. Builds with a sanitizer test only every seventh
+/// call, because fork() is slow there.
 constexpr int kFaultPointStep = DAS_HAS_SANITIZER ? 7 : 1;
 
 QStringList homePaths(const QList<HomeChanges> &homes)
@@ -118,7 +118,7 @@ class TestApplyKilled : public QObject {
 private slots:
     void init()
     {
-        // Each round syncs files hundreds of times, which is much faster in a RAM disk.
+        // Prefer a RAM disk, because these tests flush files to disk hundreds of times.
         const QString ramDisk = u"/dev/shm"_s;
         const QString parentFolder = QFileInfo(ramDisk).isWritable() ? ramDisk : QDir::tempPath();
         m_folder = std::make_unique<QTemporaryDir>(parentFolder + u"/tst_applykilled-XXXXXX"_s);

@@ -61,7 +61,8 @@ private slots:
         QFETCH(const qsizetype, room);
         mountTmpfs("size=512k");
         createHomes(u"mounted/home"_s);
-        // The remaining space is too small for the backups and the new versions of the files.
+        // Fill the disk until too little space is left for the backups and the new configuration
+        // files.
         const auto freeBytes = [this] {
             const QStorageInfo storage(path(u"mounted"_s));
             return qsizetype(storage.bytesAvailable());

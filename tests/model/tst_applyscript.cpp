@@ -163,7 +163,7 @@ private slots:
     void undo_restores_bytes_and_modes_data() { addShellRows(); }
     void undo_restores_bytes_and_modes()
     {
-        const auto withoutBackups = [this] {
+        const auto snapshotWithoutBackups = [this] {
             QStringList files;
             for (const QString &entry : snapshot(m_fixture->home)) {
                 if (!entry.contains(u"das-setup-backup"_s))
@@ -171,11 +171,11 @@ private slots:
             }
             return files;
         };
-        const QStringList before = withoutBackups();
+        const QStringList before = snapshotWithoutBackups();
         QCOMPARE(install().exitCode, 0);
         const ScriptRun undoRun = undo();
         QVERIFY2(undoRun.exitCode == 0, qPrintable(undoRun.output));
-        QCOMPARE(withoutBackups(), before);
+        QCOMPARE(snapshotWithoutBackups(), before);
         QVERIFY(!QFileInfo::exists(m_fixture->home + u'/' + m_fixture->jar));
         QCOMPARE(fileOwner(m_fixture->home + u'/' + m_fixture->config),
                  BundleScriptFixture::kInstallationOwnerUid);
@@ -244,9 +244,10 @@ private slots:
         QFETCH(QString, path);
         QFETCH(QByteArray, bytes);
         QFETCH(QString, part);
-        const bool isHome = path.startsWith(u"home/"_s);
-        const QString file = isHome ? m_fixture->home + path.mid(4)
-                                    : m_fixture->bundle + path.mid(QStringView(u"bundle").size());
+        const bool isInInstallationFolder = path.startsWith(u"home/"_s);
+        const QString file = isInInstallationFolder
+                                 ? m_fixture->home + path.mid(4)
+                                 : m_fixture->bundle + path.mid(QStringView(u"bundle").size());
         BundleScriptFixture::createFile(file, bytes);
         m_fixture->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
         const QStringList before = snapshot(m_fixture->home);
@@ -296,7 +297,9 @@ private slots:
 
     void failure_half_way_restores_all_files_data()
     {
-        QTest::addColumn<QStringList>("shell"); // busybox sh would run its own mv
+        // Only dash is tested, because busybox would use its built-in mv instead of the failing mv
+        // that the test puts in PATH.
+        QTest::addColumn<QStringList>("shell");
         QTest::newRow("dash") << QStringList{u"/bin/dash"_s};
     }
     void failure_half_way_restores_all_files()
@@ -339,7 +342,9 @@ private slots:
     void undo_recreates_a_link_that_the_backup_removed_data() { addShellRows(); }
     void undo_recreates_a_link_that_the_backup_removed()
     {
-        QCOMPARE(install().exitCode, 0); // Without an older deployment, undo removes the link.
+        // Install once beforehand. Undoing the only deployment would remove the symbolic link
+        // instead of recreating it.
+        QCOMPARE(install().exitCode, 0);
         QCOMPARE(::chown(qPrintable(m_fixture->folder.path()),
                          BundleScriptFixture::kInstallationOwnerUid, 0),
                  0);
@@ -379,7 +384,7 @@ private slots:
 
     void link_without_permission_is_refused_with_the_command_for_root()
     {
-        // The link's parent folder belongs to root.
+        // The user who runs the script cannot create this link, because its folder belongs to root.
         const QString link = m_fixture->folder.filePath(u"link"_s);
         m_fixture->plan.spark.symbolicLink = link;
         m_fixture->regenerateBundle();
@@ -416,7 +421,8 @@ private slots:
         const QStringList before = snapshot(parentFolder);
         QCOMPARE(install().exitCode, 0);
 
-        // The files are up to date, so this deployment creates only the links.
+        // Spark needs a symbolic link at the installation path of each analyzer on another host.
+        // The configuration files are up to date, so this deployment creates only those links.
         const QStringList links{parentFolder + u"/analyzer's 2/a/das"_s,
                                 parentFolder + u"/analyzer's 2/b/das"_s,
                                 parentFolder + u"/empty/das"_s};

@@ -19,34 +19,40 @@ using test::FolderSnapshot;
 namespace {
 
 /// A state of the installation folder before a deployment.
-struct WriterCase {
+struct InstallationFolderScenario {
     const char *name;
     const char *setUp;            ///< Shell commands, which run in repository/.
     const char *refusedPath = ""; ///< The path that a refusal must name. Empty if none is expected.
 };
 
-constexpr std::array kWriterCases{
-    WriterCase{"original files", ":"},
-    WriterCase{"read-only file", "chmod 444 conf/carbon.xml"},
-    WriterCase{"hard link", "ln conf/carbon.xml ../../outside/carbon.xml"},
-    WriterCase{"link to a file beside it", "cd conf; mv carbon.xml real; ln -s real carbon.xml"},
-    WriterCase{"link to a folder inside", "mv conf real; ln -s real conf"},
-    WriterCase{"link to a file outside",
-               "mv conf/carbon.xml ../../outside; ln -s ../../../outside/carbon.xml conf",
-               "repository/conf/carbon.xml"},
-    WriterCase{"link to a folder outside", "mv conf ../../outside; ln -s ../../outside/conf .",
-               "repository/conf"},
-    WriterCase{"link to outside above a new file", "ln -s ../../outside components",
-               "repository/components"},
-    WriterCase{"link to nothing", "ln -sf nothing conf/carbon.xml", "repository/conf/carbon.xml"},
-    WriterCase{"edited file", "echo edited >conf/carbon.xml", "repository/conf/carbon.xml"},
-    WriterCase{"missing file", "rm conf/carbon.xml", "repository/conf/carbon.xml"},
-    WriterCase{"folder in place of a file", "rm conf/carbon.xml; mkdir conf/carbon.xml",
-               "repository/conf/carbon.xml"},
+constexpr std::array kInstallationFolderScenarios{
+    InstallationFolderScenario{"original files", ":"},
+    InstallationFolderScenario{"read-only file", "chmod 444 conf/carbon.xml"},
+    InstallationFolderScenario{"hard link", "ln conf/carbon.xml ../../outside/carbon.xml"},
+    InstallationFolderScenario{"link to a file beside it",
+                               "cd conf; mv carbon.xml real; ln -s real carbon.xml"},
+    InstallationFolderScenario{"link to a folder inside", "mv conf real; ln -s real conf"},
+    InstallationFolderScenario{
+        "link to a file outside",
+        "mv conf/carbon.xml ../../outside; ln -s ../../../outside/carbon.xml conf",
+        "repository/conf/carbon.xml"},
+    InstallationFolderScenario{"link to a folder outside",
+                               "mv conf ../../outside; ln -s ../../outside/conf .",
+                               "repository/conf"},
+    InstallationFolderScenario{"link to outside above a new file", "ln -s ../../outside components",
+                               "repository/components"},
+    InstallationFolderScenario{"link to nothing", "ln -sf nothing conf/carbon.xml",
+                               "repository/conf/carbon.xml"},
+    InstallationFolderScenario{"edited file", "echo edited >conf/carbon.xml",
+                               "repository/conf/carbon.xml"},
+    InstallationFolderScenario{"missing file", "rm conf/carbon.xml", "repository/conf/carbon.xml"},
+    InstallationFolderScenario{"folder in place of a file",
+                               "rm conf/carbon.xml; mkdir conf/carbon.xml",
+                               "repository/conf/carbon.xml"},
 };
 
 /// Returns whether `message` names `path` itself, and not a file below it.
-bool namesPath(const QString &message, const QString &path)
+bool mentionsExactPath(const QString &message, const QString &path)
 {
     return message.contains(QRegularExpression(QRegularExpression::escape(path) + u"[ :]"_s));
 }
@@ -138,26 +144,27 @@ private slots:
     void files_are_written_and_restored_or_refused_data()
     {
         QTest::addColumn<int>("index");
-        for (size_t i = 0; i < kWriterCases.size(); ++i)
-            QTest::newRow(kWriterCases.at(i).name) << int(i);
+        for (size_t i = 0; i < kInstallationFolderScenarios.size(); ++i)
+            QTest::newRow(kInstallationFolderScenarios.at(i).name) << int(i);
     }
     void files_are_written_and_restored_or_refused()
     {
         QFETCH(const int, index);
-        const WriterCase &writerCase = kWriterCases.at(size_t(index));
-        QVERIFY(runInRepositoryFolder(writerCase.setUp));
+        const InstallationFolderScenario &scenario = kInstallationFolderScenarios.at(size_t(index));
+        QVERIFY(runInRepositoryFolder(scenario.setUp));
         const FolderSnapshot homeFilesBefore = filesInsideHome();
         const FolderSnapshot outsideFilesBefore = filesOutsideHome();
-        // The row may have changed the file's permissions. Copy them into the planned change, as
-        // computing the change from this file would.
+        // The setup commands of this test case may have changed the permissions of the
+        // configuration file. A real deployment would read and keep them, so copy them into the
+        // prepared change.
         if (const uint mode = homeFilesBefore.value(m_fixture->config).mode; S_ISREG(mode))
             m_fixture->changes.files.first().mode = int(mode & 0777U);
         m_fixture->regenerateBundle();
 
         const QString error = install();
         QCOMPARE(test::firstDifference(filesOutsideHome(), outsideFilesBefore), QString());
-        if (const QString path = QString::fromUtf8(writerCase.refusedPath); !path.isEmpty()) {
-            QVERIFY2(namesPath(error, path), qPrintable(error));
+        if (const QString path = QString::fromUtf8(scenario.refusedPath); !path.isEmpty()) {
+            QVERIFY2(mentionsExactPath(error, path), qPrintable(error));
         } else {
             QCOMPARE(error, QString());
             QCOMPARE(readFile(configFilePath()).value_or(QByteArray()), QByteArray("changed\n"));

@@ -120,7 +120,8 @@ private slots:
         QVERIFY(readFile(runbook)->contains("other"));
     }
 
-    /// The stale bundle would start a node that the other nodes do not list as a member.
+    /// When a node is removed from the plan, its old zip is renamed to "NODE.zip~". Installing that
+    /// zip by mistake would start a server that the other nodes do not list as a member.
     void bundle_of_a_removed_node_gets_a_tilde_suffix()
     {
         const QTemporaryDir folder;
@@ -143,7 +144,8 @@ private slots:
         QVERIFY(!QFileInfo::exists(staleBundle));
         QVERIFY(QFileInfo::exists(pack) && QFileInfo::exists(copy));
 
-        // A failure in the last step restores the files that were renamed before it.
+        // If one output file cannot be replaced, the files that were already renamed to "NAME~"
+        // must get their old names back.
         const QByteArray renamedContent = *readFile(sql + u'~');
         QVERIFY_OK(writeFile(sql, "edited", kPublicFileMode));
         QVERIFY(QDir().mkpath(folder.filePath(u"renamed.zip~"_s)));
@@ -180,8 +182,8 @@ private slots:
     void next_run_removes_the_staging_folder_of_a_killed_run()
     {
         const QTemporaryDir target;
-        // This folder belongs to a run that is still active.
-        const StagedFolder activeStage(target.path(), m_input);
+        // Simulate an export that is still running. Its staging folder must not be cleaned up.
+        const StagedFolder activeStagingFolder(target.path(), m_input);
         const pid_t childPid = ::fork();
         if (childPid == 0) {
             StagedFolder stage(target.path(), m_input);
@@ -194,12 +196,12 @@ private slots:
         };
         QCOMPARE(stagingFolders().size(), 2);
         {
-            StagedFolder nextStage(target.path(), m_input);
-            nextStage.add(u"node.zip"_s, "password", kPrivateFileMode);
-            QVERIFY_OK(nextStage.place());
+            StagedFolder nextStagingFolder(target.path(), m_input);
+            nextStagingFolder.add(u"node.zip"_s, "password", kPrivateFileMode);
+            QVERIFY_OK(nextStagingFolder.place());
         }
         QCOMPARE(stagingFolders().size(), 1);
-        QVERIFY_OK(activeStage.check());
+        QVERIFY_OK(activeStagingFolder.check());
     }
 
     void duplicate_node_names_are_refused()

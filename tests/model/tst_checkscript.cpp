@@ -33,7 +33,8 @@ class TestCheckScript : public QObject {
         return m_fixture->run(shell, u"check"_s, options);
     }
 
-    /// Returns the options with which a deployment announces that it will write the hosts file.
+    /// Creates an empty hosts file, and returns the options that tell "node.sh check" that a
+    /// deployment will add the plan's host names to that file.
     QStringList hostsFileOptions() const
     {
         const QString file = m_fixture->folder.filePath(u"hosts"_s);
@@ -159,7 +160,7 @@ private slots:
         QVERIFY(runCheck().output.contains(warning));
     }
 
-    /// The launcher starts Java with IPv4 only.
+    /// The product's start script restricts Java to IPv4, so the server cannot use an IPv6 address.
     void ipv6_only_address_fails_data() { addShellRows(); }
     void ipv6_only_address_fails()
     {
@@ -174,7 +175,8 @@ private slots:
                  qPrintable(run.output));
     }
 
-    /// A deployment adds the planned host names to the hosts file after the check.
+    /// The host check runs before the deployment has added the plan's host names to the hosts file,
+    /// so it must take the addresses of those names from the plan.
     void planned_host_names_resolve_to_their_planned_addresses_data() { addShellRows(); }
     void planned_host_names_resolve_to_their_planned_addresses()
     {
@@ -193,7 +195,8 @@ private slots:
     void host_that_cannot_resolve_its_own_name_is_reported_data()
     {
         QTest::addColumn<QStringList>("shell");
-        // The busybox shell would ignore the fake uname.
+        // Only dash is tested, because busybox would use its built-in uname instead of the fake
+        // uname that the test puts in PATH.
         QTest::newRow("dash") << QStringList{u"/bin/dash"_s};
     }
     void host_that_cannot_resolve_its_own_name_is_reported()
@@ -223,7 +226,8 @@ private slots:
     {
         const QString link = m_fixture->folder.filePath(u"analyzer2/das"_s);
         m_fixture->plan.nodes[1].roles = Role::Analyzer;
-        // With another address than the checked node, this analyzer counts as another host.
+        // Give the analyzer an address that differs from that of the checked node, so that node.sh
+        // treats it as a node on another host.
         m_fixture->plan.nodes[1].ip = u"localhost"_s;
         m_fixture->plan.nodes[1].home = link;
         const ScriptRun runWithoutLink = runCheck();
@@ -248,7 +252,7 @@ private slots:
         m_fixture->node.port = m_fakeServiceServer.serverPort();
         m_fixture->chownInstallationFolder(0); // Only the server's user can see its sockets.
         {
-            // This server does not hold the listening socket.
+            // The node's server is running, but another process (this test) listens on its port.
             const test::StandInServer serverWithoutSocket(m_fixture->home);
             const ScriptRun run = runCheck();
             QCOMPARE(run.exitCode, 1);
@@ -309,7 +313,8 @@ private slots:
         QCOMPARE(start.readAll(), QByteArray("receiver's 1 is running.\n"));
     }
 
-    /// The deployment creates the installation folder of a new node after the check.
+    /// The host check must accept a missing installation folder if the deployment that follows will
+    /// create it.
     void home_that_the_deployment_creates_may_be_missing_data() { addShellRows(); }
     void home_that_the_deployment_creates_may_be_missing()
     {

@@ -190,7 +190,8 @@ private slots:
         QVERIFY_OK(
             writeFile(name + u".pem"_s, key + *readFile(name + u".pem"_s), kPrivateFileMode));
 
-        // Another nginx stands in for both nodes, and accepts every path.
+        // A second nginx simulates the servers behind the load balancer. It responds to every path
+        // with status 200.
         const int nodePort = test::findFreePort();
         node.writeFile(u"lines"_s, kNginxTemplate
                                        .arg(u"server { listen %1 ssl; ssl_certificate %2.pem; "
@@ -250,7 +251,7 @@ private slots:
             receivers.arg(plan.nodes[0].ip, plan.nodes[1].ip)));
         const qsizetype stepCount = clientStepTexts(plan).size();
         plan.databases.statistics = {};
-        // The step for the statistics database is omitted.
+        // Without a statistics database in the plan, the runbook has one step fewer.
         QCOMPARE(clientStepTexts(plan).size(), stepCount - 1);
         for (NodePlan &node : plan.nodes)
             node.roles.setFlag(Role::Receiver, false);

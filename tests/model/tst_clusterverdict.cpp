@@ -23,7 +23,7 @@ const QString kHazelcastLogger =
 const QString kDropsEventsMessage = QStringLiteral(
     "This node will not the leader, and hence it will drop the events received by the node.");
 
-/// Changes the logs of a healthy cluster.
+/// A function that adds one problem to the simulated logs of a healthy cluster.
 using LogMutation = void (*)(LogCluster &cluster);
 
 ClusterPlan sevenNodePlan()
@@ -31,7 +31,7 @@ ClusterPlan sevenNodePlan()
     return samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
 }
 
-QList<NodeVerdict> judgeLogs(const ClusterPlan &plan, const LogCluster &cluster)
+QList<NodeVerdict> verdictsFromLogs(const ClusterPlan &plan, const LogCluster &cluster)
 {
     return evaluateClusterLogs(*profileById(plan.product), plan, cluster.parsedLogs());
 }
@@ -83,7 +83,7 @@ private slots:
         QFETCH(const ClusterPlan, plan);
         LogCluster cluster(plan);
         cluster.startAll();
-        const QList<NodeVerdict> verdicts = judgeLogs(plan, cluster);
+        const QList<NodeVerdict> verdicts = verdictsFromLogs(plan, cluster);
         QCOMPARE(errorsAndWarnings(verdicts), QStringList());
         for (const NodeVerdict &verdict : verdicts) {
             QCOMPARE(verdict.members.size(), plan.nodes.size() - 1);
@@ -110,7 +110,7 @@ private slots:
             LogCluster cluster(plan);
             for (int i = 0; i < 7; ++i)
                 cluster.start(plan.nodes[(i * 3 + rotation) % 7].id);
-            QCOMPARE(errorsAndWarnings(judgeLogs(plan, cluster)), QStringList());
+            QCOMPARE(errorsAndWarnings(verdictsFromLogs(plan, cluster)), QStringList());
         }
     }
 
@@ -129,18 +129,19 @@ private slots:
             cluster.startAll();
             isCleanShutdown ? cluster.stop(node) : cluster.kill(node);
             cluster.start(node);
-            QCOMPARE(errorsAndWarnings(judgeLogs(sevenNodePlan(), cluster)), QStringList());
+            QCOMPARE(errorsAndWarnings(verdictsFromLogs(sevenNodePlan(), cluster)), QStringList());
         }
     }
 
-    /// The peers logged the dashboard's join during its earlier run. Its latest run never joined.
+    /// The dashboard node joined the cluster, was restarted, and did not join again. The old
+    /// "joined" messages in the logs of the other nodes must not make it count as a member.
     void join_from_an_earlier_run_is_ignored()
     {
         LogCluster cluster(sevenNodePlan());
         cluster.startAll();
         cluster.addToNetwork(u"dashboard"_s, 1);
         cluster.start(u"dashboard"_s);
-        const QList<NodeVerdict> verdicts = judgeLogs(sevenNodePlan(), cluster);
+        const QList<NodeVerdict> verdicts = verdictsFromLogs(sevenNodePlan(), cluster);
         QCOMPARE(verdictForNode(verdicts, u"dashboard"_s).members, QStringList());
         QCOMPARE(missingMembers(verdicts, u"receiver1"_s), QStringList{u"dashboard"_s});
     }
@@ -157,10 +158,10 @@ private slots:
         cluster.start(second);
         cluster.replaceInLog(first, "Member joined", "Nobody joined");
         cluster.add(first, u"INFO"_s, u"a.CarbonDeploymentSchedulerTask"_s, u"Sent "_s + request);
-        QCOMPARE(missingMembers(judgeLogs(plan, cluster), second), QStringList{first});
+        QCOMPARE(missingMembers(verdictsFromLogs(plan, cluster), second), QStringList{first});
         cluster.add(second, u"INFO"_s, u"a.SynchronizeRepositoryRequest"_s,
                     u"Received "_s + request);
-        QCOMPARE(missingMembers(judgeLogs(plan, cluster), second), QStringList());
+        QCOMPARE(missingMembers(verdictsFromLogs(plan, cluster), second), QStringList());
     }
 
     /// Two nodes that join a running third node at the same time never log each other.
@@ -171,18 +172,18 @@ private slots:
         cluster.startAll();
         cluster.replaceInLog(u"analyzer1"_s, "Member joined [id-analyzer2", "x");
         cluster.replaceInLog(u"indexer1"_s, "Member joined [id-indexer2", "x");
-        QCOMPARE(errorsAndWarnings(judgeLogs(plan, cluster)), QStringList());
+        QCOMPARE(errorsAndWarnings(verdictsFromLogs(plan, cluster)), QStringList());
 
         LogCluster clusterWithDeadReceiver = cluster;
         clusterWithDeadReceiver.kill(u"receiver1"_s);
         const QStringList missing =
-            missingMembers(judgeLogs(plan, clusterWithDeadReceiver), u"analyzer1"_s);
+            missingMembers(verdictsFromLogs(plan, clusterWithDeadReceiver), u"analyzer1"_s);
         // Only the killed node is missing. The analyzers still count as one cluster, because
         // receiver2 also logged that both have joined.
         QCOMPARE(missing, QStringList{u"receiver1"_s});
 
         cluster.partitionNetwork({u"analyzer2"_s, u"indexer2"_s, u"dashboard"_s});
-        const QList<NodeVerdict> verdicts = judgeLogs(plan, cluster);
+        const QList<NodeVerdict> verdicts = verdictsFromLogs(plan, cluster);
         QCOMPARE(verdictForNode(verdicts, u"analyzer2"_s).members,
                  (QStringList{u"indexer2"_s, u"dashboard"_s}));
         QCOMPARE(missingMembers(verdicts, u"analyzer1"_s).size(), 3);
@@ -197,11 +198,13 @@ private slots:
         cluster.kill(u"receiver1"_s);
         cluster.addToNetwork(u"indexer1"_s, 1);
         cluster.start(u"indexer1"_s);
-        // Only the dead node has logged the join of indexer1.
+        // The message that indexer1 joined appears only in the log of the killed receiver1, so it
+        // must not count as proof of membership.
         cluster.add(u"receiver1"_s, u"INFO"_s, kWkaLogger,
                     u"Member joined [id-indexer1-3]: /%1:%2"_s.arg(plan.node(u"indexer1"_s)->ip)
                         .arg(plan.node(u"indexer1"_s)->port));
-        QVERIFY(missingMembers(judgeLogs(plan, cluster), u"receiver2"_s).contains(u"indexer1"_s));
+        QVERIFY(missingMembers(verdictsFromLogs(plan, cluster), u"receiver2"_s)
+                    .contains(u"indexer1"_s));
     }
 
     /// With a loopback address, Hazelcast advertises 127.0.0.1 and port 0.
@@ -215,7 +218,7 @@ private slots:
         cluster.add(u"indexer1"_s, u"WARN"_s, kHazelcastLogger,
                     u"localMemberHost is configured to use the loopback address. Hazelcast "
                     "Clustering needs ip addresses for localMemberHost"_s);
-        QCOMPARE(errorsAndWarnings(judgeLogs(sevenNodePlan(), cluster)),
+        QCOMPARE(errorsAndWarnings(verdictsFromLogs(sevenNodePlan(), cluster)),
                  QStringList{u"indexer1 cluster.loopback"_s});
     }
 
@@ -227,7 +230,7 @@ private slots:
         const QByteArray address = "/" + plan.nodes[6].ip.toUtf8() + ":";
         for (int i = 0; i < 6; ++i)
             cluster.replaceInLog(plan.nodes[i].id, address, "das-dashboard" + address);
-        QCOMPARE(errorsAndWarnings(judgeLogs(plan, cluster)), QStringList());
+        QCOMPARE(errorsAndWarnings(verdictsFromLogs(plan, cluster)), QStringList());
     }
 
     void two_merged_clusters_count_as_one()
@@ -237,13 +240,13 @@ private slots:
         cluster.start(plan.nodes[0].id);
         cluster.addToNetwork(plan.nodes[1].id, 1);
         cluster.start(plan.nodes[1].id);
-        QVERIFY(errorsAndWarnings(judgeLogs(plan, cluster))
+        QVERIFY(errorsAndWarnings(verdictsFromLogs(plan, cluster))
                     .contains(plan.nodes[0].id + u" cluster.two-coordinators"_s));
         for (int i = 0; i < 2; ++i)
             cluster.add(plan.nodes[i].id, u"INFO"_s, kWkaLogger,
                         u"Member joined [after-the-merge]: /%1:%2"_s.arg(plan.nodes[1 - i].ip)
                             .arg(plan.nodes[1 - i].port));
-        const QList<NodeVerdict> verdicts = judgeLogs(plan, cluster);
+        const QList<NodeVerdict> verdicts = verdictsFromLogs(plan, cluster);
         QVERIFY(!errorsAndWarnings(verdicts).contains(plan.nodes[0].id +
                                                       u" cluster.two-coordinators"_s));
         QCOMPARE(verdicts[0].members.size(), 1);
@@ -265,7 +268,7 @@ private slots:
         LogCluster cluster(sevenNodePlan());
         cluster.startAll();
         mutateLogs(cluster);
-        const QList<NodeVerdict> verdicts = judgeLogs(sevenNodePlan(), cluster);
+        const QList<NodeVerdict> verdicts = verdictsFromLogs(sevenNodePlan(), cluster);
         QStringList reportedIssues;
         for (const NodeVerdict &verdict : verdicts) {
             for (const Issue &issue : verdict.issues) {
@@ -296,7 +299,7 @@ private slots:
         cluster.startAll();
         cluster.replaceInLog(u"indexer1"_s, "Cluster domain: wso2", "Cluster domain: other");
         const NodeVerdict verdict =
-            verdictForNode(judgeLogs(sevenNodePlan(), cluster), u"indexer1"_s);
+            verdictForNode(verdictsFromLogs(sevenNodePlan(), cluster), u"indexer1"_s);
         QCOMPARE(verdict.issues.size(), 1);
         QCOMPARE(verdict.issues[0].place.file, u"indexer1.log"_s);
         const QByteArray line =
@@ -319,7 +322,7 @@ private slots:
         cluster.logShardMapping();
         cluster.add(node == "receiver1"_L1 ? u"receiver2"_s : u"receiver1"_s, u"ERROR"_s,
                     u"a.TCPEventPublisher"_s, u"Error on sending to 192.0.2.11:11224"_s);
-        const QList<NodeVerdict> verdicts = judgeLogs(sevenNodePlan(), cluster);
+        const QList<NodeVerdict> verdicts = verdictsFromLogs(sevenNodePlan(), cluster);
         QCOMPARE(errorsAndWarnings(verdicts), QStringList{node + u" member.down"_s});
         for (const NodeVerdict &verdict : verdicts)
             QCOMPARE(verdict.members.size(), verdict.node == node ? 0 : 5);
@@ -337,7 +340,7 @@ private slots:
             cluster.start(node);
         cluster.replaceInLog(u"indexer1"_s, "Member joined", "x");
         cluster.kill(u"dashboard"_s);
-        QCOMPARE(errorsAndWarnings(judgeLogs(plan, cluster)),
+        QCOMPARE(errorsAndWarnings(verdictsFromLogs(plan, cluster)),
                  QStringList{u"dashboard member.down"_s});
     }
 
@@ -351,7 +354,7 @@ private slots:
         for (const NodePlan &node : sevenNodePlan().nodes.first(5))
             cluster.replaceInLog(node.id, "Member joined", "x");
         cluster.add(u"dashboard"_s, u"INFO"_s, u"a.CarbonServerManager"_s, u"Halting JVM"_s);
-        QCOMPARE(errorsAndWarnings(judgeLogs(sevenNodePlan(), cluster)),
+        QCOMPARE(errorsAndWarnings(verdictsFromLogs(sevenNodePlan(), cluster)),
                  QStringList{u"dashboard start.stopped"_s});
     }
 
@@ -362,7 +365,7 @@ private slots:
             LogCluster cluster(plan);
             cluster.startAll();
             cluster.removeLog(node.id);
-            QCOMPARE(errorsAndWarnings(judgeLogs(plan, cluster)),
+            QCOMPARE(errorsAndWarnings(verdictsFromLogs(plan, cluster)),
                      QStringList{node.id + u" log.missing"_s});
         }
     }
@@ -377,7 +380,7 @@ private slots:
         cluster.wait(1min);
         cluster.logShardMapping();
         cluster.replaceInLog(u"dashboard"_s, cluster.log(u"dashboard"_s), staleLog);
-        QCOMPARE(errorsAndWarnings(judgeLogs(sevenNodePlan(), cluster)), QStringList());
+        QCOMPARE(errorsAndWarnings(verdictsFromLogs(sevenNodePlan(), cluster)), QStringList());
     }
 
     void dropped_indexer_is_found_in_logs_that_begin_after_the_start()
@@ -388,7 +391,7 @@ private slots:
         for (const NodePlan &node : plan.nodes)
             cluster.replaceInLog(node.id, cluster.log(node.id), {});
         cluster.logShardMapping({u"indexer2"_s});
-        QStringList issues = errorsAndWarnings(judgeLogs(plan, cluster));
+        QStringList issues = errorsAndWarnings(verdictsFromLogs(plan, cluster));
         issues.removeIf([](const QString &issue) { return issue.endsWith("log.cut"_L1); });
         QCOMPARE(issues, QStringList{u"indexer2 index.dropped"_s});
     }
@@ -400,11 +403,11 @@ private slots:
         const QByteArray log = cluster.log(u"dashboard"_s);
         const qsizetype end = log.indexOf('\n', log.indexOf("Checking for leader")) + 1;
         cluster.replaceInLog(u"dashboard"_s, log.sliced(end), {});
-        QCOMPARE(errorsAndWarnings(judgeLogs(sevenNodePlan(), cluster)),
+        QCOMPARE(errorsAndWarnings(verdictsFromLogs(sevenNodePlan(), cluster)),
                  QStringList{u"dashboard start.unfinished"_s});
         cluster.wait(2min);
         cluster.add(u"receiver1"_s, u"INFO"_s, u"a.DataBridge"_s, u"user admin connected"_s);
-        const QList<NodeVerdict> verdicts = judgeLogs(sevenNodePlan(), cluster);
+        const QList<NodeVerdict> verdicts = verdictsFromLogs(sevenNodePlan(), cluster);
         QCOMPARE(errorsAndWarnings(verdicts), QStringList{u"dashboard start.stuck"_s});
         QVERIFY(verdicts.last().issues.first().fix.label.startsWith("Stop all nodes"_L1));
     }
@@ -420,7 +423,7 @@ private slots:
         cluster.replaceInLog(node, "Clustering has been enabled", "Clustering has been disabled");
         cluster.replaceInLog(node, "Connected to mount", "x");
         cluster.replaceInLog(node, "Started SPARK MASTER", "Starting SPARK in the LOCAL mode");
-        QCOMPARE(errorsAndWarnings(judgeLogs(plan, cluster)), QStringList());
+        QCOMPARE(errorsAndWarnings(verdictsFromLogs(plan, cluster)), QStringList());
     }
 
     void cluster_with_its_own_membership_scheme_is_healthy()
@@ -433,7 +436,7 @@ private slots:
             cluster.replaceInLog(node.id, "Using wka", "Using aws");
             node.ip.clear();
         }
-        const QList<NodeVerdict> verdicts = judgeLogs(plan, cluster);
+        const QList<NodeVerdict> verdicts = verdictsFromLogs(plan, cluster);
         QCOMPARE(errorsAndWarnings(verdicts), QStringList());
         QCOMPARE(verdicts[0].members.size(), 1);
     }
@@ -441,17 +444,22 @@ private slots:
     void error_counts_only_while_it_continues_data()
     {
         QTest::addColumn<QString>("text");
-        QTest::addColumn<QList<int>>("pauses"); // The minutes that pass after each occurrence.
+        // The error is logged once for each list item. The item is the number of minutes that pass
+        // afterwards.
+        QTest::addColumn<QList<int>>("pauses");
         QTest::addColumn<Severity>("severity");
-        const QString outage = u"Communications link failure"_s;
-        QTest::newRow("just now") << outage << QList<int>{1} << Severity::Error;
-        QTest::newRow("yesterday") << outage << QList<int>{1440} << Severity::Warning;
-        QTest::newRow("every hour") << outage << QList<int>{60, 60, 59} << Severity::Error;
+        const QString databaseOutageMessage = u"Communications link failure"_s;
+        QTest::newRow("just now") << databaseOutageMessage << QList<int>{1} << Severity::Error;
+        QTest::newRow("yesterday")
+            << databaseOutageMessage << QList<int>{1440} << Severity::Warning;
+        QTest::newRow("every hour")
+            << databaseOutageMessage << QList<int>{60, 60, 59} << Severity::Error;
         QTest::newRow("every minute, until an hour ago")
-            << outage << QList<int>{1, 1, 60} << Severity::Warning;
+            << databaseOutageMessage << QList<int>{1, 1, 60} << Severity::Warning;
         QTest::newRow("twice, months apart")
-            << outage << QList<int>{90000, 4000} << Severity::Warning;
-        QTest::newRow("twice, hours apart") << outage << QList<int>{480, 600} << Severity::Warning;
+            << databaseOutageMessage << QList<int>{90000, 4000} << Severity::Warning;
+        QTest::newRow("twice, hours apart")
+            << databaseOutageMessage << QList<int>{480, 600} << Severity::Warning;
         QTest::newRow("until a restart")
             << u"SparkContext has been shutdown"_s << QList<int>{90000} << Severity::Error;
         QTest::newRow("during a restart of a peer")
@@ -472,7 +480,7 @@ private slots:
             cluster.wait(std::chrono::minutes(pause));
         }
         cluster.add(u"dashboard"_s, u"INFO"_s, u"a.DataBridge"_s, u"user admin connected"_s);
-        const QList<Issue> issues = judgeLogs(sevenNodePlan(), cluster).last().issues;
+        const QList<Issue> issues = verdictsFromLogs(sevenNodePlan(), cluster).last().issues;
         QCOMPARE(issues.size(), 1);
         QCOMPARE(issues[0].severity, severity);
         QVERIFY2(issues[0].detail.contains("at 2016-09-21 11:"_L1), qPrintable(issues[0].detail));
@@ -488,10 +496,11 @@ private slots:
                     u"WSO2 Carbon started in 42 sec"_s);
         cluster.wait(1000h);
         cluster.add(u"receiver1"_s, u"INFO"_s, u"a.DataBridge"_s, u"user admin connected"_s);
-        QCOMPARE(judgeLogs(sevenNodePlan(), cluster).last().issues.at(0).severity,
+        QCOMPARE(verdictsFromLogs(sevenNodePlan(), cluster).last().issues.at(0).severity,
                  Severity::Warning);
         cluster.replaceInLog(u"dashboard"_s, "Current Node Data Purging", "x");
-        QCOMPARE(judgeLogs(sevenNodePlan(), cluster).last().issues.at(0).severity, Severity::Error);
+        QCOMPARE(verdictsFromLogs(sevenNodePlan(), cluster).last().issues.at(0).severity,
+                 Severity::Error);
     }
 
     void startup_error_stays_an_error_unless_it_only_dropped_events()
@@ -505,7 +514,7 @@ private slots:
         cluster.add(u"receiver2"_s, u"INFO"_s, u"a.StartupFinalizerServiceComponent"_s,
                     u"WSO2 Carbon started in 42 sec"_s);
         for (int i = 0; i < 2; ++i) {
-            const QList<Issue> issues = judgeLogs(sevenNodePlan(), cluster)[1].issues;
+            const QList<Issue> issues = verdictsFromLogs(sevenNodePlan(), cluster)[1].issues;
             QCOMPARE(issues.size(), 2);
             QVERIFY(issues[0].id == "port.thrift"_L1 && issues[0].severity == Severity::Error);
             QVERIFY(issues[1].id == "events.dropped"_L1 && issues[1].severity == Severity::Warning);
@@ -523,7 +532,7 @@ private slots:
             cluster.replaceInLog(node.id, "Starting WSO2 Carbon...", "Stopping");
             cluster.replaceInLog(node.id, "WSO2 Carbon started", "x");
         }
-        for (const QString &issue : errorsAndWarnings(judgeLogs(plan, cluster)))
+        for (const QString &issue : errorsAndWarnings(verdictsFromLogs(plan, cluster)))
             QVERIFY2(issue.endsWith(" log.cut"_L1), qPrintable(issue));
     }
 

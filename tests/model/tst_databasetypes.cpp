@@ -128,8 +128,9 @@ private slots:
             for (const QString &type : {u"sqlserver"_s, u"postgresql"_s, u"oracle"_s})
                 QTest::addRow("%s, %s", qPrintable(tree), qPrintable(type)) << tree << type;
     }
-    /// Only the faulty SQL statements in the pack change (facts: databases, postgresql; databases,
-    /// sql server).
+    /// Some SQL statements in WSO2's configuration files fail on PostgreSQL or SQL Server. A
+    /// deployment must correct those and leave the rest of each file unchanged (facts: databases,
+    /// postgresql; databases, sql server).
     void known_mistakes_in_the_packs_are_corrected()
     {
         QFETCH(const QString, tree);
@@ -154,10 +155,10 @@ private slots:
                 expected.replace("CREATE CLUSTERED INDEX", "CREATE INDEX");
             if (type == "postgresql"_L1 && tree != "wso2das-3.0.0"_L1 &&
                 name == "rdbms-config.xml"_L1) {
-                const QByteArray commentedQueryEnd = "data=EXCLUDED.data</recordMergeQuery-->";
-                const qsizetype end = expected.indexOf(commentedQueryEnd);
+                const QByteArray endOfCommentedOutQuery = "data=EXCLUDED.data</recordMergeQuery-->";
+                const qsizetype end = expected.indexOf(endOfCommentedOutQuery);
                 QVERIFY(end > 0);
-                expected.replace(end, commentedQueryEnd.size(),
+                expected.replace(end, endOfCommentedOutQuery.size(),
                                  "data=EXCLUDED.data</recordMergeQuery>");
                 expected.remove(expected.lastIndexOf("<!--recordMergeQuery", end) + 1, 3);
             }
@@ -216,9 +217,12 @@ private slots:
                     .contains("\nmysql -h a.example -P 3307 "_L1));
         QVERIFY(scriptFor("oracle", u"jdbc:oracle:thin:@DASPROD"_s)
                     .contains("\nsqlplus system@DASPROD @"_L1));
-        const QString hostlessScript = scriptFor("postgresql", u"jdbc:postgresql:{database}"_s);
-        QVERIFY2(hostlessScript.contains("\n# psql -h HOST "_L1), qPrintable(hostlessScript));
-        QVERIFY2(!hostlessScript.contains("\npsql"_L1), qPrintable(hostlessScript));
+        const QString scriptForUrlWithoutHost =
+            scriptFor("postgresql", u"jdbc:postgresql:{database}"_s);
+        QVERIFY2(scriptForUrlWithoutHost.contains("\n# psql -h HOST "_L1),
+                 qPrintable(scriptForUrlWithoutHost));
+        QVERIFY2(!scriptForUrlWithoutHost.contains("\npsql"_L1),
+                 qPrintable(scriptForUrlWithoutHost));
         ClusterPlan plan = planWithDatabaseType(u"mysql"_s);
         plan.databases.metrics.url = u"jdbc:mysql://m.example:3308/metering"_s;
         QVERIFY(databasesScript(profile, plan).contains("\nmysql -h m.example -P 3308 "_L1));

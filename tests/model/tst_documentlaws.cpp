@@ -230,7 +230,8 @@ private slots:
         QTest::newRow("comments") << u"<a>"_s + u"<!--b-->"_s.repeated(100'000) + u"<c>1</c></a>"_s;
         QTest::newRow("elements") << u"<a>"_s + u"<b/>"_s.repeated(200'000) + u"<c>1</c></a>"_s;
     }
-    /// Quadratic work on these inputs would exceed the time limit of the test.
+    /// The test measures no time. Its inputs are so large that an algorithm with quadratic running
+    /// time would exceed the test's timeout.
     void huge_attribute_takes_linear_time()
     {
         QFETCH(const QString, text);

@@ -267,10 +267,13 @@ private slots:
     {
         const QString zip = m_folder->filePath(u"damaged.zip"_s);
         QVERIFY(QFile::copy(m_zipWithUnusualEntries, zip));
-        QVERIFY_OK(writeFullPacks(zip)); // The first run caches that the zip is intact.
+        // Export once while the zip is intact. The cached result of that integrity check must not
+        // hide the damage that the test adds below.
+        QVERIFY_OK(writeFullPacks(zip));
         QVERIFY(QDir(outputFolder()).removeRecursively());
         QByteArray bytes = *readFile(m_zipWithUnusualEntries);
-        const QByteArray name = kTopFolder.toUtf8() + "stored.bin"; // No edit reads this file.
+        // Damage a file that is only copied and never edited, because that must be detected too.
+        const QByteArray name = kTopFolder.toUtf8() + "stored.bin";
         const qsizetype content = bytes.indexOf(name) + name.size() + 100;
         bytes[content] = char(bytes[content] ^ 1);
         QVERIFY_OK(writeFile(zip, bytes, kPublicFileMode));
@@ -365,7 +368,8 @@ private slots:
     {
         const QByteArray mountPoint = QFile::encodeName(m_folder->filePath(u"a"_s));
         QVERIFY(QDir(m_folder->path()).mkdir(u"a"_s));
-        // The disk holds seven packs of 6 MB, but no temporary copy of one.
+        // The 43 MB disk has room for the seven output zips of 6 MB each, but not for an additional
+        // temporary copy.
         if (::mount("tmpfs", mountPoint.constData(), "tmpfs", 0, "size=43m") != 0)
             DAS_SKIP_UNPRIVILEGED("only root can mount a small disk");
         const auto unmount = qScopeGuard([&] { ::umount(mountPoint.constData()); });

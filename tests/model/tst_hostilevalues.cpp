@@ -80,8 +80,9 @@ bool isRefused(const ClusterPlan &plan, const QString &where)
     });
 }
 
-/// Runs readback.py, which parses the generated files and compares them with those in the folder
-/// `reference`. Each case is a value and its folder. Returns the mismatches.
+/// Runs readback.py, which parses the generated files with independent parsers and returns the
+/// values that did not survive. `reference` has the files for a harmless value. Each item of
+/// `cases` is a test value and the folder with the files generated for it.
 QStringList readBackMismatches(const QString &reference,
                                const QList<std::pair<QString, QString>> &cases)
 {
@@ -130,15 +131,15 @@ private slots:
         const QTemporaryDir folder;
         const Secrets secrets{{kDatabasePasswordName, u"db-secret"_s},
                               {kSvnPasswordName, u"svn-secret"_s}};
-        const auto planWith = [&](const QString &value) {
+        const auto planWithFieldValue = [&](const QString &value) {
             return test::samplePlanWithValue(textField, value, folder.path());
         };
         const QString reference = folder.filePath(u"reference"_s);
-        QVERIFY_OK(writeGeneratedFiles(planWith(kHarmlessValue), secrets, reference));
+        QVERIFY_OK(writeGeneratedFiles(planWithFieldValue(kHarmlessValue), secrets, reference));
         QList<std::pair<QString, QString>> cases;
         int refusedCount = 0;
         for (const HostileValue &value : test::hostileValues()) {
-            const ClusterPlan plan = planWith(value.value);
+            const ClusterPlan plan = planWithFieldValue(value.value);
             if (isRefused(plan, QLatin1StringView(textField.where))) {
                 ++refusedCount;
                 continue;
@@ -146,7 +147,8 @@ private slots:
             const QString caseFolder = folder.filePath(u"case-"_s + QString::number(cases.size()));
             const Result<> written = writeGeneratedFiles(plan, secrets, caseFolder);
             if (!written && !QFileInfo::exists(written.error().file)) {
-                // The value is not a possible file name for a jar.
+                // The export failed because this value cannot be a file name, so the test could not
+                // create the jar that the plan refers to.
                 QVERIFY(written.error().file.contains(value.value));
                 continue;
             }

@@ -61,7 +61,7 @@ QStringList issueIdsAndKeys(const ImportedCluster &imported)
 }
 
 /// Returns `plan` without the values that an import cannot read from installation folders.
-ClusterPlan importablePart(ClusterPlan plan)
+ClusterPlan withoutUnimportableValues(ClusterPlan plan)
 {
     plan.source.clear();
     plan.hosts.clear();
@@ -100,7 +100,7 @@ private slots:
         const InMemoryHomes homes(sevenNodePlan());
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        QCOMPARE(planToJson(imported->plan), planToJson(importablePart(homes.plan)));
+        QCOMPARE(planToJson(imported->plan), planToJson(withoutUnimportableValues(homes.plan)));
         for (const Issue &issue : imported->issues)
             QVERIFY2(issue.severity != Severity::Error, qPrintable(issueText(issue)));
     }
@@ -132,13 +132,14 @@ private slots:
         InMemoryHomes homes(plan, u"other values"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        QCOMPARE(planToJson(imported->plan), planToJson(importablePart(plan)));
+        QCOMPARE(planToJson(imported->plan), planToJson(withoutUnimportableValues(plan)));
 
         plan.deploymentSync = {};
         plan.spark.symbolicLink.clear();
         const auto importOfMinimalPlan = importHomes(InMemoryHomes(plan, u"few values"_s).opened);
         QVERIFY_OK(importOfMinimalPlan);
-        QCOMPARE(planToJson(importOfMinimalPlan->plan), planToJson(importablePart(plan)));
+        QCOMPARE(planToJson(importOfMinimalPlan->plan),
+                 planToJson(withoutUnimportableValues(plan)));
     }
 
     void missing_file_in_a_home_is_reported()
@@ -149,7 +150,7 @@ private slots:
         QVERIFY_OK(imported);
         const QStringList issueIds = issueIdsAndKeys(*imported);
         QVERIFY(issueIds.contains(u"import.file.missing nodes/3"_s));
-        ClusterPlan plan = importablePart(homes.plan);
+        ClusterPlan plan = withoutUnimportableValues(homes.plan);
         // The import cannot find this node's local database, because only registry.xml names it and
         // that file is missing.
         plan.nodes[kAnalyzer2].database.clear();
@@ -308,14 +309,16 @@ private slots:
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
 
-        // Hints are ignored, because a changed database also causes one about the mount's cacheId.
+        // Compare only errors and warnings. Changing a database URL also causes a hint about the
+        // cacheId in registry.xml, which is not under test here.
         QList<Issue> errorsAndWarnings = imported->issues;
         errorsAndWarnings.removeIf(
             [](const auto &candidate) { return candidate.severity == Severity::Hint; });
         QStringList newIssues = issueText(errorsAndWarnings);
         for (const QString &baselineIssue : baselineIssues)
             newIssues.removeOne(baselineIssue);
-        // A misspelled element is also reported as a difference from the other analyzer.
+        // A misspelled XML element causes a second issue, because the node then differs from the
+        // other analyzer. Ignore that issue.
         newIssues.removeIf(
             [](const QString &texts) { return texts.contains("datasource is set"_L1); });
         QVERIFY2(newIssues.size() == 1, qPrintable(newIssues.join(u'\n')));
@@ -391,7 +394,7 @@ private slots:
         plan.cluster.wellKnownMembers = Role::Receiver;
         const auto imported = importHomes(InMemoryHomes(plan, u"receivers only"_s).opened);
         QVERIFY_OK(imported);
-        QCOMPARE(planToJson(imported->plan), planToJson(importablePart(plan)));
+        QCOMPARE(planToJson(imported->plan), planToJson(withoutUnimportableValues(plan)));
         QVERIFY(!issueIdsAndKeys(*imported).join(u' ').contains(u"import.member"_s));
     }
 
@@ -402,8 +405,9 @@ private slots:
         InMemoryHomes homes(plan, u"vault"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        QCOMPARE(planToJson(imported->plan), planToJson(importablePart(plan)));
-        // A local registry in an H2 file has no password in the plan, so it needs no alias.
+        QCOMPARE(planToJson(imported->plan), planToJson(withoutUnimportableValues(plan)));
+        // The plan has no password for a local registry in an embedded H2 database. Removing that
+        // datasource's Secure Vault alias must therefore not cause an issue.
         homes.replaceOnAllNodes(kMasterDatasources,
                                 u" svns:secretAlias=\"Datasources.WSO2_CARBON_DB[^\"]*\""_s,
                                 QString());
@@ -428,7 +432,7 @@ private slots:
         homes.edit(kReceiver1, kAxis2Xml, u"wso2\\.qa\\.das\\.domain"_s, u"wso2.other"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        QCOMPARE(imported->plan, importablePart(homes.plan));
+        QCOMPARE(imported->plan, withoutUnimportableValues(homes.plan));
     }
 
     void node_with_an_empty_member_list_gets_missing_member_errors()
@@ -482,7 +486,7 @@ private slots:
         }
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        QCOMPARE(imported->plan, importablePart(homes.plan));
+        QCOMPARE(imported->plan, withoutUnimportableValues(homes.plan));
         for (const Issue &issue : imported->issues)
             QVERIFY2(issue.severity != Severity::Error, qPrintable(issueText(issue)));
     }
@@ -494,7 +498,7 @@ private slots:
                    u"<parameter name=\"domain\">first</parameter><parameter name=\"domain\">"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        QCOMPARE(imported->plan, importablePart(homes.plan));
+        QCOMPARE(imported->plan, withoutUnimportableValues(homes.plan));
     }
 
     void unused_hbase_datasource_is_reported()
@@ -504,10 +508,11 @@ private slots:
             homes.edited[node]->files.remove(kAnalyticsConfig);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        const auto unusedCount = std::ranges::count_if(imported->issues, [](const auto &candidate) {
-            return candidate.id == "import.datasource.unused"_L1;
-        });
-        QCOMPARE(unusedCount, homes.plan.nodes.size());
+        const auto unusedDatasourceIssueCount =
+            std::ranges::count_if(imported->issues, [](const auto &candidate) {
+                return candidate.id == "import.datasource.unused"_L1;
+            });
+        QCOMPARE(unusedDatasourceIssueCount, homes.plan.nodes.size());
         QVERIFY(imported->plan.eventStore.kind == EventStoreKind::Database);
     }
 
@@ -541,7 +546,7 @@ private slots:
         homes.edited[kAnalyzer2]->files.clear();
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        ClusterPlan plan = importablePart(homes.plan);
+        ClusterPlan plan = withoutUnimportableValues(homes.plan);
         plan.nodes[kAnalyzer2] = imported->plan.nodes[kAnalyzer2];
         QCOMPARE(imported->plan, plan);
         QCOMPARE(imported->plan.nodes[kAnalyzer2].id, u"analyzer2"_s);
@@ -653,11 +658,11 @@ private slots:
             test::samplePlanWithGuidePaths(Pattern::Custom, u"wso2das-3.1.0"_s));
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        const auto unknownRoleCount =
+        const auto unknownRoleIssueCount =
             std::ranges::count_if(imported->issues, [](const auto &candidate) {
                 return candidate.id == "import.roles.unknown"_L1;
             });
-        QCOMPARE(unknownRoleCount, homes.plan.nodes.size());
+        QCOMPARE(unknownRoleIssueCount, homes.plan.nodes.size());
         QVERIFY(imported->plan.pattern == Pattern::Custom);
         for (qsizetype i = 0; i < homes.plan.nodes.size(); ++i) {
             const Roles detectableRoles = Role::Receiver | Role::Analyzer;

@@ -95,10 +95,10 @@ private slots:
             osgiManifest("com.mysql.jdbc", "5.1.49"));
         const QString olderJar = writeJar(u"Downloads/mysql-connector-java-5.1.38-bin.jar"_s,
                                           osgiManifest("com.mysql.jdbc", "5.1.38"));
-        const QString svnKit =
+        const QString svnKitJarPath =
             writeJar(u"home/repository/components/dropins/svnkit-all-1.8.7.wso2v1.jar"_s,
                      osgiManifest("svnkit-all", "1.8.7.wso2v1"));
-        const QString trilead = writeJar(
+        const QString trileadSshJarPath = writeJar(
             u"home/repository/components/lib/trilead-ssh2-1.0.0-build215.jar"_s, kPlainManifest);
         // This empty file is an interrupted download.
         writeJar(u"Downloads/mysql-connector-java-5.1.50.jar"_s, {});
@@ -110,10 +110,11 @@ private slots:
             if (jar.path.startsWith(m_folder->path()))
                 pathsInTestFolder.append(jar.path);
         }
-        QCOMPARE(pathsInTestFolder,
-                 (QStringList{mavenJar, olderJar, jarBesidePack, svnKit, trilead}));
+        QCOMPARE(pathsInTestFolder, (QStringList{mavenJar, olderJar, jarBesidePack, svnKitJarPath,
+                                                 trileadSshJarPath}));
 
-        // The fixes for missing jars add the discovered jars to the plan.
+        // Validation reports the jars that the plan lacks. The automatic fix of each such issue
+        // must add the jars that were found above to the plan.
         ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2das-3.0.0"_s);
         const auto applyFix = [&](const QString &rule) {
             for (const Issue &issue : validateWithJars(plan, jars)) {
@@ -124,7 +125,7 @@ private slots:
         applyFix(u"mysql.driver-jar.missing"_s);
         applyFix(u"sync.client-jars.missing"_s);
         QCOMPARE(plan.connection().driverJar, mavenJar);
-        QCOMPARE(plan.deploymentSync.clientJars, (QStringList{svnKit, trilead}));
+        QCOMPARE(plan.deploymentSync.clientJars, (QStringList{svnKitJarPath, trileadSshJarPath}));
     }
 
     void fix_for_a_missing_jar_names_the_version()
@@ -226,13 +227,13 @@ private slots:
             m_folder->filePath(u"mvn"_s),
             "#!/bin/sh\nprintf 'Configured Artifact: a\\nConfigured Artifact: b'; read -r never",
             kPublicFileMode | QFile::ExeOwner));
-        int lastCount = 0;
+        int lastReportedJarCount = 0;
         downloadJars({kTrileadSshJar, kSvnKitMavenJars[0], kSvnKitMavenJars[1]},
-                     [&lastCount](int count) {
-                         lastCount = count;
+                     [&lastReportedJarCount](int count) {
+                         lastReportedJarCount = count;
                          return count == 0;
                      });
-        QCOMPARE(lastCount, 1);
+        QCOMPARE(lastReportedJarCount, 1);
     }
 
     void downloaded_jar_with_a_wrong_checksum_is_not_used()
@@ -249,7 +250,7 @@ private slots:
         ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2das-3.1.0"_s);
         plan.deploymentSync = {};
         const QString name = plan.connection().type->recommendedDriver.name;
-        const auto isCopied = [&plan, &name, this](const QString &folder) {
+        const auto isDriverCopiedToNode = [&plan, &name, this](const QString &folder) {
             plan.connection().driverJar = writeJar(folder + name, kPlainManifest);
             const NodeChanges changes =
                 computeChanges(*profileById(plan.product), plan, plan.nodes.first(),
@@ -261,11 +262,11 @@ private slots:
             });
         };
         QVERIFY_OK(test::StandInPack(plan.product).writeTo(m_folder->filePath(u"home"_s)));
-        QVERIFY(isCopied(u"das-setup/jars/"_s));
+        QVERIFY(isDriverCopiedToNode(u"das-setup/jars/"_s));
         writeJar(u"home/repository/components/lib/mysql-connector-java-5.1.38.jar"_s,
                  kPlainManifest);
-        QVERIFY(!isCopied(u"das-setup/jars/"_s));
-        QVERIFY(isCopied(u"chosen/"_s));
+        QVERIFY(!isDriverCopiedToNode(u"das-setup/jars/"_s));
+        QVERIFY(isDriverCopiedToNode(u"chosen/"_s));
     }
 
     void driver_is_reported_missing_only_if_no_jar_can_contain_it()

@@ -547,11 +547,11 @@ private slots:
                      id.constData());
             QVERIFY2(!row.translatedMeaning().endsWith(u'.'), id.constData());
             for (const QString &sign : row.signs) {
-                const auto containsSign = [&](const LogSample &sample) {
+                const auto containsIdentifyingText = [&](const LogSample &sample) {
                     return sample.id == id &&
                            (QByteArray(sample.message) + sample.more).contains(sign.toLatin1());
                 };
-                QVERIFY2(!sign.isEmpty() && std::ranges::any_of(kSamples, containsSign),
+                QVERIFY2(!sign.isEmpty() && std::ranges::any_of(kSamples, containsIdentifyingText),
                          qPrintable(sign));
             }
         }

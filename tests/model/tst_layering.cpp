@@ -71,8 +71,9 @@ private slots:
             QVERIFY2(fileLayerIndex >= 0,
                      qPrintable(path + u" is in a folder that the order does not name"_s));
             for (const QString &name : includedHeaders(path)) {
-                // Check only headers that exist below `top`. The folder name is not enough, because
-                // model/ and wizard/ both have the folders "cluster" and "deploy".
+                // Check only headers from the source tree under test (model/ or wizard/). An
+                // include such as "deploy/x.h" could belong to either, because both have folders
+                // with the same names.
                 if (QFile::exists(test::projectRootFolder() + u'/' + top + u'/' + name))
                     QVERIFY2(order.indexOf(name.section(u'/', 0, 0)) <= fileLayerIndex,
                              qPrintable(path + u" includes "_s + name));

@@ -46,7 +46,8 @@ class TestNodeScript : public QObject {
         return readFile(m_fixture->home + u'/' + m_fixture->config).value_or(QByteArray());
     }
 
-    /// Archives the installation folder, and returns the options that unpack it for "daemon".
+    /// Creates a tar archive of the installation folder. Returns the options with which node.sh
+    /// unpacks that archive for the user "daemon".
     QString createPack() const
     {
         const QString pack = m_fixture->folder.filePath(u"pack.tar"_s);
@@ -187,7 +188,8 @@ private slots:
         QCOMPARE(configFileContent(), QByteArray("better\n"));
         const QByteArray pidBefore =
             readFile(m_fixture->home + u"/wso2carbon.pid"_s).value_or(QByteArray());
-        VERIFY_EXIT(0, u"restart"_s, u"--install --job 1"_s); // The same job does not run twice.
+        // Repeating a restart with the same job ID must not restart the server again.
+        VERIFY_EXIT(0, u"restart"_s, u"--install --job 1"_s);
         QCOMPARE(readFile(m_fixture->home + u"/wso2carbon.pid"_s).value_or(QByteArray()),
                  pidBefore);
         VERIFY_EXIT(0, u"restart"_s, u"--undo"_s);

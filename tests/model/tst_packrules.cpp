@@ -48,9 +48,8 @@ private:
     std::unique_ptr<test::OverlayPack> m_pack;
 };
 
-/// Returns the result of inspecting a product pack (a PackInspectionResult) in which validation
-/// finds nothing wrong.
-PackInspectionResult faultlessSurvey()
+/// Returns the inspection result of a product pack for which validation reports no issue.
+PackInspectionResult inspectionWithoutIssues()
 {
     PackInspectionResult survey;
     survey.productId = kProductId;
@@ -78,7 +77,8 @@ QStringList issueLines(const QList<Issue> &issues)
 QList<Issue> validateWithPacks(const ClusterPlan &plan, const PackInspectionResults &packs)
 {
     QList<Issue> issues = validate(plan, profileById(plan.product), packs);
-    // Each node has its own folder in these tests. tst_rules covers the hint about that.
+    // Ignore the hint that the nodes have different installation paths, which is always true in
+    // these tests.
     issues.removeIf([](const Issue &issue) { return issue.id == u"spark.home.different"_s; });
     return issues;
 }
@@ -89,8 +89,8 @@ class TestPackRules : public QObject {
     Q_OBJECT
 
 private slots:
-    void original_pack_has_a_clean_survey_data();
-    void original_pack_has_a_clean_survey();
+    void original_pack_shows_no_traces_of_use_data();
+    void original_pack_shows_no_traces_of_use();
     void traces_of_earlier_use_are_found_data();
     void traces_of_earlier_use_are_found();
     void configured_files_are_detected_data();
@@ -110,7 +110,7 @@ private:
     QSet<QString> m_testedRuleIds;
 };
 
-void TestPackRules::original_pack_has_a_clean_survey_data()
+void TestPackRules::original_pack_shows_no_traces_of_use_data()
 {
     QTest::addColumn<QString>("packName"); // An empty name selects the sample pack.
     QTest::newRow("sample pack") << QString();
@@ -119,7 +119,7 @@ void TestPackRules::original_pack_has_a_clean_survey_data()
             QTest::newRow(qPrintable(packName)) << packName;
 }
 
-void TestPackRules::original_pack_has_a_clean_survey()
+void TestPackRules::original_pack_shows_no_traces_of_use()
 {
     QFETCH(QString, packName);
     PackInspectionResult survey;
@@ -128,15 +128,16 @@ void TestPackRules::original_pack_has_a_clean_survey()
     else
         survey =
             inspectPackAtPath(test::unpackedPacksFolder() + u'/' + packName, {}).value_or(survey);
-    PackInspectionResult expectedSurvey;
-    expectedSurvey.path = survey.path;
-    expectedSurvey.productId = packName.isEmpty() ? kSamplePackProductId : packName;
-    expectedSurvey.hasDefaultAdminPassword = true; // Every original pack has the default password.
-    expectedSurvey.isPurgingOff = true;
-    expectedSurvey.hasDefaultKeystorePassword = !packName.isEmpty();
+    PackInspectionResult expectedInspection;
+    expectedInspection.path = survey.path;
+    expectedInspection.productId = packName.isEmpty() ? kSamplePackProductId : packName;
+    expectedInspection.hasDefaultAdminPassword =
+        true; // Every original pack has the default password.
+    expectedInspection.isPurgingOff = true;
+    expectedInspection.hasDefaultKeystorePassword = !packName.isEmpty();
     QCOMPARE(survey.missingFiles, QStringList());
     QCOMPARE(survey.editedFiles, QStringList());
-    QVERIFY(survey == expectedSurvey);
+    QVERIFY(survey == expectedInspection);
 }
 
 void TestPackRules::traces_of_earlier_use_are_found_data()
@@ -229,7 +230,7 @@ void TestPackRules::configured_files_are_detected()
 void TestPackRules::copies_of_datasource_files_are_found_data()
 {
     QTest::addColumn<QString>("name");
-    // A null content stands for a copy of master-datasources.xml.
+    // The content of the added file. If it is null, the test copies master-datasources.xml.
     QTest::addColumn<QByteArray>("content");
     QTest::addColumn<QList<InvalidDatasourceFile>>("copies");
     using Copies = QList<InvalidDatasourceFile>;
@@ -277,7 +278,7 @@ void TestPackRules::pid_file_is_matched_to_a_running_server()
     QCOMPARE(readServerPid(file), server.process());
     QVERIFY(QFile::copy(file, copiedHome.filePath(u"wso2carbon.pid"_s)));
     QCOMPARE(readServerPid(copiedHome.filePath(u"wso2carbon.pid"_s)), 0);
-    // A stale PID belongs to another process or to none.
+    // A PID file must be ignored if it names an unrelated process, no process, or no number.
     const QByteArray testPid = QByteArray::number(QCoreApplication::applicationPid());
     for (const QByteArray &pid : {testPid + '\n', QByteArray("99999999\n"), QByteArray("abc")}) {
         QVERIFY_OK(writeFile(file, pid, kPublicFileMode));
@@ -291,21 +292,22 @@ void TestPackRules::jars_are_looked_for_in_the_folders_of_each_version()
         const QString driver = u"/mysql-connector-java-5.1.49-bin.jar"_s;
         const QString svnKit = u"/svnkit-all-1.8.7.wso2v1.jar"_s;
         const QString trilead = u"/trilead-ssh2-1.0.0-build215.jar"_s;
-        const PackInspectionResult surveyWithJarsInPlace =
+        const PackInspectionResult inspectionWithJarsInPlace =
             FakePack({{profile.driverFolder + driver, "j"},
                       {profile.osgiBundleFolder + svnKit, "j"},
                       {profile.driverFolder + trilead, "j"}})
                 .survey(profile.id);
-        QCOMPARE(u'/' + surveyWithJarsInPlace.driverJarByDatabaseType.value(u"mysql"_s), driver);
-        QVERIFY(missingSvnJars(surveyWithJarsInPlace.installedJarNames).isEmpty());
-        const PackInspectionResult surveyWithMisplacedJars =
+        QCOMPARE(u'/' + inspectionWithJarsInPlace.driverJarByDatabaseType.value(u"mysql"_s),
+                 driver);
+        QVERIFY(missingSvnJars(inspectionWithJarsInPlace.installedJarNames).isEmpty());
+        const PackInspectionResult inspectionWithMisplacedJars =
             FakePack({{profile.osgiBundleFolder + driver, "j"},
                       {profile.osgiBundleFolder + u"/svnkit_1.8.9_1.0.0.jar"_s, "j"},
                       {profile.osgiBundleFolder + trilead, "j"},
                       {profile.driverFolder + driver + u".txt"_s, "j"}})
                 .survey(profile.id);
-        QCOMPARE(surveyWithMisplacedJars.driverJarByDatabaseType.value(u"mysql"_s) +
-                     surveyWithMisplacedJars.installedJarNames.join(u' '),
+        QCOMPARE(inspectionWithMisplacedJars.driverJarByDatabaseType.value(u"mysql"_s) +
+                     inspectionWithMisplacedJars.installedJarNames.join(u' '),
                  QString());
     }
 }
@@ -315,16 +317,16 @@ void TestPackRules::unusable_pack_reports_the_reason()
     const QTemporaryDir folder;
     QVERIFY(!inspectPackAtPath({}, {}));
     QVERIFY(!inspectPackAtPath(folder.filePath(u"absent"_s), {}));
-    const std::optional<PackInspectionResult> emptyFolderSurvey =
+    const std::optional<PackInspectionResult> emptyFolderInspection =
         inspectPackAtPath(folder.path(), {});
-    QVERIFY(emptyFolderSurvey && !emptyFolderSurvey->isUsable());
+    QVERIFY(emptyFolderInspection && !emptyFolderInspection->isUsable());
     QVERIFY(QDir(folder.path()).mkpath(u"bin"_s));
     QVERIFY_OK(writeFile(folder.filePath(u"bin/version.txt"_s), "WSO2 Stream Processor v4.0.0",
                          kPublicFileMode));
-    const std::optional<PackInspectionResult> unsupportedPackSurvey =
+    const std::optional<PackInspectionResult> unsupportedPackInspection =
         inspectPackAtPath(folder.path(), {});
-    QVERIFY(unsupportedPackSurvey &&
-            unsupportedPackSurvey->problem.contains(u"WSO2 Stream Processor v4.0.0"_s));
+    QVERIFY(unsupportedPackInspection &&
+            unsupportedPackInspection->problem.contains(u"WSO2 Stream Processor v4.0.0"_s));
     // An installation folder that is not on this computer is skipped.
     QVERIFY(inspectInstallationFolders({{}, folder.filePath(u"absent"_s)}, {}).isEmpty());
     QCOMPARE(inspectInstallationFolders({folder.path(), folder.path()}, {}).size(), 1);
@@ -342,14 +344,15 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
             m_testedRuleIds.insert(line.section(u' ', 1, 1));
         QTest::newRow(name) << lines << text << spoil;
     };
-    const auto addHomeSurvey = [](ClusterPlan &plan, PackInspectionResults &packs,
-                                  qsizetype node) -> PackInspectionResult & {
-        return *packs.homes.insert(plan.nodes[node].home, faultlessSurvey());
+    const auto addHomeInspection = [](ClusterPlan &plan, PackInspectionResults &packs,
+                                      qsizetype node) -> PackInspectionResult & {
+        return *packs.homes.insert(plan.nodes[node].home, inspectionWithoutIssues());
     };
 
-    addRow("good packs", {}, {}, [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
-        addHomeSurvey(plan, packs, 0);
-    });
+    addRow("good packs", {}, {},
+           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
+               addHomeInspection(plan, packs, 0);
+           });
     addRow(
         "no pack", {u"error pack.unusable source"_s}, u"cannot be used"_s,
         [](ClusterPlan &, PackInspectionResults &packs) { packs.source->problem = u"no zip"_s; });
@@ -363,16 +366,16 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
                packs.source->missingFiles = {kConfigurationFolder + u"a.xml"_s};
            });
     addRow("home is no pack", {u"warning pack.home nodes/1/home"_s}, u"intake2"_s,
-           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
-               addHomeSurvey(plan, packs, 1).problem = u"empty"_s;
+           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
+               addHomeInspection(plan, packs, 1).problem = u"empty"_s;
            });
     addRow("home of another version", {u"warning pack.home nodes/1/home"_s}, u"WSO2 DAS 3.1.0"_s,
-           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
-               addHomeSurvey(plan, packs, 1).productId = u"wso2das-3.0.1"_s;
+           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
+               addHomeInspection(plan, packs, 1).productId = u"wso2das-3.0.1"_s;
            });
     addRow("home incomplete", {u"warning pack.home nodes/1/home"_s}, u"intake2"_s,
-           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
-               addHomeSurvey(plan, packs, 1).missingFiles = {u"a"_s};
+           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
+               addHomeInspection(plan, packs, 1).missingFiles = {u"a"_s};
            });
     addRow("node id in the pack", {u"warning pack.node-id source"_s}, u"my-node-id.dat"_s,
            [](ClusterPlan &, PackInspectionResults &packs) {
@@ -380,19 +383,19 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
            });
     addRow("node ids of two homes", {u"warning pack.node-id nodes/3/home"_s},
            u"intake2 and evaluation2 have the same node ID"_s,
-           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
-               addHomeSurvey(plan, packs, 0).nodeId = {u"id"_s, "1"};
-               addHomeSurvey(plan, packs, 1).nodeId = {u"id"_s, "2"};
-               addHomeSurvey(plan, packs, 3).nodeId = {u"id"_s, "2"};
+           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
+               addHomeInspection(plan, packs, 0).nodeId = {u"id"_s, "1"};
+               addHomeInspection(plan, packs, 1).nodeId = {u"id"_s, "2"};
+               addHomeInspection(plan, packs, 3).nodeId = {u"id"_s, "2"};
            });
     addRow("pid in the pack", {u"warning pack.pid source"_s}, u"wso2carbon.pid"_s,
            [](ClusterPlan &, PackInspectionResults &packs) { packs.source->processId = 7; });
     addRow("server runs in a home", {u"warning pack.pid nodes/2/home"_s},
            u"The installation folder of evaluation1 has a running server: process 7"_s,
-           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
-               addHomeSurvey(plan, packs, 1).processId =
+           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
+               addHomeInspection(plan, packs, 1).processId =
                    6; // A server that has exited causes no issue.
-               PackInspectionResult &running = addHomeSurvey(plan, packs, 2);
+               PackInspectionResult &running = addHomeInspection(plan, packs, 2);
                running.processId = 7;
                running.isRunning = true;
            });
@@ -401,17 +404,18 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
            [](ClusterPlan &, PackInspectionResults &packs) { packs.source->isPurgingOff = true; });
     addRow("mail server of one receiver", {u"warning pack.mail nodes/1/home"_s},
            u"intake1 and intake2"_s,
-           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
-               addHomeSurvey(plan, packs, 0).mailSenderAndHost = u"das@a.example, smtp.a.example"_s;
-               addHomeSurvey(plan, packs, 1);
-               addHomeSurvey(plan, packs, 2); // This node is not a receiver.
+           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
+               addHomeInspection(plan, packs, 0).mailSenderAndHost =
+                   u"das@a.example, smtp.a.example"_s;
+               addHomeInspection(plan, packs, 1);
+               addHomeInspection(plan, packs, 2); // This node is not a receiver.
            });
     addRow("default password in configured folders", {u"hint pack.administrator nodes/0/home"_s},
            u"admin, on intake1, evaluation1"_s,
-           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
-               addHomeSurvey(plan, packs, 1);
+           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
+               addHomeInspection(plan, packs, 1);
                for (const int index : {0, 2}) {
-                   PackInspectionResult &configured = addHomeSurvey(plan, packs, index);
+                   PackInspectionResult &configured = addHomeInspection(plan, packs, index);
                    configured.hasDefaultAdminPassword = true;
                    configured.editedFiles = QStringList{u"repository/conf/user-mgt.xml"_s};
                }
@@ -421,36 +425,39 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
            u"default administrator"_s, [](ClusterPlan &, PackInspectionResults &packs) {
                packs.source->hasDefaultAdminPassword = true;
            });
-    addRow("key store as it came",
-           {u"warning pack.key nodes/1/home"_s, u"hint pack.key-password nodes/2/home"_s},
-           u"intake2"_s, [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
-               const QDateTime futureExpiry = QDateTime::currentDateTimeUtc().addYears(1);
-               addHomeSurvey(plan, packs, 0).keystore.survey.certificate = {futureExpiry, false};
-               PackInspectionResult &defaultKeystore = addHomeSurvey(plan, packs, 1);
-               defaultKeystore.keystore.survey.certificate = {futureExpiry, true};
-               // This node's default keystore password gets no hint of its own, because the node
-               // already gets the warning about the default key.
-               defaultKeystore.hasDefaultKeystorePassword = true;
-               addHomeSurvey(plan, packs, 2).hasDefaultKeystorePassword = true;
-           });
+    addRow(
+        "key store as it came",
+        {u"warning pack.key nodes/1/home"_s, u"hint pack.key-password nodes/2/home"_s},
+        u"intake2"_s, [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
+            const QDateTime futureExpiry = QDateTime::currentDateTimeUtc().addYears(1);
+            addHomeInspection(plan, packs, 0).keystore.survey.certificate = {futureExpiry, false};
+            PackInspectionResult &defaultKeystore = addHomeInspection(plan, packs, 1);
+            defaultKeystore.keystore.survey.certificate = {futureExpiry, true};
+            // This node's default keystore password gets no hint of its own, because the node
+            // already gets the warning about the default key.
+            defaultKeystore.hasDefaultKeystorePassword = true;
+            addHomeInspection(plan, packs, 2).hasDefaultKeystorePassword = true;
+        });
     addRow("keystores with defects",
            {u"error pack.vault-key nodes/1/home"_s, u"warning pack.keystore nodes/0/home"_s,
             u"hint cluster.vault.executors cluster/secureVault"_s},
-           u"RSA key"_s, [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
+           u"RSA key"_s, [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
                plan.cluster.secureVault = true;
-               addHomeSurvey(plan, packs, 0).keystore.isMissingFromTruststore = true;
-               addHomeSurvey(plan, packs, 1).keystore.survey.certificate = ServerCertificate{
+               addHomeInspection(plan, packs, 0).keystore.isMissingFromTruststore = true;
+               addHomeInspection(plan, packs, 1).keystore.survey.certificate = ServerCertificate{
                    .expiryTime = QDateTime::currentDateTimeUtc().addYears(1), .hasRsaKey = false};
            });
-    addRow(
-        "certificates that end",
-        {u"warning pack.certificate nodes/1/home"_s, u"warning pack.certificate nodes/2/home"_s},
-        u"(on intake2)"_s, [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
-            const QDateTime now = QDateTime::currentDateTimeUtc();
-            addHomeSurvey(plan, packs, 0).keystore.survey.certificate = {now.addDays(100), false};
-            addHomeSurvey(plan, packs, 1).keystore.survey.certificate = {now.addDays(-1), false};
-            addHomeSurvey(plan, packs, 2).keystore.survey.certificate = {now.addDays(80), false};
-        });
+    addRow("certificates that end",
+           {u"warning pack.certificate nodes/1/home"_s, u"warning pack.certificate nodes/2/home"_s},
+           u"(on intake2)"_s, [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
+               const QDateTime now = QDateTime::currentDateTimeUtc();
+               addHomeInspection(plan, packs, 0).keystore.survey.certificate = {now.addDays(100),
+                                                                                false};
+               addHomeInspection(plan, packs, 1).keystore.survey.certificate = {now.addDays(-1),
+                                                                                false};
+               addHomeInspection(plan, packs, 2).keystore.survey.certificate = {now.addDays(80),
+                                                                                false};
+           });
     addRow("older store queries", {u"warning pack.store-queries source"_s}, u"recordMergeQuery"_s,
            [](ClusterPlan &, PackInspectionResults &packs) {
                const FakePack pack({{kConfigurationFolder + u"analytics/rdbms-config.xml"_s,
@@ -466,40 +473,41 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
                plan.cluster.membership = Membership::KeepExisting;
            });
     addRow("a member that only counts", {u"hint pack.quorum cluster/domain"_s}, u"quorum"_s,
-           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
+           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
                plan = test::samplePlanWithGuidePaths(Pattern::MinimumHa, plan.product);
-               addHomeSurvey(plan, packs, 0).isQuorumEnabled = true;
+               addHomeInspection(plan, packs, 0).isQuorumEnabled = true;
            });
     addRow("a config registry for nodes that have run",
            {u"warning pack.mount databases/configRegistry/name"_s}, u"old database"_s,
-           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
+           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
                plan.databases.configRegistry.name = u"configdb"_s;
-               PackInspectionResult &survey = addHomeSurvey(plan, packs, 0);
+               PackInspectionResult &survey = addHomeInspection(plan, packs, 0);
                survey.registryMountsShareInstance = true;
                survey.processId = 1;
            });
     addRow("hazelcast.xml",
            {u"warning pack.hazelcast source"_s, u"warning pack.hazelcast nodes/0/home"_s},
-           u"hazelcast.xml"_s, [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
+           u"hazelcast.xml"_s,
+           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
                packs.source->hazelcastXml = u"repository/conf/etc/hazelcast.xml"_s;
-               addHomeSurvey(plan, packs, 0).hazelcastXml = packs.source->hazelcastXml;
+               addHomeInspection(plan, packs, 0).hazelcastXml = packs.source->hazelcastXml;
            });
     addRow("copies of data sources",
            {u"warning pack.datasources source"_s, u"warning pack.datasources source"_s,
             u"warning pack.datasources nodes/0/home"_s},
            u"the server also loads a-datasources.xml, which defines A, B again"_s,
-           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
+           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
                packs.source->invalidDatasourceFiles = {{u"a-datasources.xml"_s, {u"A"_s, u"B"_s}},
                                                        {u"b-datasources.xml"_s, {}}};
-               addHomeSurvey(plan, packs, 0).invalidDatasourceFiles =
+               addHomeInspection(plan, packs, 0).invalidDatasourceFiles =
                    packs.source->invalidDatasourceFiles.first(1);
            });
     addRow("configured pack", {u"warning pack.configured source"_s}, u"a, b, c and 2 more"_s,
-           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
+           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
                packs.source->editedFiles = {u"a"_s, u"b"_s, u"c"_s, u"d"_s, u"e"_s};
                // Edited files are reported for the product pack, but not for a node's installation
                // folder, where they are normal.
-               addHomeSurvey(plan, packs, 0).editedFiles = {u"a"_s};
+               addHomeInspection(plan, packs, 0).editedFiles = {u"a"_s};
            });
     addRow("pack with a bundle", {u"warning pack.configured source"_s}, u"das-setup"_s,
            [](ClusterPlan &, PackInspectionResults &packs) {
@@ -521,21 +529,21 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
                                   *databaseTypeOfUrl(u"jdbc:postgresql:"_s));
            });
     addRow("no driver in a home", {u"warning pack.driver nodes/3/home"_s}, u"evaluation2"_s,
-           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
-               addHomeSurvey(plan, packs, 3).driverJarByDatabaseType.clear();
+           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
+               addHomeInspection(plan, packs, 3).driverJarByDatabaseType.clear();
            });
     addRow("no driver in several homes is told once",
            {u"warning pack.driver connections/main/driverJar"_s},
            u"The installation folders of intake1, evaluation2 have no MySQL driver"_s,
-           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
-               addHomeSurvey(plan, packs, 0).driverJarByDatabaseType.clear();
-               addHomeSurvey(plan, packs, 3).driverJarByDatabaseType.clear();
+           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
+               addHomeInspection(plan, packs, 0).driverJarByDatabaseType.clear();
+               addHomeInspection(plan, packs, 3).driverJarByDatabaseType.clear();
            });
     addRow("all homes have the driver that the pack lacks", {}, {},
-           [addHomeSurvey](ClusterPlan &plan, PackInspectionResults &packs) {
+           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
                packs.source->driverJarByDatabaseType.clear();
                for (qsizetype i = 0; i < plan.nodes.size(); ++i)
-                   addHomeSurvey(plan, packs, i);
+                   addHomeInspection(plan, packs, i);
            });
     addRow("no SVNKit", {u"warning pack.svn-client deploymentSync/clientJars"_s},
            u"needs SVN client libraries"_s, [](ClusterPlan &, PackInspectionResults &packs) {
@@ -563,7 +571,7 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue()
     QFETCH(QString, text);
     QFETCH(InputMutation, spoil);
     ClusterPlan changed = customPlan();
-    PackInspectionResults packs{faultlessSurvey(), {}};
+    PackInspectionResults packs{inspectionWithoutIssues(), {}};
     spoil(changed, packs);
     QList<Issue> issues = validateWithPacks(changed, packs);
     // Ignore the general hints about missing jars, which have their own test.
@@ -589,8 +597,9 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue()
 /// its passwords with a new one.
 void TestPackRules::expired_certificate_is_renewed_with_the_same_key()
 {
-    PackInspectionResults packs{faultlessSurvey(), {}};
-    packs.homes.insert(customPlan().nodes[0].home, faultlessSurvey())->keystore.survey.certificate =
+    PackInspectionResults packs{inspectionWithoutIssues(), {}};
+    packs.homes.insert(customPlan().nodes[0].home, inspectionWithoutIssues())
+        ->keystore.survey.certificate =
         ServerCertificate{.expiryTime = QDateTime::currentDateTimeUtc().addDays(-1)};
     const QList<Issue> issues = validateWithPacks(customPlan(), packs);
     const auto issue = std::ranges::find(issues, u"pack.certificate"_s, &Issue::id);
@@ -612,19 +621,21 @@ void TestPackRules::jars_in_the_pack_remove_the_missing_jar_hints()
     const QStringList hints{u"hint mysql.driver-jar.missing connections/main/driverJar"_s,
                             u"hint sync.client-jars.missing deploymentSync/clientJars"_s};
     QCOMPARE(issueLines(validateWithPacks(customPlan(), {})), hints);
-    QCOMPARE(issueLines(validateWithPacks(customPlan(), {faultlessSurvey(), {}})), QStringList());
+    QCOMPARE(issueLines(validateWithPacks(customPlan(), {inspectionWithoutIssues(), {}})),
+             QStringList());
     PackInspectionResults homes;
     const ClusterPlan clusterPlan = customPlan();
     for (const NodePlan &node : clusterPlan.nodes) {
         // The hints about missing jars remain until the jars have been found in the installation
         // folder of every node.
         QCOMPARE(issueLines(validateWithPacks(clusterPlan, homes)), hints);
-        homes.homes.insert(node.home, faultlessSurvey());
+        homes.homes.insert(node.home, inspectionWithoutIssues());
     }
     QCOMPARE(issueLines(validateWithPacks(clusterPlan, homes)), QStringList());
-    PackInspectionResult otherVersionSurvey = faultlessSurvey();
-    otherVersionSurvey.productId = u"wso2das-3.0.1"_s;
-    QCOMPARE(issueLines(validateWithPacks(clusterPlan, {otherVersionSurvey, {}})).mid(1), hints);
+    PackInspectionResult otherVersionInspection = inspectionWithoutIssues();
+    otherVersionInspection.productId = u"wso2das-3.0.1"_s;
+    QCOMPARE(issueLines(validateWithPacks(clusterPlan, {otherVersionInspection, {}})).mid(1),
+             hints);
 }
 
 QTEST_GUILESS_MAIN(TestPackRules)

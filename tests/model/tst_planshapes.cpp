@@ -130,7 +130,7 @@ private slots:
                                          (!sampleValue.isDouble() || isInt(sampleValue));
             QVERIFY2(hasExpectedType || !parsed,
                      qPrintable(u"taken: "_s + QString::fromUtf8(json)));
-            // Empty optional database values are not written back.
+            // Skip the comparison for empty database settings, because saving a plan omits them.
             if (parsed && (sampleValue == QString() || sampleValue == QJsonObject()) &&
                 path.startsWith(u"databases/"_s))
                 continue;
@@ -142,7 +142,8 @@ private slots:
                 continue;
             }
             const Error error = parsed.error();
-            // For an empty object, the error names a missing key below the path.
+            // Compare only the start of the message, because for an empty object the error names a
+            // missing key inside that object, such as "PATH/KEY".
             QVERIFY2(error.message.startsWith(path), qPrintable(error.message));
             QCOMPARE(error.file, u"x.dasplan"_s);
             QVERIFY2(error.line > 0 && error.line <= json.count('\n'), qPrintable(error.text()));
@@ -178,7 +179,7 @@ private slots:
                                  u"source"_s,
                                  u"spark/symbolicLink"_s};
         for (const QString &key : completePlan()[u"databases"_s].toObject().keys())
-            // A database without a name is reported by validation, not by the reader.
+            // The JSON reader accepts a database without a name; validation reports that later.
             if (key != u"local"_s)
                 optionalKeys.append(
                     {u"databases/%1/connection"_s.arg(key), u"databases/%1/name"_s.arg(key)});
@@ -189,7 +190,8 @@ private slots:
         for (const QString &path : std::as_const(paths)) {
             const QString key = path.section(u'/', -1);
             if (key[0].isDigit() || path.startsWith(u"hosts/"_s) || path == u"connections/main"_s)
-                continue; // List items, host entries and the only connection are not fixed keys.
+                continue; // Skip array indexes and the keys that the user names (hosts,
+                          // connections).
             const QByteArray json =
                 toJsonBytes(withValueAt(completePlan(), path, QJsonValue::Undefined));
             const Result<ClusterPlan> parsed = planFromJson(json, u"x.dasplan"_s);

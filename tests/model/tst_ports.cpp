@@ -40,7 +40,7 @@ NodePlan makeNode(const QString &id, Roles roles, int offset)
     return node;
 }
 
-bool isVersion30(const QString &product)
+bool isDas30x(const QString &product)
 {
     return product.startsWith(u"wso2das-3.0."_s);
 }
@@ -150,7 +150,7 @@ void TestPorts::effective_ports_list_every_port_of_a_node()
             expected.insert(port + 7, true);
     if (hasHa)
         for (const int port : {11224, 10005})
-            expected.insert(isVersion30(product) ? port : port + 7, !isVersion30(product));
+            expected.insert(isDas30x(product) ? port : port + 7, !isDas30x(product));
 
     ClusterPlan plan;
     plan.nodes = {makeNode(u"a"_s, roles, 7)};
@@ -175,7 +175,7 @@ void TestPorts::ports_collide_only_at_known_offset_differences_data()
     const QSet<int> collidingDifferences{6,   52,  81,  100, 111, 113, 152, 168, 224,
                                          236, 242, 268, 276, 288, 289, 294, 320};
     for (const ProductProfile &profile : builtInProfiles())
-        if (!isVersion30(profile.id))
+        if (!isDas30x(profile.id))
             QTest::newRow(qPrintable(profile.id)) << profile.id << collidingDifferences;
 }
 
@@ -237,8 +237,8 @@ void TestPorts::each_port_error_is_reported_with_a_fix_data()
                 << profile.id << change << error << text;
         };
         const ClusterPlan plan = twelveNodePlan(profile.id);
-        // Set a node's cluster port to each port of the earlier and later nodes on its host, and to
-        // each of its own ports.
+        // Add a row for each port that a node's cluster port could collide with: the ports of the
+        // other nodes on its host, and its own other ports.
         const auto portsOfNode = [&](int index) {
             return effectivePorts(profile, plan, plan.nodes[index]);
         };
@@ -283,10 +283,10 @@ void TestPorts::each_port_error_is_reported_with_a_fix_data()
         addRow(u"offset that leaves the range"_s, u"node.offset.range nodes/1/portOffset"_s,
                u"50000"_s,
                [](ClusterPlan &changedPlan) { changedPlan.nodes[1].portOffset = 50000; });
-        if (!isVersion30(profile.id))
+        if (!isDas30x(profile.id))
             continue;
-        // DAS 3.0.x does not shift the HA ports, so a shifted JMX registry port can collide with
-        // them.
+        // DAS 3.0.x adds the port offset to the JMX port 9999, but not to the high-availability
+        // port 10005. An offset of 6 therefore makes the two collide.
         addRow(u"offset 6, 9999 and 10005"_s, collisionRuleId + u" nodes/3/portOffset"_s,
                u":10005"_s, [](ClusterPlan &changedPlan) { changedPlan.nodes[3].portOffset = 6; });
         addRow(u"offset 6 of the receiver itself"_s, u"node.ports.twice nodes/0/portOffset"_s,
@@ -352,7 +352,7 @@ void TestPorts::two_ha_receivers_cannot_share_a_host_before_das_3_1()
         plan.nodes[1].port = 4001;
         plan.nodes[1].portOffset = plan.nodes[0].portOffset + 1;
         const QList<Issue> issues = validatePlan(plan);
-        if (!isVersion30(profile.id)) {
+        if (!isDas30x(profile.id)) {
             QCOMPARE(errorLines(issues), QStringList());
             continue;
         }

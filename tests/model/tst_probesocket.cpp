@@ -74,7 +74,8 @@ private slots:
         QVERIFY(socket.fault({}).summary.contains(u"no-such-host.invalid"_s));
     }
 
-    /// The products start Java with IPv4 only.
+    /// The WSO2 servers run Java with IPv4 only, so they could not reach a server that has only an
+    /// IPv6 address.
     void ipv6_only_server_is_reported_as_having_no_address_data()
     {
         QTest::addColumn<QString>("host");

@@ -32,9 +32,9 @@ Result<NodeChanges> changesForNode(const ClusterPlan &plan, const NodePlan &node
         {{kDatabasePasswordName, kMySqlPassword}, {kSvnPasswordName, kSvnPassword}}, pack);
 }
 
-/// Returns the names of the tables in tests/data/values that apply to the two-node "minimum high
-/// availability" pattern.
-QStringList minimumHaTables(const QString &product, EventStoreKind store)
+/// Returns the names of the tables of expected configuration values (in tests/data/values) that
+/// apply to a two-node high-availability cluster of `product`.
+QStringList minimumHaExpectedValueTables(const QString &product, EventStoreKind store)
 {
     const bool isDas = product.startsWith("wso2das-"_L1);
     QStringList tables{u"minimum-ha"_s, isDas ? u"minimum-ha-das"_s : u"minimum-ha-siblings"_s,
@@ -44,10 +44,10 @@ QStringList minimumHaTables(const QString &product, EventStoreKind store)
         tables.append(product);
     if (product.startsWith("wso2am-"_L1))
         tables.append(u"statistics"_s);
-    const QStringList productsWithEventProcessorTableC{
+    const QStringList productsWithNewestEventProcessorFormat{
         u"wso2das-3.2.0"_s,          u"wso2ei-6.2.0"_s,           u"wso2ei-6.3.0"_s,
         u"wso2am-analytics-2.2.0"_s, u"wso2is-analytics-5.5.0"_s, u"wso2is-analytics-5.6.0"_s};
-    if (productsWithEventProcessorTableC.contains(product))
+    if (productsWithNewestEventProcessorFormat.contains(product))
         tables.append(u"event-processor-c"_s);
     else if (product.startsWith("wso2das-3.0."_L1))
         tables.append(u"event-processor-a"_s);
@@ -78,9 +78,9 @@ QList<ExpectedValue> fillPlaceholders(const QString &product, QList<ExpectedValu
     return table;
 }
 
-/// A block of changed lines in a diff. `afterBegin` is its zero-based line in the new file.
+/// A block of changed lines in a diff. `firstLineInNewFile` is its zero-based line in the new file.
 struct Hunk {
-    qsizetype afterBegin = 0;
+    qsizetype firstLineInNewFile = 0;
     QList<QByteArray> removed;
     QList<QByteArray> added;
 };
@@ -128,12 +128,13 @@ QByteArray joinAndSimplify(const QList<QByteArray> &lines)
     return lines.join('\n').simplified();
 }
 
-/// Returns true if one of `changes` accounts for the hunk: its line is in or next to the hunk, or
-/// its text contains the added lines. A list is one change, but may span several hunks.
+/// Returns true if this block of changed lines belongs to one of the `changes` that the program
+/// reported. That is the case if the change's line number is in or next to the block, or if its
+/// text contains the added lines, as for a list that spans several blocks.
 bool isExplainedByChanges(const Hunk &hunk, const QList<Change> &changes)
 {
-    const qsizetype first = hunk.afterBegin;
-    const qsizetype last = hunk.afterBegin + hunk.added.size() + 1;
+    const qsizetype first = hunk.firstLineInNewFile;
+    const qsizetype last = hunk.firstLineInNewFile + hunk.added.size() + 1;
     const QString text = QString::fromUtf8(joinAndSimplify(hunk.added));
     return std::ranges::any_of(changes, [&](const Change &change) {
         return (change.line >= first && change.line <= last) ||
@@ -149,17 +150,17 @@ QString findDiffProblem(const FileChange &file)
         return u"is in the bundle and did not change"_s;
     const QList<Hunk> hunks = diffLines(file.before.split('\n'), file.after.split('\n'));
     for (const Hunk &hunk : hunks) {
-        const QString linePrefix = u"line %1: "_s.arg(hunk.afterBegin + 1);
+        const QString linePrefix = u"line %1: "_s.arg(hunk.firstLineInNewFile + 1);
         if (joinAndSimplify(hunk.removed) == joinAndSimplify(hunk.added))
             return linePrefix + u"only white space differs"_s;
         if (!isExplainedByChanges(hunk, file.changes))
             return linePrefix + u"no change names this: "_s +
                    QString::fromUtf8(joinAndSimplify(hunk.added));
         for (const QByteArray &line : hunk.removed) {
-            const auto isSame = [&](const QByteArray &addedLine) {
+            const auto differsOnlyInWhitespace = [&](const QByteArray &addedLine) {
                 return !line.trimmed().isEmpty() && addedLine.simplified() == line.simplified();
             };
-            if (std::ranges::any_of(hunk.added, isSame))
+            if (std::ranges::any_of(hunk.added, differsOnlyInWhitespace))
                 return linePrefix + u"only its white space changed: "_s + QString::fromUtf8(line);
         }
     }
@@ -233,7 +234,9 @@ void TestProductValues::configured_files_contain_the_expected_values_data()
                               isHBase ? "HBase" : "MySQL")
                     << pack << pattern << store << tables;
             };
-            QStringList launcherTables; // The original packs of the tests contain no launcher.
+            // The tables of expected values for the start script. They stay empty for the original
+            // packs, whose test copies contain no start script.
+            QStringList launcherTables;
             if (product == u"wso2das-3.0.0"_s && pack != product)
                 launcherTables.append(u"wso2das-3.0.0-launcher"_s);
             else if (product.startsWith("wso2ei-"_L1) && pack != product)
@@ -244,7 +247,8 @@ void TestProductValues::configured_files_contain_the_expected_values_data()
                        QStringList{u"fully-distributed"_s, product,
                                    product + (isHBase ? u"-hbase"_s : u"-mysql"_s)} +
                            launcherTables);
-            addRow(Pattern::MinimumHa, minimumHaTables(product, store) + launcherTables);
+            addRow(Pattern::MinimumHa,
+                   minimumHaExpectedValueTables(product, store) + launcherTables);
         }
     }
 }

@@ -617,7 +617,7 @@ void TestRules::each_mistake_is_reported_and_its_fix_resolves_it()
     const QList<Issue> issues = validatePlan(plan);
     QStringList lines = issueLines(issues);
     if (plan.pattern == Pattern::MinimumHa && line != kSplitBrainHint)
-        lines.removeAll(kSplitBrainHint); // Every minimum HA plan has this hint.
+        lines.removeAll(kSplitBrainHint); // Every two-node cluster gets this hint.
     QCOMPARE(lines, QStringList{line});
 
     const auto issue = std::ranges::find(issues, line.section(u' ', 1, 1), &Issue::id);
@@ -630,7 +630,8 @@ void TestRules::each_mistake_is_reported_and_its_fix_resolves_it()
     QVERIFY2(!issueLines(validatePlan(plan)).contains(line), qPrintable(issue->fix.label));
 }
 
-/// The test needs a profile that lacks the plan's pattern, so it modifies a copy.
+/// A plan must not use a cluster layout that its product does not support. To provoke that error,
+/// the test removes the plan's layout from a copy of the product profile.
 void TestRules::unsupported_pattern_is_reported()
 {
     ProductProfile profile = *profileById(u"wso2das-3.0.0");
@@ -688,8 +689,9 @@ void TestRules::rule_ids_are_unique()
     QCOMPARE(ids.removeDuplicates(), 0);
 }
 
-/// The node that commits to Subversion should be a receiver. If it shares its ID with one, that is
-/// not reported, because the automatic fix would choose the same ID again.
+/// Validation normally reports it if the node that commits to Subversion is not a receiver. It must
+/// not do so if a receiver has the same node ID, because the automatic fix would select that ID
+/// again and change nothing.
 void TestRules::committer_sharing_the_id_of_a_receiver_is_not_an_issue()
 {
     ClusterPlan plan = faultlessPlan();

@@ -9,7 +9,8 @@ namespace {
 const QString kFirstDeployment = u"20260101T100000000Z"_s;
 const QString kSecondDeployment = u"20260202T100000000Z"_s;
 
-/// Returns the waves as a text such as "lock r1 r2, restart r2".
+/// Returns the schedule as a text such as "lock r1 r2, restart r2". Each comma-separated item is a
+/// wave: an action and the nodes that perform it together.
 QString describeWaves(const Schedule &schedule)
 {
     const QStringList names =
@@ -167,7 +168,8 @@ private slots:
         QCOMPARE(inheritedId(), QString());
         addShardOwner(-1, u"lost"_s, {});
         QCOMPARE(inheritedId(), u"lost"_s);
-        // If a node was not inspected, it might use any index node ID, so none can be inherited.
+        // A new indexer may take over an index node ID only if no server uses it. If the state of
+        // one node is unknown, that node might use the ID, so the indexer must not get it.
         m_state.nodes.removeAt(2);
         QCOMPARE(inheritedId(), QString());
     }

@@ -234,7 +234,8 @@ private slots:
     {
         QTest::addColumn<QByteArray>("line");
         QTest::addColumn<QString>("message");
-        // The misspelled XPath comes from a comment in the original file (facts: vault, aliases).
+        // The typo "Sever" is copied from a comment in WSO2's own file, so users may copy it too
+        // (facts: vault, aliases).
         QTest::newRow("misspelt element")
             << "A=repository/conf/carbon.xml//Sever/DeploymentSynchronizer/SvnPassword,false"_ba
             << u":5: the XPath of A matches nothing in repository/conf/carbon.xml"_s;
@@ -355,7 +356,7 @@ private slots:
             edited.path = folder + file;
             edited.after = packFileContent(**pack, edited.path);
             if (!edited.after.contains(before))
-                continue; // A shortened stand-in pack lacks this setting.
+                continue; // This reduced test pack lacks the setting to modify.
             edited.after.replace(before, after);
             NodeChanges home;
             home.files.append(edited);

@@ -59,23 +59,24 @@ private slots:
         // The expected flags for each combination of roles (facts: launcher, flags): r is receiver,
         // i indexer, a analyzer and d dashboard. A single role has its own option, and a node with
         // all roles needs no flags.
-        const QString noSinkFlags = u"-DdisableEventSink=true -DdisableDataPurging=true"_s;
-        const QString noIndexFlags = u"-DdisableIndexing=true"_s;
-        const QString noEngineFlags =
+        const QString disableEventSinkFlags =
+            u"-DdisableEventSink=true -DdisableDataPurging=true"_s;
+        const QString disableIndexingFlags = u"-DdisableIndexing=true"_s;
+        const QString disableAnalyticsEngineFlags =
             u"-DdisableAnalyticsEngine=true -DdisableAnalyticsExecution=true"
             " -DdisableAnalyticsSparkCtx=true"_s;
         const QString stats = u"-DenableAnalyticsStats=true"_s;
         const QHash<QString, QStringList> flagsByRoles{
-            {u"ri"_s, {noEngineFlags}},
-            {u"ra"_s, {noIndexFlags, stats}},
-            {u"rd"_s, {noIndexFlags, noEngineFlags}},
-            {u"ia"_s, {noSinkFlags, stats}},
-            {u"id"_s, {noSinkFlags, noEngineFlags}},
-            {u"ad"_s, {noSinkFlags, noIndexFlags, stats}},
+            {u"ri"_s, {disableAnalyticsEngineFlags}},
+            {u"ra"_s, {disableIndexingFlags, stats}},
+            {u"rd"_s, {disableIndexingFlags, disableAnalyticsEngineFlags}},
+            {u"ia"_s, {disableEventSinkFlags, stats}},
+            {u"id"_s, {disableEventSinkFlags, disableAnalyticsEngineFlags}},
+            {u"ad"_s, {disableEventSinkFlags, disableIndexingFlags, stats}},
             {u"ria"_s, {stats}},
-            {u"rid"_s, {noEngineFlags}},
-            {u"rad"_s, {noIndexFlags, stats}},
-            {u"iad"_s, {noSinkFlags, stats}},
+            {u"rid"_s, {disableAnalyticsEngineFlags}},
+            {u"rad"_s, {disableIndexingFlags, stats}},
+            {u"iad"_s, {disableEventSinkFlags, stats}},
         };
         const QHash<QString, QString> options{{u"r"_s, u"-receiverNode"_s},
                                               {u"i"_s, u"-indexerNode"_s},
@@ -93,7 +94,8 @@ private slots:
                 if (options.contains(initials) && !(isDas300 && initials == u"d"_s))
                     launcherArguments.prepend(options[initials]);
                 else if (options.contains(initials)) // DAS 3.0.0 has no -dashboardNode option.
-                    launcherArguments += {noSinkFlags, noIndexFlags, noEngineFlags};
+                    launcherArguments +=
+                        {disableEventSinkFlags, disableIndexingFlags, disableAnalyticsEngineFlags};
                 else if (initials != u"riad"_s)
                     launcherArguments +=
                         flagsByRoles[initials] +
@@ -111,7 +113,8 @@ private slots:
         QFETCH(QString, launcherArguments);
         const ProductProfile &profile = *profileById(product);
         NodePlan node = makeNode(u"n"_s, roles);
-        node.ip.clear(); // With an address, the command could start with SPARK_LOCAL_IP.
+        // Clear the address, so that the start command gets no "SPARK_LOCAL_IP=..." prefix.
+        node.ip.clear();
         const QStringList line =
             startCommandLine(profile, node, false).split(u' ', Qt::SkipEmptyParts);
         QCOMPARE(line.mid(0, 2), (QStringList{u"sh"_s, profile.launcher}));

@@ -34,7 +34,7 @@ QStringList stepSummaries(const TestEventResult &result)
     return steps;
 }
 
-EventHop firstUnpassedHop(const TestEventResult &result)
+EventHop firstHopThatDidNotPass(const TestEventResult &result)
 {
     const auto hop = std::ranges::find_if(result.hops, [](const EventHop &candidate) {
         return candidate.outcome != HopOutcome::Passed;
@@ -42,9 +42,9 @@ EventHop firstUnpassedHop(const TestEventResult &result)
     return hop == result.hops.end() ? EventHop() : *hop;
 }
 
-QString firstUnpassedStep(const TestEventResult &result)
+QString firstStepThatDidNotPass(const TestEventResult &result)
 {
-    return stepSummaries({{firstUnpassedHop(result)}}).first();
+    return stepSummaries({{firstHopThatDidNotPass(result)}}).first();
 }
 
 /// Two receivers, an indexer and a dashboard, whose servers are stand-ins on loopback addresses.
@@ -194,7 +194,7 @@ private slots:
         EventCluster cluster(m_localhostTls);
         cluster.options.password = kPassword;
         cluster.backend.signInException = "LDAP has refused " + kPassword.toUtf8();
-        const QString message = firstUnpassedHop(cluster.send()).message;
+        const QString message = firstHopThatDidNotPass(cluster.send()).message;
         QVERIFY2(message.endsWith(u"LDAP has refused ***"_s), qPrintable(message));
     }
 
@@ -223,7 +223,7 @@ private slots:
         QSslConfiguration::setDefaultConfiguration(tlsWithTrustedCertificate);
         EventCluster cluster(m_localhostTls);
         cluster.servers[u"dashboard"_s]->httpsServer.setSslConfiguration(m_exampleComTls);
-        QCOMPARE(firstUnpassedStep(cluster.send()), u"store dashboard not-read-back"_s);
+        QCOMPARE(firstStepThatDidNotPass(cluster.send()), u"store dashboard not-read-back"_s);
         QVERIFY(!cluster.backend.receivedBytes.contains("Authorization"));
         cluster.plan.nodes.last().hostName = u"das.example.com"_s;
         QVERIFY(cluster.send().hasPassed);
@@ -234,8 +234,8 @@ private slots:
         EventCluster cluster(m_localhostTls);
         cluster.servers[u"receiver1"_s]->eventServer.close();
         const TestEventResult result = cluster.send();
-        QCOMPARE(firstUnpassedStep(result), u"send receiver1 failed"_s);
-        QVERIFY(firstUnpassedHop(result).message.contains(u":21611 "_s));
+        QCOMPARE(firstStepThatDidNotPass(result), u"send receiver1 failed"_s);
+        QVERIFY(firstHopThatDidNotPass(result).message.contains(u":21611 "_s));
         QVERIFY(stepSummaries(result).contains(u"index dashboard passed"_s));
         QVERIFY(!result.hasPassed);
     }
@@ -254,8 +254,8 @@ private slots:
         EventCluster cluster(m_localhostTls);
         cluster.nodeWithoutDeployer = u"receiver2"_s;
         const TestEventResult result = cluster.send();
-        QCOMPARE(firstUnpassedStep(result), u"deploy-stream receiver2 failed"_s);
-        QVERIFY(firstUnpassedHop(result).remedy.contains(u"Subversion"_s));
+        QCOMPARE(firstStepThatDidNotPass(result), u"deploy-stream receiver2 failed"_s);
+        QVERIFY(firstHopThatDidNotPass(result).remedy.contains(u"Subversion"_s));
         QCOMPARE(cluster.backend.unencryptedBytes, QByteArray());
         QCOMPARE(cluster.remainingFiles(), QStringList());
     }
@@ -284,7 +284,7 @@ private slots:
         QVERIFY(cluster.send().hasPassed);
         cluster.backend.storesEvents = false;
         const TestEventResult result = cluster.send();
-        QCOMPARE(firstUnpassedStep(result), u"store dashboard failed"_s);
+        QCOMPARE(firstStepThatDidNotPass(result), u"store dashboard failed"_s);
         QVERIFY(!stepSummaries(result).join(u' ').contains(u"index"_s));
         QCOMPARE(cluster.remainingFiles(), QStringList());
     }
@@ -294,10 +294,12 @@ private slots:
         EventCluster cluster(m_localhostTls);
         cluster.servers.erase(u"indexer1"_s);
         cluster.backend.indexesEvents = false;
-        cluster.options.arrivalTimeout = 1h; // The test does not wait for a stopped server.
+        // With the indexer stopped, sending must fail at once. If it waited for the event to
+        // arrive, this long timeout would make the test hang.
+        cluster.options.arrivalTimeout = 1h;
         const TestEventResult result = cluster.send();
-        QCOMPARE(firstUnpassedStep(result), u"index dashboard failed"_s);
-        QVERIFY(firstUnpassedHop(result).remedy.startsWith(u"Start the indexers"_s));
+        QCOMPARE(firstStepThatDidNotPass(result), u"index dashboard failed"_s);
+        QVERIFY(firstHopThatDidNotPass(result).remedy.startsWith(u"Start the indexers"_s));
     }
 
     void unexpected_response_is_not_a_lost_event_data()
@@ -328,7 +330,7 @@ private slots:
         EventCluster cluster(m_localhostTls);
         cluster.backend.httpResponses.insert(request, response);
         const TestEventResult result = cluster.send();
-        QCOMPARE(firstUnpassedStep(result), step);
+        QCOMPARE(firstStepThatDidNotPass(result), step);
         QVERIFY(result.summary.contains(u"could not be read back"_s));
     }
 
@@ -355,8 +357,8 @@ private slots:
             cluster.home(u"receiver1"_s) + u"/repository/deployment/server/eventsink"_s;
         QVERIFY(writeFile(blockingFilePath, {}, kPublicFileMode));
         const TestEventResult result = cluster.send();
-        QCOMPARE(firstUnpassedStep(result), u"deploy-stream receiver1 failed"_s);
-        QVERIFY(firstUnpassedHop(result).message.contains(blockingFilePath));
+        QCOMPARE(firstStepThatDidNotPass(result), u"deploy-stream receiver1 failed"_s);
+        QVERIFY(firstHopThatDidNotPass(result).message.contains(blockingFilePath));
         QCOMPARE(cluster.remainingFiles(), QStringList{blockingFilePath});
     }
 

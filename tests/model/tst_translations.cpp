@@ -237,13 +237,13 @@ private slots:
         const QList<BundleFile> english = clusterFolderFiles(*profile, plan, {});
         const QString sql = createDatabasesSql(*profile, plan);
         useLanguage(u"de"_s);
-        const QList<BundleFile> german = clusterFolderFiles(*profile, plan, {});
+        const QList<BundleFile> germanBundleFiles = clusterFolderFiles(*profile, plan, {});
         const QString germanSql = createDatabasesSql(*profile, plan);
         const QString germanAfterExport = QCoreApplication::translate("profile", "Thrift events");
         useLanguage(u"en"_s);
-        QCOMPARE(german.size(), english.size());
+        QCOMPARE(germanBundleFiles.size(), english.size());
         for (qsizetype i = 0; i < english.size(); ++i)
-            QVERIFY2(german[i].bytes == english[i].bytes, qPrintable(english[i].path));
+            QVERIFY2(germanBundleFiles[i].bytes == english[i].bytes, qPrintable(english[i].path));
         QCOMPARE(germanSql, sql);
         QVERIFY(germanAfterExport != "Thrift events"_L1);
     }
@@ -252,19 +252,19 @@ private slots:
     void unfinished_texts_are_shown_in_english()
     {
         QFETCH(QString, code);
-        QList<Message> unfinished = readMessages(code);
-        unfinished.removeIf([](const Message &message) { return message.isFinished; });
-        const auto translateUnfinishedTexts = [&unfinished](const QString &language) {
+        QList<Message> unfinishedMessages = readMessages(code);
+        unfinishedMessages.removeIf([](const Message &message) { return message.isFinished; });
+        const auto translateUnfinishedTexts = [&unfinishedMessages](const QString &language) {
             useLanguage(language);
             QStringList texts;
-            for (const Message &message : std::as_const(unfinished))
+            for (const Message &message : std::as_const(unfinishedMessages))
                 texts.append(QCoreApplication::translate(qUtf8Printable(message.context),
                                                          qUtf8Printable(message.source), nullptr,
                                                          message.hasPluralForms ? 1 : -1));
             return texts;
         };
-        const QStringList shown = translateUnfinishedTexts(code);
-        QCOMPARE(shown, translateUnfinishedTexts(u"en"_s));
+        const QStringList displayedTexts = translateUnfinishedTexts(code);
+        QCOMPARE(displayedTexts, translateUnfinishedTexts(u"en"_s));
     }
 
     void english_has_all_plural_forms()

@@ -392,7 +392,8 @@ private slots:
         QFETCH(const int, setupIndex);
         const ManualSetup &setup = manualSetups()[setupIndex];
         ClusterPlan sample = test::samplePlanWithGuidePaths(Pattern::MinimumHa, product);
-        sample.connection().urlOptions.clear(); // Each variant adds its own URL parameters.
+        // Start without JDBC URL parameters, because each test case adds its own.
+        sample.connection().urlOptions.clear();
         InMemoryHomes homes(sample);
         setup.customize(homes, homes.opened.profile->configuration + u'/');
         const Result<ImportedCluster> imported = importHomes(homes.opened);
@@ -610,7 +611,8 @@ private slots:
         InMemoryHomes homes(plan, u"with a third"_s);
         const QString axis2 = u"repository/conf/axis2/axis2.xml"_s;
         homes.edited[2]->files = {{axis2, homes.bytes(2, axis2)}};
-        // Without a static quorum, the third member may be a partly configured node.
+        // Unless <static-quorum> is enabled in analytics-config.xml, the third cluster member may
+        // be a partly configured node, so the import includes it.
         QCOMPARE(importHomes(homes.opened)->plan.nodes.size(), 3);
 
         for (const qsizetype node : {0, 1})

@@ -38,7 +38,7 @@ class Availability(EventPair):
         self.restart_count = 0
         self.can_close_ports = '--close-event-ports' in self.das_setup('rollout', '--help')
 
-    # Steps
+    # The following methods are the steps of the test scenario.
 
     def deploy_to_empty_hosts(self):
         self.deploy(command='rollout')
@@ -83,7 +83,7 @@ class Availability(EventPair):
             seconds = time.monotonic() - start_time
         report(f'  RESULT  after the host of {active} fell silent, no event was stored for {"more than " * (seconds > FAILOVER_LIMIT_SECONDS)}{seconds:.0f} s')
 
-    # Helpers
+    # The following methods are helpers that the scenario's steps call.
 
     def admin_password(self):
         """Returns the administrator's password. Earlier versions of das-setup keep the product's default password."""

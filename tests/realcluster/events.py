@@ -84,7 +84,8 @@ class EventPair(EventCluster):
     def install_orders(self):
         """Deploys the stream, its event receiver and its table on each node, and waits until each node has the table."""
         for host in self.hosts.values():
-            # The server must never see a file that is half written or belongs to root.
+            # Copy the artifacts to a temporary folder and change their owner before hard-linking them into place, so that
+            # the running server never sees a file that is half written or belongs to root.
             shutil.copytree(Path(__file__).parent / 'orders', host.root / 'opt/orders')
             host.run(f'cd /opt/orders && chown -R {SERVER_USER}: . && cp -al * {host.installation_folder}/{ARTIFACT_FOLDER} && rm -r /opt/orders')
         for node, host in self.hosts.items():

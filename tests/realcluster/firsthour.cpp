@@ -41,7 +41,8 @@ private slots:
 
     void plan_needs_only_five_typed_values()
     {
-        QSettings().clear(); // No deployment target must be preselected.
+        // Clear the saved settings, so that the wizard preselects no deployment target.
+        QSettings().clear();
         m_keyboardUser.replaceFocusedText(u"Pair"_s);
         m_keyboardUser.tabTo(u"sourceEdit"_s);
         m_keyboardUser.replaceFocusedText(qEnvironmentVariable("DAS_PACK"));

@@ -121,7 +121,8 @@ class Host:
                     parent_by_process[int(process.name)] = int((process / 'stat').read_text().rpartition(')')[2].split()[1])
             except OSError:
                 pass  # The process has ended in the meantime.
-        # While Java starts a command, the child process briefly has the command line of its parent.
+        # Omit processes whose parent also matches: when Java starts a command, the forked child briefly has the same command
+        # line as the Java process.
         return sorted(process for process, parent in parent_by_process.items() if parent not in parent_by_process)
 
     def server_process(self):

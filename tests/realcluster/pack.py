@@ -111,7 +111,7 @@ def make_osgi_bundle(name, version, jars, include='', export='', headers=None):
                        if package and '-' not in package and package.startswith(export))
     headers = {'Bundle-ManifestVersion': '2', 'Bundle-SymbolicName': name, 'Bundle-Version': version, 'DynamicImport-Package': '*',
                **({'Export-Package': exports} if exports else {}), **(headers or {})}
-    # Some libraries look up their resources by folder, so folders need entries too.
+    # Add a zip entry for each folder too, because some Java libraries look up their resources by folder.
     folders = {f'{parent}/': b'' for path in files for parent in Path(path).parents if parent.name}
     return {f'{name}.jar': make_jar(headers, {**folders, **files})}
 
@@ -186,7 +186,8 @@ class PackBuilder:
                 | make_osgi_bundle('queue', '0.7.0', [self._compile('queue')]))
 
     def _event_bundles(self):
-        # The stand-in logging binder goes into a nested jar, which Spark's executors do not load. They have a real binder.
+        # Spark needs an SLF4J logging binding inside the server. Put the test's replacement into a nested jar, which Spark's
+        # executor processes do not load, because they already have a real binding.
         spark = [*map(read_zip, self.store.files('spark')), {'binder.jar': make_zip(self._compile('binder'))}]
         executors = map(read_zip, [*self.store.files('logging'), *self._kernel_files(EXECUTOR_LIBRARIES).values()])
         return (self._ready_made_bundles('event-bundles') | self._library('httpclient')

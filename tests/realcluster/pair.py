@@ -83,11 +83,13 @@ class SmallCluster(Cluster):
     def expect_running(self, *nodes):
         wait_for('all servers finish starting', lambda: all(self.hosts[node].has_logged(STARTED_MESSAGE) for node in nodes))
         expect(f'{", ".join(nodes)} run', tuple(self.servers()) == nodes, self.servers())
-        # While a server waits for a member, it logs no members (facts: logs, members).
+        # A server that is still trying to reach a stopped member does not log which members have joined, so wait until those
+        # retries end (facts: logs, members).
         outcome = wait_for('no server waits for a member', lambda: self.verify(nodes),
                            lambda outcome: 'member.missing' not in outcome.output or 'cluster.member-retry' not in outcome.output, interval=4)
         expect('das-setup verify reports that each node sees the others', have_all_joined(outcome.output, nodes), outcome)
-        # With three nodes, a node that leaves can make an indexer drop out at random (facts: clustering, analytics groups).
+        # Once a third node has run, also tolerate errors about the index: when a node leaves such a cluster, another indexer
+        # can drop out at random (facts: clustering, analytics groups).
         expected = 'spark|cluster.member-gone' + ('|index' if self.hosts['node3'].start_count() else '')
         expect('its only lasting errors are about Spark, which this pack lacks',
                outcome.exit_code == 1 and not re.search(f'(?m)^error  (?!{expected})', outcome.output), outcome)
@@ -199,7 +201,7 @@ class DeployedPair(SmallCluster):
             hosts_file = (host.root / 'etc/hosts').read_text()
             expect('its hosts file is restored', hosts_file == INITIAL_HOSTS_FILE, hosts_file)
 
-    # Helpers
+    # The following methods are helpers that the scenario's steps call.
 
     def expect_original_files(self, home):
         changed = changed_files(self.pack, home)
@@ -284,7 +286,7 @@ class ImportedPair(SmallCluster):
         self.deploy()
         expect('another deployment changes nothing', self.servers() == servers and CUSTOM_FILE in added.configuration())
 
-    # Helpers
+    # The following methods are helpers that the scenario's steps call.
 
     def configurations(self):
         return [host.configuration() for host in self.pair]

@@ -47,7 +47,8 @@ class HBase:
         self._write_configuration()
         name_node = 'org.apache.hadoop.hdfs.server.namenode.NameNode'
         self.host.run(self._java_command(f'{name_node} -format -nonInteractive'))
-        # The long tick of ZooKeeper allows long sessions, which survive the pauses of a busy machine.
+        # The last argument sets ZooKeeper's tick time to 10 seconds. That permits long session timeouts, so sessions survive
+        # the pauses of a busy computer.
         self._start('zookeeper', 'org.apache.zookeeper.server.ZooKeeperServerMain 2181 data/zookeeper 10000')
         self._start('namenode', name_node)
         self._start('datanode', 'org.apache.hadoop.hdfs.server.datanode.DataNode')

@@ -20,7 +20,8 @@ INDEXERS = ('indexer1', 'indexer2')
 EXECUTOR_CLASS = 'org.apache.spark.executor.CoarseGrainedExecutorBackend'
 # Only the leading analyzer runs the Spark application.
 LEADER_MESSAGE = 'Started Spark CLIENT'
-# The name and size of the batch of events for each URL of clients.md. The sizes differ so that a mix-up changes the totals.
+# The number of events in each named batch. One batch is sent to each receiver URL that the generated clients.md lists. The
+# sizes differ so that a mix-up changes the totals.
 BATCH_SIZES = {'first': 500, 'second': 400, 'third': 300, 'fourth': 200}
 # Spark's default of 200 partitions would make each query take a minute.
 QUERY_SETUP = ('SET spark.sql.shuffle.partitions=4', 'CREATE TEMPORARY TABLE orders USING CarbonAnalytics OPTIONS (tableName "ORDERS")')
@@ -38,7 +39,7 @@ class SevenNodes(EventCluster):
 
     def __init__(self, program, store, pack, folder):
         super().__init__(program, store, pack, folder, 'fully-distributed')
-        # Only addresses, users and paths of the sample may be replaced here, because the test must show that the sample works.
+        # This test must show that the built-in sample plan works, so change only its addresses, users and paths.
         hbase = HBase(folder, store).host
         self.plan['eventStore'].update(hbaseMaster=f'{hbase.name}:{HBase.MASTER_PORT}', zookeeperQuorum=[hbase.name])
         self.plan['hosts'] = {hbase.name: hbase.address}
@@ -54,7 +55,7 @@ class SevenNodes(EventCluster):
     def installation_folder(node):
         return f'/opt/{node}/wso2das-3.1.0'
 
-    # Steps
+    # The following methods are the steps of the test scenario.
 
     def deploy_to_empty_hosts(self):
         follow_readme(self)
@@ -64,7 +65,8 @@ class SevenNodes(EventCluster):
         """Deploys the stream, its event receiver and its table on the committing node."""
         artifacts = Path(__file__).parent / 'orders'
         committer = self.hosts[self.plan['deploymentSync']['autoCommitNode']]
-        # The server must never see a file that is half written or belongs to root.
+        # Copy the artifacts to a temporary folder and change their owner before hard-linking them into place, so that the
+        # running server never sees a file that is half written or belongs to root.
         shutil.copytree(artifacts, committer.root / 'opt/orders')
         committer.run(f'cd /opt/orders && chown -R {SERVER_USER}: . && cp -al * {committer.installation_folder}/{ARTIFACT_FOLDER}')
         paths = [path.relative_to(artifacts) for path in artifacts.glob('*/*')]
@@ -151,7 +153,7 @@ class SevenNodes(EventCluster):
                status.exit_code == 1 and status.failed_steps - (set() if are_receivers_connected else {'store'}) == {'index'}, status)
         expect('the status reports the shards without an owner', any(issue['rule'] == 'index.shards' for _, issue in status.issues), status)
 
-    # Helpers
+    # The following methods are helpers that the scenario's steps call.
 
     def wait_until_member_has_left(self, node):
         """Waits until all running servers have logged that the node has left. A request to a dead member would fail at random."""

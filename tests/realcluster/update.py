@@ -42,7 +42,7 @@ class UpdatedPair(EventPair):
         self.expect_move(DEFAULT_HOME, 'undo')
         self.store_batch('undone', 100)
 
-    # Helpers
+    # The following methods are helpers that the scenario's steps call.
 
     def read_node_ids(self):
         return [(host.home / NODE_ID_FILE).read_text() for host in self.hosts.values()]

@@ -80,8 +80,8 @@ def plan_for(server, name, driver, options, **changes):
 def compare_drivers(server, sources):
     for driver in DRIVERS:
         for number, (title, options) in enumerate(OPTIONS.items()):
-            # The connection test uses DAS 3.1.0, for which the databases were created. The client needs a bundle, and
-            # therefore uses DAS 3.0.0, the version of the sample pack.
+            # The connection test uses a plan for DAS 3.1.0, for which the databases were created. The real JDBC client needs
+            # generated configuration files, so it uses a plan for DAS 3.0.0, the version of the sample pack.
             test_result = world.test_connection(plan_for(server, f'{driver}-{number}', driver, options, product='wso2das-3.1.0'), 'mysql')
             server.clear_password_cache()
             world.print_row(server.title, f'Connector/J {driver}, {title}', test_result,

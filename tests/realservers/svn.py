@@ -86,7 +86,8 @@ def run():
             repository, *subfolders = path.split('/')
             url = '/'.join([base + repository + scheme, *subfolders])
             plan = world.write_plan(f'svn{number}', deploymentSync__url=url, deploymentSync__user=user)
-            # Run the connection test first, because the client creates missing folders.
+            # Run das-setup's connection test before the real SVN client, because the client creates missing repository
+            # folders and the test would then no longer find them missing.
             test_result = world.test_connection(plan, 'svn')
             work = world.FOLDER / f'work{number}'
             work.mkdir()

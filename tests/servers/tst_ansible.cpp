@@ -182,7 +182,8 @@ private slots:
         QCOMPARE(m_cluster.java.runningServerCount(), 0);
     }
 
-    /// The host loses its connection as soon as its files are installed, before the step has ended.
+    /// One host loses its SSH connection after its files are installed, but before Ansible learns
+    /// the result. The playbook must report that host and undo the changes on the others.
     void lost_host_is_reported_and_the_others_are_restored()
     {
         const auto failingServer = std::next(m_cluster.servers.begin());

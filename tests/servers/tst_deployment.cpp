@@ -72,8 +72,8 @@ private slots:
         m_mysql.configurePlan(m_cluster.plan, u"das"_s);
         // All nodes reach the database server under this host name.
         m_cluster.plan.connection().host = u"database"_s;
-        // Only receiver2 has its installation folder already. The last node also lacks the parent
-        // folder.
+        // Make the deployment unpack the product for all nodes except receiver2, by deleting their
+        // installation folders. For the last node, it must create the parent folder too.
         for (const NodePlan &node : std::as_const(m_cluster.plan.nodes))
             QVERIFY(node.id == u"receiver2"_s || QDir(node.home).removeRecursively());
         m_cluster.plan.nodes.last().home = m_cluster.path(u"homes/new/dashboard"_s);
@@ -169,7 +169,8 @@ private slots:
     {
         const QString home = m_cluster.plan.node(u"receiver2"_s)->home;
         m_cluster.java.setFault(u"alone"_s, home);
-        // The second deployment finds the server already running.
+        // Deploy twice. The node that has not joined must be reported both when the deployment
+        // starts its server and when that server is already running.
         for (int i = 0; i < 2; ++i) {
             const test::CliRun splitClusterRun = runCommand();
             QCOMPARE(splitClusterRun.exitCode, int(ExitIssuesFound));
@@ -214,10 +215,11 @@ private slots:
         const QString tableCountQuery =
             u"SELECT COUNT(*) FROM information_schema.TABLES WHERE TABLE_NAME = "_s;
         QCOMPARE(m_mysql.rows(tableCountQuery + u"'REG_PATH'"_s).value(0).value(0).toInt(),
-                 // Each local registry has this table, and so do the user and registry databases.
+                 // The table REG_PATH exists in each node's own database and in two shared ones.
                  m_cluster.plan.nodes.size() + 2);
         QCOMPARE(m_mysql.rows(tableCountQuery + u"'METRIC_GAUGE'"_s).value(0).value(0).toInt(), 1);
-        // The two nodes that failed in earlier tests were started twice.
+        // Expect one start per node, plus two for the nodes whose first start failed in earlier
+        // tests.
         QCOMPARE(m_cluster.java.startedServerFolders().size(), m_cluster.plan.nodes.size() + 2);
         QCOMPARE(m_cluster.java.startedServerFolders().last(),
                  m_cluster.plan.node(u"dashboard"_s)->home);

@@ -195,8 +195,8 @@ private slots:
     void guard_removes_the_rule_of_a_killed_job()
     {
         beginRestart();
-        // Kill the child of the background job, which performs the restart. The guard process that
-        // this child started must survive and remove the firewall rule.
+        // Kill the process that performs the restart while the event ports are blocked. The
+        // watchdog process that it started must survive and remove the firewall rule.
         shellOutputOf(
             uR"(kill -9 $(grep -l -s -x 'PPid:.%1' /proc/[0-9]*/status | cut -d / -f 3))"_s.arg(
                 jobProcessId()));

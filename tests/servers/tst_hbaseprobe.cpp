@@ -20,7 +20,7 @@ namespace {
 
 /// Returns the checks that did not pass, with their statuses, such as "names:failed
 /// master:skipped".
-QString checksNotPassedIn(const QList<ProbeReport> &reports)
+QString describeChecksThatDidNotPass(const QList<ProbeReport> &reports)
 {
     QStringList checks;
     for (const ProbeReport &report : reports) {
@@ -62,7 +62,8 @@ private slots:
     void healthy_hbase_passes()
     {
         const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
-        QVERIFY2(checksNotPassedIn(reports).isEmpty(), qPrintable(test::textOf(reports)));
+        QVERIFY2(describeChecksThatDidNotPass(reports).isEmpty(),
+                 qPrintable(test::textOf(reports)));
         const ProbeReport master = test::reportOf(reports, u"master"_s);
         QCOMPARE(master.facts.value(u"activeMaster"_s), masterAddress(m_master.port()));
         QCOMPARE(master.facts.value(u"waitingMasters"_s), u"hbase-spare:16000"_s);
@@ -75,14 +76,15 @@ private slots:
     {
         const QList<ProbeReport> reports =
             test::runProbeTask(hbaseTask({u"127.0.0.2"_s, u"127.0.0.3"_s, u"127.0.0.1"_s}));
-        QVERIFY2(checksNotPassedIn(reports).isEmpty(), qPrintable(test::textOf(reports)));
+        QVERIFY2(describeChecksThatDidNotPass(reports).isEmpty(),
+                 qPrintable(test::textOf(reports)));
     }
 
     void missing_hbase_is_distinguished_from_another_parent_znode()
     {
         cleanup();
         QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
-        QCOMPARE(checksNotPassedIn(reports),
+        QCOMPARE(describeChecksThatDidNotPass(reports),
                  u"znodes:failed version:skipped names:skipped master:skipped "
                  "region-servers:skipped"_s);
         QVERIFY(reports.first().summary.contains(u"/hbase is missing in ZooKeeper"_s));
@@ -111,7 +113,7 @@ private slots:
                                    test::masterZnodeData("hbase-slave", m_secondRegionServer.port(),
                                                          test::kServerStartTimeMs - 1)));
         const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
-        QCOMPARE(checksNotPassedIn(reports), u"region-servers:failed"_s);
+        QCOMPARE(describeChecksThatDidNotPass(reports), u"region-servers:failed"_s);
         const ProbeReport report = test::reportOf(reports, u"region-servers"_s);
         QVERIFY2(report.summary.contains(u"its catalog is not available"_s),
                  qPrintable(report.summary));
@@ -142,7 +144,7 @@ private slots:
         QVERIFY(writeTestZnode(u"/hbase/master"_s,
                                test::masterZnodeData("hbase-master", server.port())));
         QList<ProbeReport> reports = test::runProbeTask(hbaseTask(), 2s);
-        QCOMPARE(checksNotPassedIn(reports), u"master:failed"_s);
+        QCOMPARE(describeChecksThatDidNotPass(reports), u"master:failed"_s);
         QVERIFY2(test::reportOf(reports, u"master"_s).summary.contains(words),
                  qPrintable(test::textOf(reports)));
         QVERIFY(writeTestZnode(u"/hbase/master"_s,
@@ -150,7 +152,7 @@ private slots:
         QVERIFY(writeTestZnode(regionServerZnodePath(server.port()),
                                test::regionServerZnodeData("1.1.2")));
         reports = test::runProbeTask(hbaseTask(), 2s);
-        QCOMPARE(checksNotPassedIn(reports), u"region-servers:failed"_s);
+        QCOMPARE(describeChecksThatDidNotPass(reports), u"region-servers:failed"_s);
         QVERIFY2(test::reportOf(reports, u"region-servers"_s).summary.contains(words),
                  qPrintable(test::textOf(reports)));
     }
@@ -159,7 +161,7 @@ private slots:
     {
         QVERIFY(test::removeZnode(m_zooKeeperPort, u"/hbase/master"_s));
         const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
-        QCOMPARE(checksNotPassedIn(reports), u"master:failed"_s);
+        QCOMPARE(describeChecksThatDidNotPass(reports), u"master:failed"_s);
         QVERIFY(test::reportOf(reports, u"master"_s).summary.contains(u"no active master"_s));
     }
 
@@ -168,7 +170,7 @@ private slots:
         QVERIFY(writeTestZnode(u"/hbase/master"_s,
                                test::masterZnodeData("hbase-master", test::findFreePort())));
         const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
-        QCOMPARE(checksNotPassedIn(reports), u"master:failed"_s);
+        QCOMPARE(describeChecksThatDidNotPass(reports), u"master:failed"_s);
         QVERIFY(test::reportOf(reports, u"master"_s).summary.contains(u"refuses"_s));
     }
 
@@ -177,7 +179,7 @@ private slots:
         QVERIFY(writeTestZnode(u"/hbase/master"_s,
                                test::masterZnodeData("hbase-master", m_firstRegionServer.port())));
         const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
-        QCOMPARE(checksNotPassedIn(reports), QString());
+        QCOMPARE(describeChecksThatDidNotPass(reports), QString());
         QVERIFY(test::reportOf(reports, u"master"_s)
                     .hint.contains(u"The plan has "_s + masterAddress(m_master.port())));
     }
@@ -187,7 +189,7 @@ private slots:
         const int port = test::findFreePort();
         QVERIFY(writeTestZnode(regionServerZnodePath(port), test::regionServerZnodeData("1.1.2")));
         const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
-        QCOMPARE(checksNotPassedIn(reports), u"region-servers:failed"_s);
+        QCOMPARE(describeChecksThatDidNotPass(reports), u"region-servers:failed"_s);
         QVERIFY(test::reportOf(reports, u"region-servers"_s)
                     .summary.contains(u"hbase-slave:%1 refuses"_s.arg(port)));
     }
@@ -196,7 +198,7 @@ private slots:
     {
         QVERIFY(test::removeZnode(m_zooKeeperPort, u"/hbase/rs"_s));
         const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
-        QCOMPARE(checksNotPassedIn(reports), u"version:skipped region-servers:failed"_s);
+        QCOMPARE(describeChecksThatDidNotPass(reports), u"version:skipped region-servers:failed"_s);
         QVERIFY(test::reportOf(reports, u"region-servers"_s).hint.contains(u"safe mode"_s));
     }
 
@@ -205,7 +207,7 @@ private slots:
         QVERIFY(writeTestZnode(u"/hbase/rs/hbase-new.invalid,16020,1450000000000"_s,
                                test::regionServerZnodeData("1.1.2")));
         const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
-        QCOMPARE(checksNotPassedIn(reports),
+        QCOMPARE(describeChecksThatDidNotPass(reports),
                  u"names:failed master:skipped region-servers:skipped"_s);
         QVERIFY(test::reportOf(reports, u"names"_s).summary.endsWith(u"hbase-new.invalid"_s));
     }
@@ -237,7 +239,7 @@ private slots:
         for (const int port : {m_firstRegionServer.port(), m_secondRegionServer.port()})
             QVERIFY(
                 writeTestZnode(regionServerZnodePath(port), test::regionServerZnodeData(version)));
-        QTEST(checksNotPassedIn(test::runProbeTask(hbaseTask())), "expected");
+        QTEST(describeChecksThatDidNotPass(test::runProbeTask(hbaseTask())), "expected");
     }
 
     void znodes_from_before_protobuf_are_too_old()
@@ -246,7 +248,8 @@ private slots:
             u"/hbase/master"_s,
             test::znodeData(QByteArray("\0\0", 2) + "hbase-master,60000,1450000000")));
         const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
-        QVERIFY(checksNotPassedIn(reports).startsWith(u"znodes:failed version:skipped"_s));
+        QVERIFY(
+            describeChecksThatDidNotPass(reports).startsWith(u"znodes:failed version:skipped"_s));
         QVERIFY(reports.first().summary.contains(u"older than 0.96"_s));
     }
 
@@ -254,7 +257,8 @@ private slots:
     {
         QVERIFY(writeTestZnode(u"/hbase/master"_s, QByteArray(500'000, '\xfe')));
         const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
-        QVERIFY(checksNotPassedIn(reports).startsWith(u"znodes:failed version:skipped"_s));
+        QVERIFY(
+            describeChecksThatDidNotPass(reports).startsWith(u"znodes:failed version:skipped"_s));
         QVERIFY(reports.first().summary.contains(u"/hbase/master"_s));
     }
 
@@ -272,7 +276,8 @@ private slots:
         const QList<ProbeReport> reports =
             test::runProbeTask(hbaseTaskForPort(server.port()), 600ms);
         QCOMPARE_LT(timer.elapsed(), 600 + 1000);
-        QVERIFY(checksNotPassedIn(reports).startsWith(u"znodes:skipped version:skipped"_s));
+        QVERIFY(
+            describeChecksThatDidNotPass(reports).startsWith(u"znodes:skipped version:skipped"_s));
         QVERIFY2(reports.first().summary.contains(words), qPrintable(test::textOf(reports)));
     }
 

@@ -87,7 +87,8 @@ void TestKeyringPasswords::passwords_are_read_from_the_keyring()
     QVERIFY(m_session.startKeyring());
     storePassword(u"mysql://root@192.0.2.53:3306"_s, u"of the ring ${"_s);
     storePassword(u"svn das http://svn.example.com/svn/das300rc_repo"_s, u"of the ring"_s);
-    // The error about "${" shows that the program used the password from the keyring.
+    // The password in the keyring contains "${", which das-setup rejects. That error proves that
+    // the password was read from the keyring.
     const ProcessResult run = runDiff(m_session.environment());
     QVERIFY2(run.err.contains("mysql.password contains ${"), run.err.constData());
     storePassword(u"mysql://root@192.0.2.53:3306"_s, u"of the ring"_s);

@@ -136,15 +136,15 @@ private slots:
         QTest::addColumn<ProbeStatus>("status");
         QTest::addColumn<QString>("check");
         QTest::addColumn<QString>("words");
-        const auto failed = ProbeStatus::Failed;
-        const auto warned = ProbeStatus::Warned;
-        QTest::newRow("nobody of that name") << QStringList() << u"nobody"_s << failed
+        const auto failedStatus = ProbeStatus::Failed;
+        const auto warnedStatus = ProbeStatus::Warned;
+        QTest::newRow("nobody of that name") << QStringList() << u"nobody"_s << failedStatus
                                              << u"sign-in"_s << u"wrong user or password"_s;
         QTest::newRow("a user without rights")
-            << createUserStatements(u"bare"_s) << u"bare"_s << failed << u"databases"_s
+            << createUserStatements(u"bare"_s) << u"bare"_s << failedStatus << u"databases"_s
             << u"missing, or not visible to bare@127.0.0.1"_s;
         QTest::newRow("a user that only reads")
-            << createUserStatements(u"reader"_s, u"SELECT ON *.*"_s) << u"reader"_s << failed
+            << createUserStatements(u"reader"_s, u"SELECT ON *.*"_s) << u"reader"_s << failedStatus
             << u"rights"_s
             << u"needs the privileges INSERT, UPDATE, DELETE, CREATE, ALTER, INDEX, DROP, REFERENCES on"_s;
         QTest::newRow("a user of one database less")
@@ -154,35 +154,35 @@ private slots:
                                u"GRANT SELECT ON regdb.* TO most@127.0.0.1"_s,
                                u"GRANT ALL ON `analytics\\_processed\\_data\\_store`.* TO "
                                "most@127.0.0.1"_s}
-            << u"most"_s << failed << u"rights"_s << u"on regdb"_s;
+            << u"most"_s << failedStatus << u"rights"_s << u"on regdb"_s;
         QTest::newRow("a user who needs TLS")
             << createUserStatements(u"safe"_s, u"ALL PRIVILEGES ON *.*"_s, u"REQUIRE SSL"_s)
-            << u"safe"_s << failed << u"sign-in"_s << u"only over an encrypted connection"_s;
+            << u"safe"_s << failedStatus << u"sign-in"_s << u"only over an encrypted connection"_s;
         QTest::newRow("an account that is locked")
-            << createUserStatements(u"locked"_s, {}, u"ACCOUNT LOCK"_s) << u"locked"_s << failed
-            << u"sign-in"_s << u"The user locked is locked"_s;
+            << createUserStatements(u"locked"_s, {}, u"ACCOUNT LOCK"_s) << u"locked"_s
+            << failedStatus << u"sign-in"_s << u"The user locked is locked"_s;
         QTest::newRow("a password that has expired")
-            << createUserStatements(u"old"_s, {}, u"PASSWORD EXPIRE"_s) << u"old"_s << failed
+            << createUserStatements(u"old"_s, {}, u"PASSWORD EXPIRE"_s) << u"old"_s << failedStatus
             << u"sign-in"_s << u"has expired"_s;
         QTest::newRow("a server that is read-only")
             << createUserStatements(
                    u"plain"_s,
                    u"SELECT, INSERT, UPDATE, DELETE, CREATE, ALTER, INDEX, DROP, REFERENCES ON *.*"_s) +
                    QStringList{u"SET GLOBAL read_only = ON"_s}
-            << u"plain"_s << failed << u"settings"_s << u"read-only"_s;
+            << u"plain"_s << failedStatus << u"settings"_s << u"read-only"_s;
         QTest::newRow("too few connections")
-            << QStringList{u"SET GLOBAL max_connections = 151"_s} << u"das"_s << warned
+            << QStringList{u"SET GLOBAL max_connections = 151"_s} << u"das"_s << warnedStatus
             << u"connections"_s << u"up to 1,750 connections; the server allows 151"_s;
         QTest::newRow("an account with few connections")
             << createUserStatements(u"few"_s, u"ALL PRIVILEGES ON *.*"_s,
                                     u"WITH MAX_USER_CONNECTIONS 7"_s)
-            << u"few"_s << warned << u"connections"_s << u"few@127.0.0.1 is limited to 7"_s;
+            << u"few"_s << warnedStatus << u"connections"_s << u"few@127.0.0.1 is limited to 7"_s;
         QTest::newRow("zero dates refused")
             << QStringList{u"SET GLOBAL sql_mode = 'STRICT_TRANS_TABLES,NO_ZERO_DATE'"_s}
-            << u"das"_s << warned << u"settings"_s << u"fail with error 1067"_s;
+            << u"das"_s << warnedStatus << u"settings"_s << u"fail with error 1067"_s;
         QTest::newRow("all of MySQL 8's modes")
             << QStringList{u"SET GLOBAL sql_mode = 'TRADITIONAL,ANSI_QUOTES,NO_BACKSLASH_ESCAPES'"_s}
-            << u"das"_s << warned << u"settings"_s << u"NO_ZERO_DATE"_s;
+            << u"das"_s << warnedStatus << u"settings"_s << u"NO_ZERO_DATE"_s;
     }
     void each_problem_affects_only_its_own_check()
     {
@@ -303,8 +303,8 @@ private slots:
         QFETCH(bool, isUsed);
         m_plan.connection().urlOptions = options;
         const QList<ProbeReport> reports = runProbe();
-        // MariaDB 10 reports the version 5.5.5, for which Connector/J 5.1 does not encrypt by
-        // default.
+        // MariaDB 10 announces itself as MySQL 5.5.5. With a server of that version, MySQL's JDBC
+        // driver 5.1 uses TLS only if the URL asks for it.
         const QString version = reportOf(reports, u"server"_s).facts.value(u"version"_s).toString();
         if (options.isEmpty())
             isUsed = !version.startsWith("5.5.5-"_L1);

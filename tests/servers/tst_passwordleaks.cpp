@@ -128,12 +128,12 @@ void TestPasswordLeaks::verbs_without_passwords_leak_nothing()
     QCOMPARE(run({u"diagram"_s, planFile(), u"--out"_s, path(u"cluster.svg"_s)}).exitCode, 0);
     QCOMPARE(run({u"report"_s, planFile(), u"--out"_s, path(u"cluster.html"_s)}).exitCode, 0);
     QCOMPARE(run({u"ansible"_s, planFile(), u"--out"_s, path(u"rollout"_s)}).exitCode, 0);
-    QCOMPARE(run({u"status"_s, planFile()}).exitCode, 1); // No node is running.
+    QCOMPARE(run({u"status"_s, planFile()}).exitCode, 1); // Fails because no node is running.
 }
 
 void TestPasswordLeaks::deploy_leaks_no_password()
 {
-    // These stand-ins for Ansible and ssh reach no host.
+    // Replace ansible-playbook and ssh with scripts that always fail, so that no host is contacted.
     const QString programsFolder = m_leakChecker.inputPath(u"programs"_s);
     QVERIFY(QDir().mkpath(programsFolder));
     for (const QString &program :

@@ -421,7 +421,7 @@ private slots:
         QTest::addColumn<QString>("check");
         QTest::addColumn<QString>("words");
         const QString server = u"server"_s;
-        const QByteArray clearText = "R\0\0\0\x08\0\0\0\x03"_ba;
+        const QByteArray clearTextPasswordRequest = "R\0\0\0\x08\0\0\0\x03"_ba;
         QTest::newRow("refused") << Fault::Refused << ""_ba << server
                                  << u"refuses the connection"_s;
         QTest::newRow("silent") << Fault::Silent << ""_ba << server
@@ -432,8 +432,8 @@ private slots:
             << Fault::WrongProtocol << ""_ba << server << u"it responds with HTTP"_s;
         QTest::newRow("garbage") << Fault::Garbage << ""_ba << server
                                  << u"is not a PostgreSQL server"_s;
-        QTest::newRow("clear text")
-            << Fault::None << clearText << u"sign-in"_s << u"unencrypted. It was not sent"_s;
+        QTest::newRow("clear text") << Fault::None << clearTextPasswordRequest << u"sign-in"_s
+                                    << u"unencrypted. It was not sent"_s;
         QTest::newRow("silent after the sign-in")
             << Fault::None << passwordlessSignInReply() << u"sign-in"_s
             << u"did not finish the sign-in of das"_s;
@@ -461,16 +461,19 @@ private slots:
 
     void server_that_downgrades_authentication_gets_no_password_data()
     {
-        const QByteArray scram = "R\0\0\0\x17\0\0\0\x0aSCRAM-SHA-256\0\0"_ba;
-        const QByteArray md5 = "R\0\0\0\x0c\0\0\0\x05salt"_ba;
-        const QByteArray clearText = "R\0\0\0\x08\0\0\0\x03"_ba;
+        const QByteArray scramAuthenticationRequest = "R\0\0\0\x17\0\0\0\x0aSCRAM-SHA-256\0\0"_ba;
+        const QByteArray md5PasswordRequest = "R\0\0\0\x0c\0\0\0\x05salt"_ba;
+        const QByteArray clearTextPasswordRequest = "R\0\0\0\x08\0\0\0\x03"_ba;
         QTest::addColumn<QByteArray>("first");
         QTest::addColumn<QByteArray>("then");
-        QTest::newRow("SCRAM, then clear text") << scram << clearText;
-        QTest::newRow("SCRAM, then MD5") << scram << md5;
-        QTest::newRow("MD5, then clear text") << md5 << clearText;
-        QTest::newRow("nothing, then clear text") << passwordlessSignInReply() << clearText;
-        QTest::newRow("clear text in the middle of SCRAM") << scram << scram + clearText;
+        QTest::newRow("SCRAM, then clear text")
+            << scramAuthenticationRequest << clearTextPasswordRequest;
+        QTest::newRow("SCRAM, then MD5") << scramAuthenticationRequest << md5PasswordRequest;
+        QTest::newRow("MD5, then clear text") << md5PasswordRequest << clearTextPasswordRequest;
+        QTest::newRow("nothing, then clear text")
+            << passwordlessSignInReply() << clearTextPasswordRequest;
+        QTest::newRow("clear text in the middle of SCRAM")
+            << scramAuthenticationRequest << scramAuthenticationRequest + clearTextPasswordRequest;
     }
     void server_that_downgrades_authentication_gets_no_password()
     {

@@ -113,7 +113,7 @@ private slots:
     {
         const CliRun run = runTestCommand({u"--json"_s});
         if (run.exitCode != ExitDone)
-            qWarning("%s", run.out.constData()); // Shows the reason for the failure.
+            qWarning("%s", run.out.constData()); // Log the output of the failed command.
         QCOMPARE(checksWithStatus(run.out, u"failed"_s).join(u' '), QString());
         QCOMPARE(run.exitCode, int(ExitDone));
         for (const QString &name :
@@ -181,7 +181,7 @@ private slots:
         const QStringList failedChecks = checksWithStatus(run.out, u"failed"_s);
         QFETCH(const QString, failure);
         if (failedChecks != QStringList{failure})
-            qWarning("%s", run.out.constData()); // Shows the reason for the failure.
+            qWarning("%s", run.out.constData()); // Log the output of the failed command.
         QCOMPARE(failedChecks.join(u' '), failure);
         QVERIFY(!run.out.contains("s3cret"));
     }

@@ -98,7 +98,8 @@ private slots:
                                             : QStringList{u"svn"_s};
             for (const QString &scheme : schemes) {
                 for (const auto &[name, fault] : faults) {
-                    // An HTTP response is not a wrong protocol for an http:// URL.
+                    // The "wrong protocol" server responds with HTTP, which is correct for an
+                    // http:// URL, so skip that combination.
                     if (fault == Fault::WrongProtocol && scheme == u"http"_s)
                         continue;
                     QTest::addRow("%s over %s: %s", qPrintable(probe.name), qPrintable(scheme),

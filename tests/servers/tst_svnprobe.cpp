@@ -232,8 +232,8 @@ private slots:
             test::runProbeTask(svnTaskFor(m_servers->httpsUrl(certificate, u"repo/das"_s)));
         const ProbeReport report = test::reportOf(reports, u"certificate"_s);
         QVERIFY2(report.summary.contains(words), qPrintable(test::textOf(reports)));
-        // The product's SVN client accepts such a certificate silently, so this is only a warning.
-        // The connection test still sends no password to such a server.
+        // An untrusted certificate is only a warning, because the WSO2 server's SVN client accepts
+        // it silently. The connection test still sends no password to that server.
         QCOMPARE(outcomeOf(reports), u"server passed, certificate warned"_s);
         QCOMPARE(report.facts.value("sha256"_L1).toString(),
                  m_servers->sha256Fingerprint(certificate));

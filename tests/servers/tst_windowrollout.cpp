@@ -35,7 +35,7 @@ namespace {
 constexpr int kMaxEnteredValueCount = 10;
 constexpr int kDeploymentTimeoutMs = 300'000; ///< Long enough for a busy computer.
 
-/// The host names that the nodes would resolve by DNS, in the format of a hosts file.
+/// The hosts file of the simulated hosts. It replaces DNS for the Subversion and HBase servers.
 const QByteArray kServiceHostsFile = "127.0.0.1 localhost\n"
                                      "192.0.2.10 svn.example.com\n"
                                      "192.0.2.167 hbase1.example.com\n"
@@ -285,7 +285,7 @@ private slots:
         const QStringList reviewedPaths = reviewedFiles();
         QCOMPARE(reviewedPaths, QStringList(u"analyzer1/bin/wso2server.sh"_s));
         driver().click(u"writeRemedyButton"_s);
-        deployAll(); // The first attempt changes nothing; it only warns about the restart.
+        deployAll(); // The first click only shows a warning that nodes will restart.
         QCOMPARE(headline(), u"1 node will change, one after another"_s);
         driver().saveScreenshot(u"windowrollout-risks"_s);
         deployAll();
@@ -310,7 +310,7 @@ private slots:
         QVERIFY(driver().wizard().goToStep(u"write"_s));
         driver().click(u"rolloutTargetRadio"_s);
         driver().click(u"writeRemedyButton"_s);
-        deployAll(); // The first attempt changes nothing; it only warns about the restart.
+        deployAll(); // The first click only shows a warning that nodes will restart.
         QCOMPARE(filesWrittenSince(snapshotBeforeImport), QStringList());
         deployAll();
         QCOMPARE(filesWrittenSince(snapshotBeforeImport), reviewedPaths);

@@ -184,9 +184,10 @@ void FakeNodes::setSudoPassword(const QString &address, const QByteArray &passwo
     setState(address, u"sudo-password"_s, password);
 }
 
-void FakeNodes::setCommandBlocked(const QString &address, const QString &command, bool isHeld) const
+void FakeNodes::setCommandBlocked(const QString &address, const QString &command,
+                                  bool isBlocked) const
 {
-    setState(address, command + u"-held"_s, isHeld ? "yes" : "");
+    setState(address, command + u"-held"_s, isBlocked ? "yes" : "");
 }
 
 QStringList FakeNodes::lastArguments(const QString &address, const QString &command) const

@@ -16,8 +16,8 @@ public:
     ~FakeNodes();
     Q_DISABLE_COPY_MOVE(FakeNodes)
 
-    /// Tells the fake nodes which deployment to expect, so that they report its files and its
-    /// backup after their installation step.
+    /// Prepares the simulated nodes for the deployment `work`. After its installation step, each
+    /// node then reports the checksums of the new files and a backup, as a real node would.
     void expectDeployment(const DeploymentInput &work) const;
     /// Simulates servers that were started before the new files were installed, and so need a
     /// restart. Call expectDeployment() first.
@@ -35,8 +35,8 @@ public:
     void setSshPassword(const QString &address, const QByteArray &password) const;
     /// Makes sudo refuse every command that does not come with `password`.
     void setSudoPassword(const QString &address, const QByteArray &password) const;
-    /// Makes a command of node.sh wait for as long as `isHeld` is true.
-    void setCommandBlocked(const QString &address, const QString &command, bool isHeld) const;
+    /// Makes a command of node.sh wait for as long as `isBlocked` is true.
+    void setCommandBlocked(const QString &address, const QString &command, bool isBlocked) const;
 
     /// Returns the arguments of the last call of the node.sh command `command` on the node at
     /// `address`.

@@ -16,7 +16,7 @@ int faultAtCallNumber = 0;
 int callCount = 0;
 bool hasUnsyncedWrite = false; ///< Whether a file was written since the last syncfs().
 bool hasUnsyncedRename = false;
-int renamesAfterUnsyncedWrite = 0;
+int countOfRenamesAfterUnsyncedWrite = 0;
 
 enum class ResourceNeededByCall { DiskSpace, Nothing };
 
@@ -58,7 +58,7 @@ void injectFaultAtCall(InjectedFault fault, int callNumber)
 {
     injectedFault = fault;
     faultAtCallNumber = callNumber;
-    callCount = renamesAfterUnsyncedWrite = 0;
+    callCount = countOfRenamesAfterUnsyncedWrite = 0;
     hasUnsyncedWrite = hasUnsyncedRename = false;
 }
 
@@ -69,7 +69,7 @@ int fileSystemCallCount()
 
 int crashUnsafeRenameCount()
 {
-    return renamesAfterUnsyncedWrite + int(hasUnsyncedRename);
+    return countOfRenamesAfterUnsyncedWrite + int(hasUnsyncedRename);
 }
 
 } // namespace das::test
@@ -89,7 +89,7 @@ ssize_t write(int fileDescriptor, const void *bytes, size_t size)
 int rename(const char *from, const char *to) noexcept
 {
     static const auto libcFunction = findLibcFunction("rename", &rename);
-    renamesAfterUnsyncedWrite += int(hasUnsyncedWrite);
+    countOfRenamesAfterUnsyncedWrite += int(hasUnsyncedWrite);
     hasUnsyncedRename = true;
     return countAndPermitCall(ResourceNeededByCall::Nothing) ? libcFunction(from, to) : -1;
 }

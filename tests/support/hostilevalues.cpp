@@ -22,7 +22,8 @@ void setNodeFieldPerRole(ClusterPlan &plan, const QString &value)
     for (const Role role : allRoles()) {
         const QString id = plan.nodesWith(role).first().id;
         for (NodePlan &node : plan.nodes) {
-            // Append the role name, so that the nodes do not all get the same value.
+            // The first receiver gets the test value itself. The first node of each other role gets
+            // it with the role name appended, so that the values are unique.
             if (node.id == id)
                 node.*key = role == Role::Receiver ? value : value + roleName(role);
         }
