@@ -68,7 +68,8 @@ DerValue readDerValue(BinaryReader &reader)
 {
     const auto tag = reader.readNumber<quint8>();
     quint64 size = reader.readNumber<quint8>();
-    // In DER's long form, the low bits give the number of bytes that contain the length.
+    // DER stores a length of 128 bytes or more in its "long form": the low seven bits of the first
+    // byte then say how many of the following bytes hold the actual length.
     if (size > 0x80) {
         const QByteArrayView bytes = reader.readBytes(size - 0x80);
         size = bytes.isEmpty() ? ~quint64(0) : 0;
@@ -112,13 +113,14 @@ QStringList parseAlternativeNames(QByteArrayView list)
 
 constexpr quint8 kDerBooleanTag = 0x01;
 constexpr quint8 kCertificateVersionTag = 0xA0;
-// These are the encoded object identifiers 2.5.29.15, 2.5.29.17 and 2.5.29.19.
-constexpr QByteArrayView kKeyUsageId = "\x55\x1D\x0F";
-constexpr QByteArrayView kAlternativeNamesId = "\x55\x1D\x11";
-constexpr QByteArrayView kBasicConstraintsId = "\x55\x1D\x13";
+// The next three constants identify the X.509 certificate extensions for key usage (2.5.29.15),
+// subject alternative names (2.5.29.17) and basic constraints (2.5.29.19) in DER encoding.
+constexpr QByteArrayView kKeyUsageExtensionOid = "\x55\x1D\x0F";
+constexpr QByteArrayView kAlternativeNamesExtensionOid = "\x55\x1D\x11";
+constexpr QByteArrayView kBasicConstraintsExtensionOid = "\x55\x1D\x13";
 
 /// Returns a reader for the signed fields (tbsCertificate) of a DER-encoded X.509 certificate.
-BinaryReader certificateFields(QByteArrayView der)
+BinaryReader certificateFieldReader(QByteArrayView der)
 {
     BinaryReader file(der);
     BinaryReader signedCertificate(readDerValue(file).content);
@@ -140,17 +142,18 @@ CertificateExtension findCertificateExtension(QByteArrayView der, QByteArrayView
 {
     constexpr quint8 kExtensionsTag = 0xA3;
     DerValue field;
-    for (BinaryReader fields = certificateFields(der); !fields.isAtEnd();)
+    for (BinaryReader fields = certificateFieldReader(der); !fields.isAtEnd();)
         field = readDerValue(fields); // The extensions are the last field of a certificate.
     BinaryReader list(field.tag == kExtensionsTag ? field.content : QByteArrayView());
     for (BinaryReader extensions(readDerValue(list).content); !extensions.isAtEnd();) {
         BinaryReader extension(readDerValue(extensions).content);
         if (readDerValue(extension).content != id)
             continue;
-        const DerValue fieldAfterId = readDerValue(extension);
-        BinaryReader value(
-            (fieldAfterId.tag == kDerBooleanTag ? readDerValue(extension) : fieldAfterId).content);
-        return {isDerTrue(fieldAfterId), readDerValue(value).content};
+        const DerValue criticalFlagOrValue = readDerValue(extension);
+        BinaryReader value((criticalFlagOrValue.tag == kDerBooleanTag ? readDerValue(extension)
+                                                                      : criticalFlagOrValue)
+                               .content);
+        return {isDerTrue(criticalFlagOrValue), readDerValue(value).content};
     }
     return {};
 }
@@ -159,7 +162,7 @@ std::optional<ServerCertificate> parseDerCertificate(QByteArrayView der)
 {
     constexpr quint8 kDataEnciphermentBit = 0x10;
     static const QByteArray rsaAlgorithmId = QByteArray::fromHex("06092a864886f70d010101");
-    BinaryReader fields = certificateFields(der);
+    BinaryReader fields = certificateFieldReader(der);
     if (readDerValue(fields).tag == kCertificateVersionTag)
         readDerValue(fields); // Skip the serial number.
     readDerValue(fields);     // Skip the signature algorithm.
@@ -176,22 +179,23 @@ std::optional<ServerCertificate> parseDerCertificate(QByteArrayView der)
     BinaryReader publicKey(certificate.publicKey);
     certificate.hasRsaKey = readDerValue(publicKey).content.startsWith(rsaAlgorithmId);
     certificate.names =
-        parseAlternativeNames(findCertificateExtension(der, kAlternativeNamesId).content);
-    if (const CertificateExtension keyUsage = findCertificateExtension(der, kKeyUsageId);
+        parseAlternativeNames(findCertificateExtension(der, kAlternativeNamesExtensionOid).content);
+    if (const CertificateExtension keyUsage = findCertificateExtension(der, kKeyUsageExtensionOid);
         keyUsage.isCritical && keyUsage.content.size() > 1)
         certificate.allowsEncryption = (quint8(keyUsage.content[1]) & kDataEnciphermentBit) != 0;
     return certificate.expiryTime.isValid() ? std::optional(certificate) : std::nullopt;
 }
 
-/// Returns true if Java accepts the certificate as an issuer: it has the basic constraint "CA", or
-/// is of version 1, which has no extensions (facts: vault, renewed certificate).
+/// Returns true if Java accepts `certificate` as the issuer of other certificates. It must either
+/// be marked as a certificate authority (CA), or be an X.509 version 1 certificate, which cannot
+/// carry that mark (facts: vault, renewed certificate).
 bool mayIssueCertificates(const ServerCertificate &certificate)
 {
-    BinaryReader fields = certificateFields(certificate.der);
-    BinaryReader constraints(
-        findCertificateExtension(certificate.der, kBasicConstraintsId).content);
+    BinaryReader fields = certificateFieldReader(certificate.der);
+    BinaryReader basicConstraintsReader(
+        findCertificateExtension(certificate.der, kBasicConstraintsExtensionOid).content);
     return readDerValue(fields).tag != kCertificateVersionTag ||
-           isDerTrue(readDerValue(constraints));
+           isDerTrue(readDerValue(basicConstraintsReader));
 }
 
 /// The parsed contents of a Java keystore in the JKS format.
@@ -214,7 +218,8 @@ bool readJksEntry(BinaryReader &reader, JksContents &contents)
     for (quint32 i = 0; i < chainLength && !reader.hasFailed(); ++i) {
         reader.readLengthPrefixedBytes<quint16>(); // Skip the certificate type.
         const QByteArrayView certificate = reader.readLengthPrefixedBytes<quint32>();
-        // The first certificate of a chain belongs to the key, and the others to its issuers.
+        // Only the first certificate of a chain is kept, because it is the key's own certificate.
+        // The later ones belong to the certificate authorities that issued it.
         if (i == 0)
             entry.certificate = parseDerCertificate(certificate);
     }
@@ -235,9 +240,10 @@ std::optional<JksContents> readJksContents(const QByteArray &keystore)
         if (!readJksEntry(reader, contents))
             return std::nullopt;
     }
-    const bool hasKey = std::ranges::any_of(contents.entries, &KeystoreEntry::isPrivateKey);
+    const bool containsPrivateKey =
+        std::ranges::any_of(contents.entries, &KeystoreEntry::isPrivateKey);
     contents.isStrippedOfPrivateKeys =
-        contents.isStrippedOfPrivateKeys || (!hasKey && reader.isAtEnd());
+        contents.isStrippedOfPrivateKeys || (!containsPrivateKey && reader.isAtEnd());
     return reader.hasFailed() ? std::nullopt : std::optional(contents);
 }
 
@@ -313,8 +319,9 @@ bool isStrippedOfPrivateKeys(const QByteArray &keystore)
 
 bool isSameKeystore(const QByteArray &first, const QByteArray &second)
 {
-    // A copy without private keys is matched to its original by the last 20 bytes of the file.
-    // They are a checksum in the JKS format, and contain a random salt in PKCS #12.
+    // A keystore that is copied from a node has its private keys removed, so it is not identical to
+    // the original. The two are matched by their last 20 bytes instead, which differ between
+    // keystores: they are a checksum in the JKS format, and contain a random salt in PKCS #12.
     return first.size() > kJksChecksumSize &&
            first.right(kJksChecksumSize) == second.right(kJksChecksumSize) &&
            (first == second || isStrippedOfPrivateKeys(first) || isStrippedOfPrivateKeys(second));
@@ -331,11 +338,11 @@ bool isTrustedBy(const ServerCertificate &certificate, const QList<KeystoreEntry
     return std::ranges::any_of(truststore, [&certificate](const KeystoreEntry &entry) {
         const ServerCertificate trustedCertificate =
             entry.certificate.value_or(ServerCertificate());
-        const bool isIssuer =
+        const bool isIssuedByTrustedCertificate =
             trustedCertificate.subject == certificate.issuer &&
             mayIssueCertificates(trustedCertificate) &&
             (!certificate.isSelfSigned() || trustedCertificate.publicKey == certificate.publicKey);
-        return isIssuer || trustedCertificate.der == certificate.der;
+        return isIssuedByTrustedCertificate || trustedCertificate.der == certificate.der;
     });
 }
 

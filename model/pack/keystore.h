@@ -34,8 +34,9 @@ struct ServerCertificate {
     /// The host names and IPv4 addresses among the subject alternative names, in lower case.
     QStringList names = {};
     bool hasRsaKey = true;
-    /// False if the certificate has a critical key usage extension without dataEncipherment. Secure
-    /// Vault cannot encrypt with such a key (facts: vault, key for the vault).
+    /// True if the certificate's key may be used to encrypt data, which WSO2's password store
+    /// (Secure Vault) requires. A certificate forbids this with a critical key usage extension that
+    /// lacks the dataEncipherment flag (facts: vault, key for the vault).
     bool allowsEncryption = true;
 
     bool isSelfSigned() const { return subject == issuer; }
@@ -81,9 +82,9 @@ bool isSameKeystore(const QByteArray &first, const QByteArray &second);
 /// Returns true if `password` is the password of the JKS keystore, by verifying its final checksum.
 bool hasJksPassword(const QByteArray &keystore, const QString &password);
 
-/// Returns true if Java accepts `certificate` with a truststore of these entries. That is the case
-/// if they contain the certificate itself, or its issuer with the basic constraint "CA"
-/// (facts: vault, renewed certificate).
+/// Returns true if a Java client that uses `truststore` would trust `certificate`. The truststore
+/// must contain either the certificate itself, or the certificate of its issuer marked as a
+/// certificate authority (facts: vault, renewed certificate).
 bool isTrustedBy(const ServerCertificate &certificate, const QList<KeystoreEntry> &truststore);
 
 /// Returns a JKS truststore that contains `entries` and `certificate`. WSO2's default certificate

@@ -15,11 +15,12 @@ namespace das {
 
 namespace {
 
-void readKeyEntries(const QByteArray &jksBytes, KeystoreInspectionResult &survey)
+void readKeyEntries(const QByteArray &jksBytes, KeystoreInspectionResult &inspection)
 {
     const std::optional<QList<KeystoreEntry>> entries = readJksEntries(jksBytes);
     if (!entries) {
-        survey.problem = Text::tr("The file is damaged, or its format is neither JKS nor PKCS12");
+        inspection.problem =
+            Text::tr("The file is damaged, or its format is neither JKS nor PKCS12");
         return;
     }
     QStringList aliases;
@@ -27,57 +28,59 @@ void readKeyEntries(const QByteArray &jksBytes, KeystoreInspectionResult &survey
         if (entry.isPrivateKey)
             aliases.append(entry.alias);
     }
-    survey.keyAliases = aliases;
-    if (survey.alias.isEmpty())
-        survey.alias = aliases.value(0);
-    survey.certificate = serverCertificate(jksBytes, survey.alias);
-    if (!survey.certificate && aliases.contains(survey.alias, Qt::CaseInsensitive))
-        survey.problem = Text::tr("The certificate of the key %1 is damaged").arg(survey.alias);
+    inspection.keyAliases = aliases;
+    if (inspection.alias.isEmpty())
+        inspection.alias = aliases.value(0);
+    inspection.certificate = serverCertificate(jksBytes, inspection.alias);
+    if (!inspection.certificate && aliases.contains(inspection.alias, Qt::CaseInsensitive))
+        inspection.problem =
+            Text::tr("The certificate of the key %1 is damaged").arg(inspection.alias);
 }
 
 void readPkcs12Entries(const QByteArray &keystore, const QString &password,
-                       KeystoreInspectionResult &survey)
+                       KeystoreInspectionResult &inspection)
 {
     const Result<QByteArray> jksBytes = convertedToJks(keystore, password);
     if (!jksBytes) {
-        survey.problem = jksBytes.error().message;
+        inspection.problem = jksBytes.error().message;
         return;
     }
-    readKeyEntries(*jksBytes, survey);
-    // keytool could convert the keystore with this one password, which proves that the private key
-    // has the same password as the keystore.
-    survey.keyHasKeystorePassword = true;
+    readKeyEntries(*jksBytes, inspection);
+    // The conversion from PKCS #12 to JKS has succeeded, and for that keytool had to decrypt the
+    // private key with the keystore's password. The two passwords are therefore the same.
+    inspection.keyHasKeystorePassword = true;
 }
 
-void testJksPasswords(const QByteArray &keystore, const QString &password,
-                      KeystoreInspectionResult &survey)
+void verifyJksStoreAndKeyPasswords(const QByteArray &keystore, const QString &password,
+                                   KeystoreInspectionResult &inspection)
 {
     if (!hasJksPassword(keystore, password)) {
-        survey.problem = wrongKeystorePasswordMessage();
+        inspection.problem = wrongKeystorePasswordMessage();
         return;
     }
-    if (!survey.certificate)
+    if (!inspection.certificate)
         return;
-    if (survey.certificate->isWso2Default && password == kDefaultKeystorePassword)
+    if (inspection.certificate->isWso2Default && password == kDefaultKeystorePassword)
         // WSO2's default keystore is known to use one password for the store and the key.
-        survey.keyHasKeystorePassword = true;
-    else if (const Result<bool> hasSamePassword = hasKeyPassword(keystore, survey.alias, password))
-        survey.keyHasKeystorePassword = *hasSamePassword;
+        inspection.keyHasKeystorePassword = true;
+    else if (const Result<bool> hasSamePassword =
+                 hasKeyPassword(keystore, inspection.alias, password))
+        inspection.keyHasKeystorePassword = *hasSamePassword;
 }
 
 KeystoreInspectionResult inspectKeystore(const QByteArray &keystore, const QString &password,
                                          const QString &alias)
 {
-    KeystoreInspectionResult survey{.isPkcs12 = isPkcs12(keystore), .alias = alias};
-    if (!survey.isPkcs12)
-        readKeyEntries(keystore, survey);
-    if (password.isEmpty() || !survey.problem.isEmpty() || isStrippedOfPrivateKeys(keystore))
-        return survey;
-    if (survey.isPkcs12)
-        readPkcs12Entries(keystore, password, survey);
+    KeystoreInspectionResult inspection{.isPkcs12 = isPkcs12(keystore), .alias = alias};
+    if (!inspection.isPkcs12)
+        readKeyEntries(keystore, inspection);
+    if (password.isEmpty() || !inspection.problem.isEmpty() || isStrippedOfPrivateKeys(keystore))
+        return inspection;
+    if (inspection.isPkcs12)
+        readPkcs12Entries(keystore, password, inspection);
     else
-        testJksPasswords(keystore, password, survey);
-    return survey;
+        verifyJksStoreAndKeyPasswords(keystore, password, inspection);
+    return inspection;
 }
 
 /// Returns the plain-text password in a configuration value. Returns an empty string if the
@@ -97,8 +100,8 @@ std::optional<PackFile> readKeystoreAt(const PackSource &pack, const ProductProf
     return path.isEmpty() ? std::nullopt : pack.read(path).value_or(std::nullopt);
 }
 
-QStringList filesNamingOtherKeystore(const ProductProfile &profile, PackFiles &files,
-                                     const QString &location)
+QStringList configFilesUsingDifferentKeystore(const ProductProfile &profile, PackFiles &files,
+                                              const QString &location)
 {
     const auto normalizeLocation = [&profile](const QString &text) {
         const QString path = pathOfKeystoreLocation(profile, text);
@@ -133,10 +136,10 @@ KeystoreInspectionResult inspectKeystoreCached(const QByteArray &keystore, const
     if (const auto cachedSurvey = inspectionCache.constFind(cacheKey);
         cachedSurvey != inspectionCache.cend())
         return *cachedSurvey;
-    const KeystoreInspectionResult survey = inspectKeystore(keystore, password, alias);
-    if (survey.keyHasKeystorePassword && survey.problem.isEmpty())
-        inspectionCache.insert(cacheKey, survey);
-    return survey;
+    const KeystoreInspectionResult inspection = inspectKeystore(keystore, password, alias);
+    if (inspection.keyHasKeystorePassword && inspection.problem.isEmpty())
+        inspectionCache.insert(cacheKey, inspection);
+    return inspection;
 }
 
 KeystoreInspectionResult inspectKeystoreFile(const QString &path, const QString &password)
@@ -151,30 +154,30 @@ QString KeystoreDefect::text() const
     return message + u". "_s + fix;
 }
 
-QList<KeystoreDefect> keystoreDefects(const KeystoreInspectionResult &survey)
+QList<KeystoreDefect> keystoreDefects(const KeystoreInspectionResult &inspection)
 {
-    if (!survey.problem.isEmpty())
-        return {{Text::tr("The keystore cannot be read: %1").arg(survey.problem),
+    if (!inspection.problem.isEmpty())
+        return {{Text::tr("The keystore cannot be read: %1").arg(inspection.problem),
                  Text::tr("A server does not start without its keystore."),
                  Text::tr("Check the file and the keystore password")}};
-    if (!survey.keyAliases)
+    if (!inspection.keyAliases)
         return {};
-    if (survey.keyAliases->isEmpty())
+    if (inspection.keyAliases->isEmpty())
         return {{Text::tr("The keystore contains no private key"),
                  Text::tr("A server needs the private key of its certificate."),
                  Text::tr("Use the keystore with which the certificate was requested")}};
     QList<KeystoreDefect> defects;
-    const QString aliases = survey.keyAliases->join(u", "_s);
-    if (!survey.certificate)
-        defects.append({Text::tr("The keystore has no key with the alias %1").arg(survey.alias),
+    const QString aliases = inspection.keyAliases->join(u", "_s);
+    if (!inspection.certificate)
+        defects.append({Text::tr("The keystore has no key with the alias %1").arg(inspection.alias),
                         Text::tr("Spark and other parts of the server fail to start."),
                         Text::tr("Set KeyAlias in carbon.xml to one of these: %1").arg(aliases)});
-    if (survey.keyAliases->size() > 1)
+    if (inspection.keyAliases->size() > 1)
         defects.append(
             {Text::tr("The keystore contains several private keys: %1").arg(aliases),
              Text::tr("The receivers ignore the alias, and may present any of the certificates."),
              Text::tr("Remove all keys but one with keytool -delete")});
-    if (!survey.keyHasKeystorePassword.value_or(true))
+    if (!inspection.keyHasKeystorePassword.value_or(true))
         defects.append(
             {Text::tr("The key password differs from the keystore password"),
              Text::tr("The Thrift receiver has one setting for both, and fails to start with "
@@ -183,13 +186,13 @@ QList<KeystoreDefect> keystoreDefects(const KeystoreInspectionResult &survey)
     return defects;
 }
 
-std::optional<KeystoreDefect> vaultKeyDefect(const KeystoreInspectionResult &survey)
+std::optional<KeystoreDefect> vaultKeyDefect(const KeystoreInspectionResult &inspection)
 {
-    if (survey.certificate && !survey.certificate->hasRsaKey)
+    if (inspection.certificate && !inspection.certificate->hasRsaKey)
         return KeystoreDefect{Text::tr("Secure Vault needs an RSA key, and the keystore has none"),
                               Text::tr("EC and DSA keys cannot encrypt, so ciphertool.sh fails."),
                               Text::tr("Use a keystore with an RSA key, or turn Secure Vault off")};
-    if (survey.certificate && !survey.certificate->allowsEncryption)
+    if (inspection.certificate && !inspection.certificate->allowsEncryption)
         return KeystoreDefect{
             Text::tr("The key usage of the certificate does not let Secure Vault encrypt"),
             Text::tr("ciphertool.sh fails with \"Wrong key usage\"."),
@@ -202,9 +205,9 @@ InstalledKeystore inspectInstalledKeystore(const PackSource &pack, const Product
                                            PackFiles &files)
 {
     const QString location = files.value(u"keystore.location"_s).text;
-    InstalledKeystore installedKeystore{.filesWithOtherKeystore =
-                                            filesNamingOtherKeystore(profile, files, location),
-                                        .isVaultEncrypted = isVaultEncrypted(profile, files)};
+    InstalledKeystore installedKeystore{
+        .filesWithOtherKeystore = configFilesUsingDifferentKeystore(profile, files, location),
+        .isVaultEncrypted = isVaultEncrypted(profile, files)};
     const std::optional<PackFile> keystore = readKeystoreAt(pack, profile, location);
     if (!keystore)
         return installedKeystore;

@@ -14,8 +14,9 @@ class PackSource;
 struct ClusterPlan;
 struct ProductProfile;
 
-/// A placeholder that the plan contains instead of a keystore path while the keystore has yet to be
-/// created. The wizard creates it late, because its certificate needs the host names of all nodes.
+/// The value of the plan's keystore path when the user has asked for a new keystore that does not
+/// exist yet. The wizard postpones creating the file, because the certificate must list the host
+/// names of all nodes.
 inline constexpr QLatin1StringView kKeystoreToBeCreated{"new"};
 
 /// Returns true if the plan refers to a keystore file, rather than to none or to
@@ -61,10 +62,10 @@ struct KeystoreDefect {
 
 /// Returns the problems of a keystore that would stop a server from starting, or make it present
 /// the wrong certificate.
-QList<KeystoreDefect> keystoreDefects(const KeystoreInspectionResult &survey);
+QList<KeystoreDefect> keystoreDefects(const KeystoreInspectionResult &inspection);
 /// Returns the reason why Secure Vault cannot encrypt passwords with the keystore's key, or nullopt
 /// if it can.
-std::optional<KeystoreDefect> vaultKeyDefect(const KeystoreInspectionResult &survey);
+std::optional<KeystoreDefect> vaultKeyDefect(const KeystoreInspectionResult &inspection);
 
 /// Describes the keystore of an installation folder, and whether the configuration files and the
 /// truststore match it.

@@ -46,7 +46,8 @@ Result<KeytoolOutcome> runKeytool(const QStringList &arguments, const QString &p
     }
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.insert(kKeytoolPasswordVariable, password);
-    // Java decodes the password variable with the locale's encoding, so select UTF-8.
+    // keytool receives the password in an environment variable, which Java decodes with the
+    // encoding of the locale. Select a UTF-8 locale, so that non-ASCII passwords arrive intact.
     environment.insert(u"LC_ALL"_s, u"C.UTF-8"_s);
     QProcess keytool;
     keytool.setProcessEnvironment(environment);
@@ -70,7 +71,7 @@ tl::unexpected<Error> keytoolFailure(const KeytoolOutcome &outcome)
                     .arg(outcome.output.mid(qMax<qsizetype>(reasonStart, 0)).section(u'\n', 0, 0)));
 }
 
-Result<QByteArray> keystoreFromOutcome(const KeytoolOutcome &outcome)
+Result<QByteArray> writtenKeystoreOrError(const KeytoolOutcome &outcome)
 {
     if (!outcome.hasSucceeded || !readJksEntries(outcome.keystore))
         return keytoolFailure(outcome);
@@ -121,8 +122,9 @@ Result<QByteArray> generateKeystore(const QStringList &names, const QString &pas
     constexpr qsizetype kMaxCommonNameLength = 64; // The limit is from RFC 5280, appendix A.1.
     const QString subject =
         u"CN=%1, O=Analytics cluster"_s.arg(names.value(0).left(kMaxCommonNameLength));
-    // Mark the certificate as a CA. Java clients that trust it then also accept a renewed
-    // certificate for the same key (facts: vault, renewed certificate).
+    // Mark the new certificate as a certificate authority (CA). A Java client that trusts it will
+    // then also trust a later renewal with the same key, without a change to its truststore
+    // (facts: vault, renewed certificate).
     const QStringList arguments{
         u"-genkeypair"_s, u"-keyalg"_s, u"RSA"_s,
         u"-keysize"_s,    u"2048"_s,    u"-dname"_s,
@@ -130,7 +132,7 @@ Result<QByteArray> generateKeystore(const QStringList &names, const QString &pas
     return runKeytool(arguments + keytoolKeyOptions(kDefaultKeyAlias) +
                           keytoolCertificateOptions(names),
                       password)
-        .and_then(keystoreFromOutcome);
+        .and_then(writtenKeystoreOrError);
 }
 
 Result<QByteArray> withRenewedCertificate(const QByteArray &keystore, const QString &alias,
@@ -139,7 +141,7 @@ Result<QByteArray> withRenewedCertificate(const QByteArray &keystore, const QStr
     return runKeytool(QStringList{u"-selfcert"_s} + keytoolKeyOptions(alias) +
                           keytoolCertificateOptions(names),
                       password, keystore, kKeytoolOutputFile)
-        .and_then(keystoreFromOutcome);
+        .and_then(writtenKeystoreOrError);
 }
 
 Result<QByteArray> convertedToJks(const QByteArray &keystore, const QString &password)
@@ -150,7 +152,7 @@ Result<QByteArray> convertedToJks(const QByteArray &keystore, const QString &pas
                        u"-deststoretype"_s, u"JKS"_s, u"-deststorepass:env"_s,
                        kKeytoolPasswordVariable},
                       password, keystore, kKeytoolInputFile)
-        .and_then(keystoreFromOutcome);
+        .and_then(writtenKeystoreOrError);
 }
 
 Result<bool> hasKeyPassword(const QByteArray &keystore, const QString &alias,

@@ -37,7 +37,7 @@ bool looksLikeDriverFor(const DatabaseType &type, const QString &jarName)
            (isMySql(type) && name.contains("mariadb"_L1));
 }
 
-bool couldBeUnknownDriver(const QString &jarName)
+bool couldBeDriverOfUnknownDatabase(const QString &jarName)
 {
     const JarKind kind = identifyJarByFileName(jarName).kind;
     const bool isSvnLibrary =
@@ -54,20 +54,22 @@ QStringList missingDriverNames(const ClusterPlan &plan, const QStringList &jarFi
     for (const QString &url : urlsWithoutDriverJar(plan)) {
         const DatabaseType *type = databaseTypeOfUrl(url);
         if (type == nullptr) {
-            // The products include the driver for H2.
+            // For an unknown kind of database, guess from the jar names whether its driver is
+            // installed. H2 is never reported as missing, because every WSO2 product includes its
+            // driver.
             const QString scheme = url.section(u':', 1, 1).toUpper();
             if (scheme != "H2"_L1 && jarFileNames.filter(scheme, Qt::CaseInsensitive).isEmpty() &&
-                std::ranges::none_of(jarFileNames, couldBeUnknownDriver))
+                std::ranges::none_of(jarFileNames, couldBeDriverOfUnknownDatabase))
                 driverNames.append(scheme + " JDBC"_L1);
             continue;
         }
-        const auto suppliesDriver = [type](const DatabaseConnection &connection) {
+        const auto connectionHasDriverJar = [type](const DatabaseConnection &connection) {
             return connection.type->name == type->name && !connection.driverJar.isEmpty();
         };
         const auto isDriver = [type](const QString &name) {
             return looksLikeDriverFor(*type, name);
         };
-        if (std::ranges::none_of(plan.connections, suppliesDriver) &&
+        if (std::ranges::none_of(plan.connections, connectionHasDriverJar) &&
             std::ranges::none_of(jarFileNames, isDriver))
             driverNames.append(type->driverDisplayName);
     }

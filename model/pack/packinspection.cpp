@@ -111,11 +111,12 @@ QString mailSenderAndHost(PackFiles &files)
 
 /// Records whether the default passwords are still in use, and inspects the keystore.
 void inspectCredentials(const PackSource &pack, const ProductProfile &profile, PackFiles &files,
-                        PackInspectionResult &survey)
+                        PackInspectionResult &inspection)
 {
-    survey.hasDefaultAdminPassword = files.value(u"admin.password"_s).text == "admin"_L1;
-    survey.hasDefaultKeystorePassword = files.value(u"keystore.password"_s).text == "wso2carbon"_L1;
-    survey.keystore = inspectInstalledKeystore(pack, profile, files);
+    inspection.hasDefaultAdminPassword = files.value(u"admin.password"_s).text == "admin"_L1;
+    inspection.hasDefaultKeystorePassword =
+        files.value(u"keystore.password"_s).text == "wso2carbon"_L1;
+    inspection.keystore = inspectInstalledKeystore(pack, profile, files);
 }
 
 /// Returns the process ID in wso2carbon.pid, 0 if it is not a number, or std::nullopt if the file
@@ -136,53 +137,54 @@ qint64 serverProcessId(const PackSource &pack, const ProductProfile &profile)
 PackInspectionResult inspectPackFiles(const PackSource &pack, const ProductProfile &profile)
 {
     PackFiles files(pack, profile);
-    PackInspectionResult survey;
-    survey.productId = profile.id;
-    survey.missingFiles = missingFiles(pack, profile);
-    survey.editedFiles = files.editedFiles();
-    survey.customUserStores = customUserStores(pack, profile);
-    survey.containsNodeBundle = containsFile(pack, u"das-setup/manifest.json"_s);
-    survey.nodeId = readNodeIdFile(pack, profile);
-    survey.processId = readPidFile(pack, profile);
-    survey.isRunning = serverProcessId(pack, profile) != 0;
+    PackInspectionResult inspection;
+    inspection.productId = profile.id;
+    inspection.missingFiles = missingFiles(pack, profile);
+    inspection.editedFiles = files.editedFiles();
+    inspection.customUserStores = customUserStores(pack, profile);
+    inspection.containsNodeBundle = containsFile(pack, u"das-setup/manifest.json"_s);
+    inspection.nodeId = readNodeIdFile(pack, profile);
+    inspection.processId = readPidFile(pack, profile);
+    inspection.isRunning = serverProcessId(pack, profile) != 0;
     const QString hazelcastXml = profile.configuration + u"/etc/hazelcast.xml"_s;
     if (profile.traits.readsHazelcastXml && containsFile(pack, hazelcastXml))
-        survey.hazelcastXml = hazelcastXml;
-    survey.invalidDatasourceFiles = findInvalidDatasourceFiles(files, profile);
-    survey.databasesWithoutInsertSql = findDatabasesWithoutInsertSql(files);
-    survey.mailSenderAndHost = mailSenderAndHost(files);
-    survey.isQuorumEnabled = files.value(u"quorum.enabled"_s).text == "true"_L1;
-    survey.isPurgingOff = files.value(u"purging.enabled"_s).text != "true"_L1;
+        inspection.hazelcastXml = hazelcastXml;
+    inspection.invalidDatasourceFiles = findInvalidDatasourceFiles(files, profile);
+    inspection.databasesWithoutInsertSql = findDatabasesWithoutInsertSql(files);
+    inspection.mailSenderAndHost = mailSenderAndHost(files);
+    inspection.isQuorumEnabled = files.value(u"quorum.enabled"_s).text == "true"_L1;
+    inspection.isPurgingOff = files.value(u"purging.enabled"_s).text != "true"_L1;
     const QString configRegistryInstanceId = files.value(u"registry.config.instance"_s).text;
-    survey.registryMountsShareInstance =
+    inspection.registryMountsShareInstance =
         !configRegistryInstanceId.isEmpty() &&
         configRegistryInstanceId == files.value(u"registry.governance.instance"_s).text;
-    inspectCredentials(pack, profile, files, survey);
+    inspectCredentials(pack, profile, files, inspection);
     for (const QString &name : pack.fileNames(profile.driverFolder)) {
         if (const DatabaseType *type = databaseTypeOfJar(name))
-            survey.driverJarByDatabaseType.insert(type->name, name);
+            inspection.driverJarByDatabaseType.insert(type->name, name);
     }
     // Collect the names of the installed jars, so that missing Subversion client libraries can be
     // reported (facts: subversion, client libraries).
-    survey.installedJarNames = pack.fileNames(profile.driverFolder);
-    survey.installedJarNames.removeIf(
+    inspection.installedJarNames = pack.fileNames(profile.driverFolder);
+    inspection.installedJarNames.removeIf(
         [](const QString &name) { return !name.endsWith(".jar"_L1); });
-    // Look for an installed SVNKit OSGi bundle. Ignore svnkit_*_1.0.0.jar, because the server
-    // generates that file itself from a jar that is not an OSGi bundle.
+    // Look for the Subversion library SVNKit among the installed OSGi bundles. A file named
+    // svnkit_*_1.0.0.jar does not count: it is only a wrapper that the server generates from a
+    // plain jar.
     static const QRegularExpression svnKitJarPattern(
         u"\\Asvnkit(?!_.*_1\\.0\\.0\\.jar).*\\.jar\\z"_s,
         QRegularExpression::CaseInsensitiveOption);
     if (!pack.fileNames(profile.osgiBundleFolder).filter(svnKitJarPattern).isEmpty())
-        survey.installedJarNames.append(kSvnKitBundleJar.name);
-    return survey;
+        inspection.installedJarNames.append(kSvnKitBundleJar.name);
+    return inspection;
 }
 
 QStringList customUserStores(const PackSource &pack, const ProductProfile &profile)
 {
-    QStringList stores =
+    QStringList userStoreNames =
         pack.fileNames(pathInServerFolder(profile, u"repository/deployment/server/userstores"_s));
-    stores.removeIf([](const QString &name) { return !name.endsWith(".xml"_L1); });
-    stores.sort();
+    userStoreNames.removeIf([](const QString &name) { return !name.endsWith(".xml"_L1); });
+    userStoreNames.sort();
     PackFiles files(pack, profile);
     const QString className = files.value(u"users.store"_s).text.trimmed();
     const ConfigElement document = files.xmlDocument(u"user-mgt.xml"_s);
@@ -190,8 +192,8 @@ QStringList customUserStores(const PackSource &pack, const ProductProfile &profi
     if (className != "org.wso2.carbon.user.core.jdbc.JDBCUserStoreManager"_L1 ||
         document.value(property.arg("dataSource"_L1)).exists ||
         document.value(property.arg("url"_L1)).exists)
-        stores.prepend(className.section(u'.', -1));
-    return stores;
+        userStoreNames.prepend(className.section(u'.', -1));
+    return userStoreNames;
 }
 
 bool hasEditedSettings(const QString &path, const ProductProfile &profile)
@@ -204,34 +206,34 @@ std::optional<PackInspectionResult> inspectPackAtPath(const QString &path, const
 {
     if (path.isEmpty() || !QFileInfo::exists(path))
         return std::nullopt;
-    PackInspectionResult survey;
+    PackInspectionResult inspection;
     const Result<std::unique_ptr<PackSource>> pack = openPack(path);
     if (!pack) {
-        survey.problem = pack.error().text();
+        inspection.problem = pack.error().text();
     } else if (const Result<RecognisedPack> recognisedPack = recognisePack(**pack, product);
                !recognisedPack) {
-        survey.problem = recognisedPack.error().text();
+        inspection.problem = recognisedPack.error().text();
     } else if (recognisedPack->profile == nullptr) {
-        survey.problem = recognisedPack->errorMessage;
+        inspection.problem = recognisedPack->errorMessage;
     } else {
-        survey = inspectPackFiles(**pack, *recognisedPack->profile);
+        inspection = inspectPackFiles(**pack, *recognisedPack->profile);
     }
-    survey.path = path;
-    return survey;
+    inspection.path = path;
+    return inspection;
 }
 
 QHash<QString, PackInspectionResult> inspectInstallationFolders(const QStringList &homes,
                                                                 const QString &product)
 {
-    QHash<QString, PackInspectionResult> surveys;
+    QHash<QString, PackInspectionResult> inspectionsByPath;
     for (const QString &home : homes) {
-        if (home.isEmpty() || surveys.contains(home) ||
+        if (home.isEmpty() || inspectionsByPath.contains(home) ||
             !(QFileInfo(home).isDir() || isSnapshotFile(home)))
             continue;
-        if (const std::optional<PackInspectionResult> survey = inspectPackAtPath(home, product))
-            surveys.insert(home, *survey);
+        if (const std::optional<PackInspectionResult> inspection = inspectPackAtPath(home, product))
+            inspectionsByPath.insert(home, *inspection);
     }
-    return surveys;
+    return inspectionsByPath;
 }
 
 } // namespace das

@@ -50,20 +50,21 @@ struct PackInspectionResult {
     QStringList missingFiles;
     /// The paths of the files in which a setting differs from its original value.
     QStringList editedFiles;
-    /// True if the output of `das-setup bundle` for a node was unpacked in this folder, that is,
-    /// das-setup/manifest.json exists.
+    /// True if the configuration files that `das-setup bundle` generates for a node have been
+    /// unpacked into this folder. This is detected by the file das-setup/manifest.json.
     bool containsNodeBundle = false;
     std::optional<NodeIdFile> nodeId;
     /// The process ID in wso2carbon.pid, if the file exists. It is 0 if the content is invalid.
     std::optional<qint64> processId;
     /// True if the server of this installation folder is running on this computer.
     bool isRunning = false;
-    /// The path of hazelcast.xml if the file exists and the product version reads it.
+    /// The path of hazelcast.xml, the optional configuration file of the clustering library
+    /// Hazelcast. Empty if the file does not exist or this product version ignores it.
     QString hazelcastXml;
     /// The datasource files that are invalid or repeat a datasource.
     QList<InvalidDatasourceFile> invalidDatasourceFiles;
-    /// The databases for which rdbms-config.xml defines no SQL statement to store a record, that
-    /// is, neither an insert nor a merge query.
+    /// The database types that cannot store events, because rdbms-config.xml, the server's file of
+    /// SQL templates, has neither an insert nor a merge statement for them.
     QStringList databasesWithoutInsertSql;
     /// The e-mail sender and SMTP host, as in "das@a.example, smtp.a.example". Empty if the sender
     /// is not configured.
@@ -71,7 +72,8 @@ struct PackInspectionResult {
     /// True if analytics-config.xml enables the static quorum, which is a required minimum number
     /// of cluster members (facts: clustering, split brain).
     bool isQuorumEnabled = false;
-    /// True if analytics-config.xml turns purging off (facts: event store, purging).
+    /// True if analytics-config.xml does not enable purging, the scheduled deletion of old events
+    /// (facts: event store, purging).
     bool isPurgingOff = false;
     /// True if the config registry and the governance registry use the same <remoteInstance>
     /// element in registry.xml.
@@ -94,7 +96,8 @@ struct PackInspectionResult {
     bool isUsable() const { return problem.isEmpty(); }
 };
 
-/// The inspection results for a plan's product pack and its accessible installation folders.
+/// The results of inspecting the files that a plan refers to: the product pack (the zip from WSO2),
+/// the nodes' installation folders, the jars and the keystore.
 struct PackInspectionResults {
     std::optional<PackInspectionResult> source;
     /// The inspection result for each node's installation folder or saved configuration, keyed by

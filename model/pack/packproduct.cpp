@@ -134,9 +134,9 @@ const ProductProfile *findProfile(const QString &versionLine, const QString &pre
     return matchingProfile == builtInProfiles().end() ? nullptr : &*matchingProfile;
 }
 
-/// Picks one of several matching product profiles. The profile with the ID `preferredProfileId`
-/// wins, then a profile whose ID occurs in `packPath`. Returns nullptr if the choice remains
-/// ambiguous.
+/// Decides which product a pack is when several product profiles match it. Returns the candidate
+/// with the ID `preferredProfileId` if there is one, and otherwise a candidate whose ID occurs in
+/// `packPath`. Returns nullptr if the choice remains ambiguous.
 const ProductProfile *chooseProfile(const QList<const ProductProfile *> &candidates,
                                     const QString &preferredProfileId, const QString &packPath)
 {
@@ -174,11 +174,11 @@ Result<QString> describeMissingAnalyticsServer(const PackSource &pack,
     if (!profile.versionLine.startsWith(kEnterpriseIntegratorName))
         return Text::tr("this pack of %1 does not contain the analytics server: %2 is missing")
             .arg(profile.versionLine, carbonXml);
-    const Result<bool> isPackJustAnalyticsSubfolder =
+    const Result<bool> isAnalyticsSubfolderOfPack =
         packContains(pack, u"conf/analytics/analytics-config.xml"_s);
-    if (!isPackJustAnalyticsSubfolder)
-        return tl::unexpected(isPackJustAnalyticsSubfolder.error());
-    return *isPackJustAnalyticsSubfolder
+    if (!isAnalyticsSubfolderOfPack)
+        return tl::unexpected(isAnalyticsSubfolderOfPack.error());
+    return *isAnalyticsSubfolderOfPack
                ? Text::tr("choose the top folder of the pack: this is only %2 of %1")
                      .arg(profile.versionLine, QFileInfo(profile.configuration).path())
                : Text::tr("this pack of %1 contains only the integrator: %2 is missing")
@@ -195,11 +195,13 @@ Result<RecognisedPack> recognisePack(const PackSource &pack, const QString &pref
     if (!*file)
         return fail(Text::tr("is missing: choose the folder that contains bin"),
                     pack.describe(kVersionFilePath));
-    // Limit the length of the version line, because error messages quote it.
+    // Use only the beginning of bin/version.txt. Its first line is quoted in error messages, which
+    // must stay short even if the file contains something unexpected.
     constexpr qsizetype kMaxVersionLineLength = 200;
-    const QByteArray versionFileHead =
+    const QByteArray startOfVersionFile =
         (*file)->bytes.first(qMin((*file)->bytes.size(), kMaxVersionLineLength));
-    const QByteArray firstLine = versionFileHead.first((versionFileHead + '\n').indexOf('\n'));
+    const QByteArray firstLine =
+        startOfVersionFile.first((startOfVersionFile + '\n').indexOf('\n'));
     RecognisedPack recognisedPack{QString::fromUtf8(firstLine).trimmed(), nullptr, {}, {}, {}};
 
     const auto markAsUnsupported = [&](const QString &reasonForUser) {

@@ -13,7 +13,8 @@ struct RecognisedPack {
     QString versionLine;
     /// The matching profile, or nullptr if the product is unsupported or ambiguous.
     const ProductProfile *profile = nullptr;
-    /// The IDs of the possible profiles if the version is ambiguous.
+    /// The IDs of all products that the pack could be, if its files match more than one supported
+    /// product.
     QStringList candidateProductIds;
     /// A short message that explains why `profile` is nullptr.
     QString unsupportedReason;

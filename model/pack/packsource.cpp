@@ -164,7 +164,8 @@ bool isSafeRelativePath(const QString &path)
     };
     if (std::ranges::any_of(path, isForbiddenCharacter))
         return false;
-    // This runs for every zip entry, so QStringTokenizer is used to avoid allocating a list.
+    // The path is split with QStringTokenizer, which allocates no memory, because this function is
+    // called for each of the thousands of entries in a zip.
     for (const QStringView pathComponent : QStringTokenizer(path, u'/')) {
         if (pathComponent.isEmpty() || pathComponent == u"." || pathComponent == u"..")
             return false;

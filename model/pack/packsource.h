@@ -43,7 +43,8 @@ Result<std::unique_ptr<PackSource>> openPack(const QString &path);
 /// The ID of the product profile that matches the sample pack.
 inline const QString kSamplePackProductId = u"wso2das-3.0.0"_s;
 
-/// Returns the built-in sample pack, which has short stand-in files in the product's layout.
+/// Returns the sample pack, a small imitation of a WSO2 product that is built into the program. Its
+/// files have the same paths as in the real product, but shorter contents.
 std::unique_ptr<PackSource> samplePack();
 
 /// Returns the sorted paths of all files in the sample pack.

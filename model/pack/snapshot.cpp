@@ -32,9 +32,10 @@ bool parseFileEntry(const QByteArray &bytes, const QString &line, qsizetype &off
     return true;
 }
 
-/// Parses the snapshot lines that list deployed artifacts: "applications listed", followed by one
-/// "application HASH PATH" for each file. Ignores all other lines.
-void parseApplicationEntry(const QString &key, const QString &value, Snapshot &snapshot)
+/// Parses one line of a snapshot's list of the artifacts that are deployed on the node. The line
+/// "applications listed" starts the list, and each line "application HASH PATH" adds a file to it.
+/// Any other line is ignored.
+void parseDeployedArtifactLine(const QString &key, const QString &value, Snapshot &snapshot)
 {
     if (key == "applications"_L1)
         snapshot.applications.emplace();
@@ -44,10 +45,11 @@ void parseApplicationEntry(const QString &key, const QString &value, Snapshot &s
                                       value.section(u' ', 0, 0).remove(u'-').toLatin1());
 }
 
-/// Parses the optional file copies that follow a snapshot and serve to compare nodes with each
-/// other. Stores them in Snapshot::comparableFiles and advances `offset` past them. Returns false
-/// if an entry is truncated.
-bool parseComparableFiles(const QByteArray &bytes, qsizetype &offset, Snapshot &snapshot)
+/// Parses the "comparable" entries that may follow a snapshot. They are extra copies of a node's
+/// configuration files, used to find differences between nodes. Stores them in
+/// Snapshot::comparableFiles and advances `offset` past them. Returns false if an entry is
+/// truncated.
+bool parseFilesForNodeComparison(const QByteArray &bytes, qsizetype &offset, Snapshot &snapshot)
 {
     while (QByteArrayView(bytes).sliced(offset).startsWith("comparable ")) {
         const qsizetype end = bytes.indexOf('\n', offset);
@@ -95,7 +97,7 @@ std::optional<Snapshot> parseSnapshot(const QByteArray &bytes, qsizetype &offset
             snapshot.digests.insert(value.section(u' ', 0, 0), value.section(u' ', 1).toLatin1());
         else if (key == "name"_L1)
             snapshot.jars.append(value);
-        parseApplicationEntry(key, value, snapshot);
+        parseDeployedArtifactLine(key, value, snapshot);
     }
     return std::nullopt;
 }
@@ -160,7 +162,7 @@ Result<QList<Snapshot>> readSnapshots(const QByteArray &bytes, const QString &fi
     QList<Snapshot> snapshots;
     for (qsizetype offset = 0; (offset = bytes.indexOf(kSnapshotHeader, offset)) >= 0;) {
         std::optional<Snapshot> snapshot = parseSnapshot(bytes, offset);
-        if (!snapshot || !parseComparableFiles(bytes, offset, *snapshot))
+        if (!snapshot || !parseFilesForNodeComparison(bytes, offset, *snapshot))
             return fail(Text::tr("the snapshot is incomplete or was edited; create it again"),
                         file);
         snapshots.append(std::move(*snapshot));
@@ -201,8 +203,9 @@ Snapshot withKnownPasswordsUnmasked(Snapshot snapshot, const QByteArray &salt,
         if (placeholders.isEmpty())
             continue;
         for (const QByteArray &encodedPassword : encodedPasswordVariants(file, secrets)) {
-            // Trim the password before hashing it, because the node also left out the surrounding
-            // whitespace when it masked and hashed its own passwords.
+            // The hash is compared with the hashes that snapshot.sh computed on the node. That
+            // script trims whitespace from each password before hashing it, so the same is done
+            // here.
             const QByteArray text = encodedPassword.trimmed();
             const QByteArray digest = sha256Of(salt + text).toLatin1();
             for (const QString &placeholder : placeholders) {

@@ -27,11 +27,13 @@ struct Snapshot final : PackSource {
     QMap<QString, QByteArray> files;
     /// The paths of the node's jars for which only the name was recorded, not the content.
     QStringList jars;
-    /// The SHA-256 hashes of the node's deployed artifacts, keyed by path (see
-    /// home/applications.h). It is nullopt if an earlier version of DAS Setup created the snapshot.
+    /// The SHA-256 hash of each artifact file that is deployed on the node's server, keyed by path.
+    /// It is std::nullopt for snapshots from earlier versions of DAS Setup, which did not record
+    /// these files.
     std::optional<QMap<QString, QByteArray>> applications;
-    /// Maps each placeholder that hides a password in `files` to the salted SHA-256 hash of that
-    /// password, in hexadecimal. Empty unless snapshot.sh ran with the variable `digest_salt`.
+    /// When snapshot.sh copies a node's files, it replaces each password with a placeholder. This
+    /// map gives the salted SHA-256 hash (in hexadecimal) of the password behind each placeholder.
+    /// It is empty unless the script ran with the variable `digest_salt`.
     QMap<QString, QByteArray> digests;
     /// Extra copies of the configuration files, keyed by path, for finding differences between
     /// nodes. Each secret in them is replaced by a placeholder with its checksum, so that different

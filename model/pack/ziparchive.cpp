@@ -25,11 +25,11 @@ std::optional<QString> findPackRoot(const QHash<QString, zip_uint64_t> &entries)
         return std::nullopt;
     const QString firstEntryName = entries.constBegin().key();
     const QString root = firstEntryName.left(firstEntryName.indexOf(u'/') + 1);
-    const bool isPackRootFolder =
+    const bool isWholeProductInOneFolder =
         !root.isEmpty() && entries.contains(root + versionFilePath) &&
         std::ranges::all_of(entries.keyBegin(), entries.keyEnd(),
                             [&root](const QString &name) { return name.startsWith(root); });
-    return isPackRootFolder ? std::optional(root) : std::nullopt;
+    return isWholeProductInOneFolder ? std::optional(root) : std::nullopt;
 }
 
 /// Rejects a damaged zip whose entries claim more compressed bytes than the zip file has.
@@ -53,21 +53,22 @@ Result<> checkCompressedSizes(zip_t *archive, const QString &path)
 /// Fails if a name is used for both a file and a folder, which is unsafe to unpack.
 Result<> checkFileFolderConflicts(const QHash<QString, zip_uint64_t> &entries, const QString &path)
 {
-    // Sort "/" before all printable characters, so that "a" is directly followed by "a/b". A name
-    // that is both a file and a folder can then be found by comparing neighbours.
+    // To find a name that is both a file ("a") and a folder ("a/b"), the names are sorted and
+    // neighbours are compared. Replacing "/" with character 1 keeps a name such as "a.txt" from
+    // being sorted between the two.
     const auto sortKey = [](QString name) { return name.replace(u'/', QChar(1)); };
     QStringList sortedNames;
     for (auto entry = entries.keyBegin(); entry != entries.keyEnd(); ++entry)
         sortedNames.append(sortKey(*entry));
     sortedNames.sort();
-    const auto fileAndFolderName =
+    const auto firstConflictingName =
         std::ranges::adjacent_find(sortedNames, [](const QString &name, const QString &nextName) {
             return nextName.startsWith(name + QChar(1));
         });
-    if (fileAndFolderName == sortedNames.end())
+    if (firstConflictingName == sortedNames.end())
         return {};
     return fail(Text::tr("\"%1\" is both a file and a folder; download the pack again")
-                    .arg(QString(*fileAndFolderName).replace(QChar(1), u'/')),
+                    .arg(QString(*firstConflictingName).replace(QChar(1), u'/')),
                 path);
 }
 

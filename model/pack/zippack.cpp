@@ -93,7 +93,8 @@ Result<QByteArray> ZipPack::decompressEntry(const QString &path, const zip_stat_
         totalBytesRead += lastReadSize > 0 ? static_cast<qsizetype>(lastReadSize) : 0;
     }
     std::array<char, 1> byteAfterDeclaredSize{};
-    // Read once more, because libzip verifies the checksum only at the end of the entry.
+    // Try to read one byte beyond the entry's declared size. libzip verifies the checksum only when
+    // a read reaches the end of the entry, so damage would otherwise go unnoticed.
     const zip_int64_t extraByteCount =
         lastReadSize < 0
             ? lastReadSize
