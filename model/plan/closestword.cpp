@@ -43,10 +43,11 @@ QString closestWord(const QString &word, const QStringList &candidates)
         const QString candidateWord = candidate.toLower();
         const qsizetype distance = editDistance(typedWord, candidateWord);
         const qsizetype shorterLength = std::min(typedWord.size(), candidateWord.size());
-        const bool isPrefix =
+        const bool isOneWordPrefixOfOther =
             shorterLength >= kMinPrefixLength &&
             (typedWord.startsWith(candidateWord) || candidateWord.startsWith(typedWord));
-        if ((isPrefix || distance <= shorterLength / 3) && distance < closestDistance) {
+        if ((isOneWordPrefixOfOther || distance <= shorterLength / 3) &&
+            distance < closestDistance) {
             closestCandidate = candidate;
             closestDistance = distance;
         }

@@ -83,12 +83,12 @@ int heapSizeInMegabytes(const QString &heapSize)
     const QRegularExpressionMatch match = sizePattern.match(heapSize);
     const qint64 number = match.captured(1).toLongLong();
     const QString unit = match.captured(2).toLower();
-    constexpr qint64 kUnitsPerLargerUnit = 1024;
-    const qint64 size = unit == u'g' ? number * kUnitsPerLargerUnit
-                        : unit == u'm'
-                            ? number
-                            : number / (unit == u'k' ? kUnitsPerLargerUnit
-                                                     : kUnitsPerLargerUnit * kUnitsPerLargerUnit);
+    constexpr qint64 kBinaryUnitFactor = 1024;
+    const qint64 size =
+        unit == u'g' ? number * kBinaryUnitFactor
+        : unit == u'm'
+            ? number
+            : number / (unit == u'k' ? kBinaryUnitFactor : kBinaryUnitFactor * kBinaryUnitFactor);
     return size > std::numeric_limits<int>::max() ? 0 : int(size);
 }
 

@@ -42,8 +42,9 @@ QString patternName(Pattern pattern);
 std::optional<Pattern> patternNamed(QStringView name);
 
 enum class EventStoreKind : quint8 { HBase, Database };
-/// Selects what happens to a node's existing registry data when the shared registry is mounted over
-/// it. The plan file calls the two choices "replace" and "virtual"
+/// Selects what happens to the data in a node's own registry (WSO2's store for configuration) at a
+/// path where the cluster's shared registry is mounted: the data is either discarded or only
+/// hidden. The plan file calls these choices "replace" and "virtual"
 /// (facts: registry, shared registry).
 enum class MountKind : quint8 { DiscardExisting, HideExisting };
 /// Selects how nodes discover each other. WellKnownAddresses writes a fixed list of members to
@@ -75,8 +76,9 @@ inline constexpr std::array kEventStoreKeywords{
 inline constexpr std::array kSyncKindKeywords{Keyword{SyncKind::Svn, "svn"_L1},
                                               Keyword{SyncKind::None, "none"_L1}};
 
-inline constexpr std::array kMountKindKeywords{Keyword{MountKind::DiscardExisting, "replace"_L1},
-                                               Keyword{MountKind::HideExisting, "virtual"_L1}};
+inline constexpr std::array kRegistryMountModeKeywords{
+    Keyword{MountKind::DiscardExisting, "replace"_L1},
+    Keyword{MountKind::HideExisting, "virtual"_L1}};
 inline constexpr std::array kMembershipKeywords{Keyword{Membership::WellKnownAddresses, "wka"_L1},
                                                 Keyword{Membership::KeepExisting, "keep"_L1}};
 
@@ -149,18 +151,19 @@ struct Databases {
     Database statistics;
     /// An optional database of IP address locations for API Manager and Identity Server Analytics.
     Database geolocation;
-    /// The default settings for the local registries. A local registry is a database that each node
-    /// has for itself; its name is in NodePlan::database.
+    /// The database settings that all local registries have in common. A local registry is the
+    /// private database of one node, whose name is in NodePlan::database.
     Database local;
     QJsonObject unknownKeys;
 
     bool operator==(const Databases &) const = default;
 };
 
-/// Describes how the nodes mount the shared registry.
+/// Describes how each node attaches (mounts) the cluster's shared registry database to its own
+/// registry, WSO2's tree of configuration resources.
 struct RegistryMountPlan {
-    /// The path in the shared registry database at which the nodes store their /_system/config
-    /// tree.
+    /// The registry is a tree of resources that is stored in a database. This is the path in the
+    /// shared tree under which the nodes store their configuration (/_system/config).
     QString configPath;
     std::optional<MountKind> mount;
     QJsonObject unknownKeys;
@@ -234,8 +237,9 @@ struct SparkPlan {
     /// The master URL of an external Spark cluster. If it is empty, the analyzer nodes run Spark.
     QString master;
     int masterCount = 1;
-    /// The path of a symbolic link to the installation folder. The link gives Spark the same path
-    /// on all analyzer nodes. Empty if no link is used.
+    /// Spark expects the product to be at the same path on all nodes that run it. This member is
+    /// the path of a symbolic link that points to the installation folder on each such node, so
+    /// that the real folders may differ. Empty if no link is used.
     QString symbolicLink;
     QJsonObject unknownKeys;
 
@@ -250,7 +254,8 @@ struct EventProcessorPlan {
     bool operator==(const EventProcessorPlan &) const = default;
 };
 
-/// Describes the credentials that replace those of the product pack, which are public.
+/// Describes the cluster's own keystore and administrator password. They replace WSO2's defaults,
+/// which are publicly known.
 struct SecurityPlan {
     /// The path of the keystore with the cluster's key pair. It may be relative to the plan file.
     /// If it is empty, each node keeps the keystore that it has.
@@ -284,8 +289,8 @@ struct NodePlan {
     QString id;
     Roles roles;
     QString ip;
-    /// The Hazelcast port for cluster communication. The node's port offset is not added to it
-    /// (facts: clustering, port).
+    /// The TCP port on which the node talks to the other cluster members through Hazelcast. Unlike
+    /// the server's other ports, it is not shifted by `portOffset` (facts: clustering, port).
     int port = 4000;
     int portOffset = 0;
     /// The maximum Java heap size in -Xmx syntax, such as "4g". If it is empty, the value in the
@@ -303,9 +308,9 @@ struct NodePlan {
     /// The installation folder on the node's host. For Enterprise Integrator, this is the root
     /// folder of the product pack, not wso2/analytics.
     QString home;
-    /// An optional folder on this computer to configure instead of the node's real installation
-    /// folder (`home`), such as a copy that is later moved to the host. Only a local deployment
-    /// writes to it.
+    /// A folder on this computer that receives the node's configuration instead of the real
+    /// installation folder (`home`), for example a copy that is later moved to the node's host. It
+    /// is optional, and only a deployment on this computer writes to it.
     QString localFolder;
     /// The path of the node's snapshot, a single file in which its configuration files are saved.
     /// If it is set, a deployment starts from the saved files instead of those of the product pack.
@@ -321,8 +326,9 @@ struct NodePlan {
     {
         return localFolder.isEmpty() ? home : localFolder;
     }
-    /// Returns the path from which the node's configuration is read. This is the saved copy of its
-    /// configuration files if there is one, and otherwise its folder on this computer.
+    /// Returns the path from which to read the node's current configuration: its snapshot (a file
+    /// with a saved copy of the configuration) if it has one, and otherwise its installation folder
+    /// on this computer.
     const QString &snapshotOrHomePath() const
     {
         return snapshot.isEmpty() ? folderOnThisComputer() : snapshot;
@@ -361,7 +367,8 @@ struct ClusterPlan {
     /// Returns the first connection, which is the default for databases that name no connection.
     DatabaseConnection &connection() { return connections.first(); }
     const DatabaseConnection &connection() const { return connections.first(); }
-    /// Returns the connection that `database` names, or the first connection if none has that name.
+    /// Returns the connection to the server that hosts `database`. Falls back to the plan's first
+    /// connection if no connection has the name in `database.connection`.
     const DatabaseConnection &connectionOf(const Database &database) const;
     /// Returns the nodes that have `role`, in plan order.
     QList<NodePlan> nodesWith(Role role) const;

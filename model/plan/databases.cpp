@@ -97,7 +97,8 @@ constexpr std::array kSharedDatabases{
 };
 
 /// Returns true if `connection` has the same host, port and user as the plan's first connection.
-bool sharesLoginWithFirstConnection(const ClusterPlan &plan, const DatabaseConnection &connection)
+bool hasSameServerAndUserAsFirstConnection(const ClusterPlan &plan,
+                                           const DatabaseConnection &connection)
 {
     const DatabaseConnection &first = plan.connection();
     const QString host = effectiveHost(connection);
@@ -188,12 +189,12 @@ ClusterPlan planReducedToConnection(const ClusterPlan &plan, const DatabaseConne
         if (usesDifferentConnection(plan.databases.*sharedDatabase.member))
             singleServerPlan.databases.*sharedDatabase.member = {.isEmbedded = true};
     }
-    const bool localRegistriesUseConnection = !usesDifferentConnection(plan.databases.local);
-    bool serverHasAnyLocalRegistry = localRegistriesUseConnection;
+    const bool isDefaultServerForLocalRegistries = !usesDifferentConnection(plan.databases.local);
+    bool serverHasAnyLocalRegistry = isDefaultServerForLocalRegistries;
     for (NodePlan &node : singleServerPlan.nodes) {
         const bool serverHostsLocalRegistry =
             node.databaseUrl.isEmpty()
-                ? localRegistriesUseConnection
+                ? isDefaultServerForLocalRegistries
                 : isSameServer(connectionForUrl(node.databaseUrl, connection), connection);
         serverHasAnyLocalRegistry |= serverHostsLocalRegistry;
         if (!serverHostsLocalRegistry)
@@ -216,7 +217,7 @@ std::optional<QString> findConnectionPassword(const ClusterPlan &plan, const Sec
                                               const DatabaseConnection &connection)
 {
     QString name = passwordName(plan, connection);
-    if (!secrets.contains(name) && sharesLoginWithFirstConnection(plan, connection))
+    if (!secrets.contains(name) && hasSameServerAndUserAsFirstConnection(plan, connection))
         name = kDatabasePasswordName;
     return secrets.contains(name) ? std::optional(secrets.value(name)) : std::nullopt;
 }
@@ -236,7 +237,7 @@ QStringList databasePasswordNames(const ClusterPlan &plan)
     QStringList names{kDatabasePasswordName};
     for (const DatabaseConnection &connection : plan.connections) {
         const bool hasHostOrUrl = !connection.host.isEmpty() || !connection.url.isEmpty();
-        if (hasHostOrUrl && !sharesLoginWithFirstConnection(plan, connection))
+        if (hasHostOrUrl && !hasSameServerAndUserAsFirstConnection(plan, connection))
             names.append(passwordName(plan, connection));
     }
     return names;
@@ -267,8 +268,8 @@ QStringList perDatabasePasswordNames(const ClusterPlan &plan)
 
 QString databaseNameOf(const ClusterPlan &plan, const Database &database)
 {
-    const bool isNamedAfterUser = plan.connectionOf(database).type->usesUserAsDatabase;
-    return database.name.isEmpty() && isNamedAfterUser ? database.user : database.name;
+    const bool usesUserNameAsDatabaseName = plan.connectionOf(database).type->usesUserAsDatabase;
+    return database.name.isEmpty() && usesUserNameAsDatabaseName ? database.user : database.name;
 }
 
 QString databaseUserOf(const ClusterPlan &plan, const Database &database)
@@ -300,7 +301,9 @@ QStringList sharedDatabaseNames(const ClusterPlan &plan)
 
 QString suggestLocalDatabaseName(const ClusterPlan &plan, qsizetype nodeIndex)
 {
-    constexpr qsizetype kMaxBaseNameLength = 60; // This limit leaves room for a numeric suffix.
+    // The database name is cut to this length, so that a number can still be appended to make it
+    // unique.
+    constexpr qsizetype kMaxBaseNameLength = 60;
     static const QRegularExpression invalidCharacters(u"[^A-Za-z0-9_]"_s);
     const QString id = plan.nodes[nodeIndex].id;
     const QString nodeName =

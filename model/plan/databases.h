@@ -14,8 +14,8 @@ namespace das {
 /// The JSON key in the plan file for the local registry, the database that each node has for
 /// itself.
 inline const QString kLocalRegistryJsonKey = u"local"_s;
-/// The registry path at which every node mounts the shared governance registry
-/// (facts: registry, shared registry).
+/// The path at which the governance registry, the part of WSO2's resource store that all nodes
+/// share, appears in each node's registry tree (facts: registry, shared registry).
 inline const QString kGovernanceMountPath = u"/_system/governance"_s;
 /// The registry path at which every node mounts the shared config registry.
 inline const QString kConfigMountPath = u"/_system/config"_s;
@@ -37,8 +37,8 @@ enum class KeyPresence : quint8 {
     Optional,
     /// The key is optional, and is written only if its value differs from the default.
     OmittedIfDefault,
-    /// The key is required only if its section is in use: "eventStore" with HBase, or
-    /// "deploymentSync" with Subversion.
+    /// The key is required only if the plan uses the feature that the key configures. This applies
+    /// to the HBase settings under "eventStore" and the Subversion settings under "deploymentSync".
     RequiredForHBaseOrSvn,
 };
 
@@ -105,9 +105,9 @@ Database localRegistryDatabase(const ClusterPlan &plan, const NodePlan &node);
 QString jdbcUrl(const ClusterPlan &plan, const Database &database);
 /// Returns the JDBC URL of the node's local registry.
 QString jdbcUrl(const ClusterPlan &plan, const NodePlan &node);
-/// Returns a copy of the plan that has `connection` as its only connection. Shared databases on
-/// other servers are marked as embedded. A node whose local registry is on another server gets an
-/// empty database name.
+/// Returns a copy of the plan that describes only the database server of `connection`, so that this
+/// server can be handled separately. Databases on other servers are taken out: a shared database is
+/// marked as embedded, and a node's local registry gets an empty name.
 ClusterPlan planReducedToConnection(const ClusterPlan &plan, const DatabaseConnection &connection);
 /// Returns the name under which Secrets stores the password of the connection's database user.
 QString passwordName(const ClusterPlan &plan, const DatabaseConnection &connection);
@@ -116,9 +116,9 @@ QString passwordName(const ClusterPlan &plan, const DatabaseConnection &connecti
 /// password is the default.
 std::optional<QString> findConnectionPassword(const ClusterPlan &plan, const Secrets &secrets,
                                               const DatabaseConnection &connection);
-/// Returns a copy of `secrets` that stores the password of `connection` under
-/// kDatabasePasswordName. Use it with planReducedToConnection(), which makes `connection` the
-/// plan's first connection.
+/// Returns the passwords that go with the result of planReducedToConnection(). In that plan
+/// `connection` is the first connection, so the returned copy of `secrets` has its password under
+/// kDatabasePasswordName.
 Secrets secretsForConnection(const ClusterPlan &plan, const Secrets &secrets,
                              const DatabaseConnection &connection);
 /// Returns the names of the passwords that the plan's connections require.
@@ -129,8 +129,8 @@ QString databasePasswordName(const QString &databaseKey);
 /// Returns the password names, such as "databases.users.password", of the databases that have their
 /// own database user. These passwords are optional and default to the connection's password.
 QStringList perDatabasePasswordNames(const ClusterPlan &plan);
-/// Converts a password name to a setting path, so that an issue can point to the password. For
-/// example, "databases.users.password" becomes "databases/users/password".
+/// Converts the name of a password to the path format that validation issues use to refer to a
+/// setting. For example, "databases.users.password" becomes "databases/users/password".
 QString planKeyForPassword(const QString &passwordName);
 /// Returns the name of the database. On Oracle, an empty name defaults to the database user,
 /// because Oracle keeps each user's tables in a schema of the same name.
@@ -149,7 +149,8 @@ QString databaseUserOf(const ClusterPlan &plan, const NodePlan &node);
 /// overwrite the configuration of their main product (facts: registry, config registry).
 QString defaultConfigRegistryPath(const QString &product);
 
-/// Returns the database name for each entry of sharedDatabases(), including unused databases.
+/// Returns the names that the plan gives to the databases that all nodes share, in the order of
+/// sharedDatabases(). Databases that the plan does not use are included.
 QStringList sharedDatabaseNames(const ClusterPlan &plan);
 
 /// Suggests a database name for the local registry of the node at `nodeIndex`: "das" plus the node

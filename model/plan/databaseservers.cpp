@@ -19,7 +19,8 @@ struct DatabaseWithUrl {
 /// plan mentions only in a JDBC URL.
 struct PlanWithAllConnections {
     ClusterPlan plan;
-    /// The databases whose JDBC URLs required a new connection, in the order of those connections.
+    /// For each connection that was added to `plan`, the database from whose JDBC URL it was
+    /// created. The list has the same order as the added connections.
     QList<DatabaseWithUrl> databasesNeedingNewConnection;
 
     /// Returns the name of the plan's connection to the database server in `url`.
@@ -37,8 +38,9 @@ struct PlanWithAllConnections {
             });
         if (existingConnection != plan.connections.end())
             return existingConnection->name;
-        // If `baseConnection` has neither a host nor a URL, fill it in from `url` instead of adding
-        // a connection.
+        // The plan may contain a blank connection, with neither a host nor a URL. If
+        // `baseConnection` is blank, reuse it for the server in `url` instead of adding a second
+        // connection.
         const auto baseConnectionInPlan =
             std::ranges::find(plan.connections, baseConnection.name, &DatabaseConnection::name);
         if (baseConnectionInPlan->host.isEmpty() && baseConnectionInPlan->url.isEmpty())
@@ -64,8 +66,8 @@ QString databaseNameInUrl(const QString &url, const QString &fallback)
 
 PlanWithAllConnections planWithAllConnections(const ClusterPlan &plan)
 {
-    PlanWithAllConnections completedPlan{plan, {}};
-    for (DatabaseConnection &connection : completedPlan.plan.connections) {
+    PlanWithAllConnections planWithUrlConnections{plan, {}};
+    for (DatabaseConnection &connection : planWithUrlConnections.plan.connections) {
         if (!connection.url.isEmpty())
             connection = connectionForUrl(connection.url, connection);
     }
@@ -74,34 +76,35 @@ PlanWithAllConnections planWithAllConnections(const ClusterPlan &plan)
         if (originalDatabase.url.isEmpty() || !sharedDatabase.isNeededBy(plan))
             continue;
         const QString url = jdbcUrl(plan, originalDatabase);
-        Database &database = completedPlan.plan.databases.*sharedDatabase.member;
+        Database &database = planWithUrlConnections.plan.databases.*sharedDatabase.member;
         database.user = databaseUserOf(plan, originalDatabase);
-        database.connection = completedPlan.findOrAddConnection(
+        database.connection = planWithUrlConnections.findOrAddConnection(
             url, sharedDatabase.key, {sharedDatabase.key, originalDatabase},
             plan.connectionOf(originalDatabase));
         database.name = databaseNameInUrl(url, originalDatabase.name);
         database.url.clear();
     }
     const Database &local = plan.databases.local;
-    completedPlan.plan.databases.local.url.clear();
+    planWithUrlConnections.plan.databases.local.url.clear();
     for (qsizetype i = 0; i < plan.nodes.size() && !local.isEmbedded; ++i) {
         const NodePlan &node = plan.nodes[i];
         if (node.databaseUrl.isEmpty() && local.url.isEmpty())
             continue;
         const QString url = jdbcUrl(plan, node);
-        completedPlan.findOrAddConnection(url, u"local-"_s + node.id,
-                                          {u"local"_s, localRegistryDatabase(plan, node)},
-                                          plan.connectionOf(local));
-        completedPlan.plan.nodes[i].databaseUrl = url;
-        completedPlan.plan.nodes[i].database = databaseNameInUrl(url, node.database);
+        planWithUrlConnections.findOrAddConnection(url, u"local-"_s + node.id,
+                                                   {u"local"_s, localRegistryDatabase(plan, node)},
+                                                   plan.connectionOf(local));
+        planWithUrlConnections.plan.nodes[i].databaseUrl = url;
+        planWithUrlConnections.plan.nodes[i].database = databaseNameInUrl(url, node.database);
     }
-    return completedPlan;
+    return planWithUrlConnections;
 }
 
-/// Sets the user and password of `server` to those of the database `databaseWithUrl`. A server that
-/// appears only in a JDBC URL has no connection in `plan` that could supply them.
-void assignUrlCredentials(const ClusterPlan &plan, const DatabaseWithUrl &databaseWithUrl,
-                          DatabaseServer &server)
+/// Sets the user and password for signing in to `server`, a database server that the plan mentions
+/// only in the JDBC URL of `databaseWithUrl`. Such a server has no credentials of its own, so those
+/// of that database are used.
+void copyDatabaseCredentialsToServer(const ClusterPlan &plan,
+                                     const DatabaseWithUrl &databaseWithUrl, DatabaseServer &server)
 {
     const DatabaseConnection &baseConnection = plan.connectionOf(databaseWithUrl.database);
     const QString user = server.plan.connection().user =
@@ -115,7 +118,7 @@ void assignUrlCredentials(const ClusterPlan &plan, const DatabaseWithUrl &databa
 }
 
 /// Returns the JDBC URLs of the databases on `connection`, including the local registries.
-QStringList urlsOnConnection(const ClusterPlan &plan, const DatabaseConnection &connection)
+QStringList jdbcUrlsUsingConnection(const ClusterPlan &plan, const DatabaseConnection &connection)
 {
     QStringList urls;
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
@@ -135,7 +138,7 @@ QStringList urlsOnConnection(const ClusterPlan &plan, const DatabaseConnection &
 /// DAS Setup does not know. Otherwise returns an empty string.
 QString unknownDriverScheme(const ClusterPlan &plan, const DatabaseConnection &connection)
 {
-    const QStringList urls = urlsOnConnection(plan, connection);
+    const QStringList urls = jdbcUrlsUsingConnection(plan, connection);
     const bool areAllDriversUnknown = std::ranges::all_of(urls, [](const QString &url) {
         return url.startsWith("jdbc:"_L1) && databaseTypeOfUrl(url) == nullptr;
     });
@@ -151,25 +154,25 @@ ClusterPlan withConnectionsForUrls(const ClusterPlan &plan)
 
 QList<DatabaseServer> databaseServers(const ClusterPlan &plan, const Secrets &secrets)
 {
-    auto [completedPlan, databasesNeedingNewConnection] = planWithAllConnections(plan);
-    // planWithAllConnections() has cleared the databases' JDBC URLs. Restore them, because the
-    // nodes connect with exactly these URLs.
+    auto [planWithUrlConnections, databasesNeedingNewConnection] = planWithAllConnections(plan);
+    // planWithAllConnections() has replaced each database's JDBC URL with a connection and a
+    // database name. Put the original URLs back, because the nodes connect with exactly these URLs.
     for (const SharedDatabase &sharedDatabase : sharedDatabases())
-        (completedPlan.databases.*sharedDatabase.member).url =
+        (planWithUrlConnections.databases.*sharedDatabase.member).url =
             (plan.databases.*sharedDatabase.member).url;
     QList<DatabaseServer> servers;
-    for (qsizetype i = 0; i < completedPlan.connections.size(); ++i) {
-        DatabaseConnection connection = completedPlan.connections.at(i);
+    for (qsizetype i = 0; i < planWithUrlConnections.connections.size(); ++i) {
+        DatabaseConnection connection = planWithUrlConnections.connections.at(i);
         if (const std::optional<DatabaseUrl> urlComponents = readJdbcUrl(connection.url))
             connection.urlOptions = urlComponents->options;
         if (i < plan.connections.size() && !plan.connections[i].url.isEmpty())
             connection.type = plan.connections[i].type;
-        servers.append({planReducedToConnection(completedPlan, connection), secrets});
+        servers.append({planReducedToConnection(planWithUrlConnections, connection), secrets});
         if (i < plan.connections.size())
             servers.last().secrets = secretsForConnection(plan, secrets, plan.connections[i]);
         else
-            assignUrlCredentials(plan, databasesNeedingNewConnection[i - plan.connections.size()],
-                                 servers.last());
+            copyDatabaseCredentialsToServer(
+                plan, databasesNeedingNewConnection[i - plan.connections.size()], servers.last());
     }
     return servers;
 }
@@ -181,18 +184,18 @@ QString unsupportedJdbcScheme(const ClusterPlan &plan, const DatabaseConnection 
         return {};
     // An unknown JDBC driver does not imply an unsupported database server. For example, a URL that
     // starts with jdbc:jtds:sqlserver refers to SQL Server, which is supported.
-    const QString prefix = urlsOnConnection(plan, connection).first().section(u'/', 0, 0);
-    const bool urlNamesPlannedServerType =
+    const QString prefix = jdbcUrlsUsingConnection(plan, connection).first().section(u'/', 0, 0);
+    const bool urlMatchesConnectionType =
         prefix.contains(connection.type->name) ||
         (isMySql(*connection.type) && prefix.contains("mariadb"_L1));
-    return urlNamesPlannedServerType ? QString() : scheme;
+    return urlMatchesConnectionType ? QString() : scheme;
 }
 
 const DatabaseType *driverTypeOf(const ClusterPlan &plan, const DatabaseConnection &connection)
 {
     if (!unknownDriverScheme(plan, connection).isEmpty())
         return nullptr;
-    const QStringList urls = urlsOnConnection(plan, connection);
+    const QStringList urls = jdbcUrlsUsingConnection(plan, connection);
     const DatabaseType *type = databaseTypeOfUrl(urls.value(0));
     const auto urlHasDatabaseType = [type](const QString &url) {
         return databaseTypeOfUrl(url) == type;
@@ -217,17 +220,17 @@ QString driverTitle(const ClusterPlan &plan, const DatabaseConnection &connectio
 
 QList<DatabaseConnection> connectionsWithoutDriver(const ClusterPlan &plan)
 {
-    QList<const DatabaseType *> typesToSkip{nullptr};
+    QList<const DatabaseType *> handledDriverTypes{nullptr};
     for (const DatabaseConnection &connection : plan.connections) {
         if (!connection.driverJar.isEmpty())
-            typesToSkip.append(driverTypeOf(plan, connection));
+            handledDriverTypes.append(driverTypeOf(plan, connection));
     }
     QList<DatabaseConnection> connections;
     for (DatabaseConnection connection : plan.connections) {
         const DatabaseType *type = driverTypeOf(plan, connection);
-        if (typesToSkip.contains(type))
+        if (handledDriverTypes.contains(type))
             continue;
-        typesToSkip.append(type);
+        handledDriverTypes.append(type);
         connection.type = type;
         connections.append(connection);
     }

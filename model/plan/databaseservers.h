@@ -33,8 +33,9 @@ QString unsupportedJdbcScheme(const ClusterPlan &plan, const DatabaseConnection 
 /// jTDS.
 const DatabaseType *driverTypeOf(const ClusterPlan &plan, const DatabaseConnection &connection);
 
-/// Returns the display name of the connection's server type, such as "PostgreSQL". Returns "DB2" or
-/// "H2" if the connection has an unsupportedJdbcScheme().
+/// Returns the display name of the connection's server type, such as "PostgreSQL". For a server
+/// that DAS Setup does not support, the name is taken from the JDBC URL: "jdbc:db2:..." gives
+/// "DB2".
 QString serverTitle(const ClusterPlan &plan, const DatabaseConnection &connection);
 
 /// Returns the display name of the connection's JDBC driver, such as

@@ -23,8 +23,8 @@ QString mySqlClientCommand(const DatabaseConnection &connection, const QString &
         database.isEmpty() ? QString() : shellQuoted(database) + u' ', script);
 }
 
-/// Returns the PostgreSQL schema from the connection's URL parameters, or an empty string. The name
-/// is in lower case because the server folds unquoted identifiers.
+/// Returns the PostgreSQL schema that the connection's URL parameters select, or an empty string if
+/// they select none. The name is converted to lower case, as PostgreSQL does with unquoted names.
 QString postgreSqlSchemaOf(const DatabaseConnection &connection)
 {
     const std::optional<DatabaseUrl> parts = readJdbcUrl(buildStandardUrl(connection, {}));
@@ -36,9 +36,9 @@ QString postgreSqlClientCommand(const DatabaseConnection &connection, const QStr
 {
     const DatabaseHost host = hostsOf(connection).first();
     const QString schema = database.isEmpty() ? QString() : postgreSqlSchemaOf(connection);
-    const QString searchPathAssignment =
+    const QString schemaEnvironmentPrefix =
         schema.isEmpty() ? QString() : u"PGOPTIONS='-c search_path=%1' "_s.arg(schema);
-    return searchPathAssignment +
+    return schemaEnvironmentPrefix +
            u"psql -h %1 -p %2 -U %3 -d %4 -v ON_ERROR_STOP=1 -f %5\n"_s.arg(
                shellQuoted(host.name), QString::number(host.port), shellQuoted(connection.user),
                shellQuoted(database.isEmpty() ? u"postgres"_s : database), script);
@@ -51,8 +51,9 @@ QString oracleClientCommand(const DatabaseConnection &connection, const QString 
 {
     const DatabaseHost host = hostsOf(connection).first();
     const QString service = connection.service.isEmpty() ? connection.sid : connection.service;
-    // Without a service name or SID, connect to the part of the JDBC URL after "@". SQL*Plus
-    // accepts the same tnsnames.ora aliases and connect descriptors as the JDBC driver.
+    // Tell SQL*Plus which database to connect to. If the plan has only a JDBC URL, with no Oracle
+    // service name or system ID (SID), use the part of the URL after "@". SQL*Plus understands the
+    // same syntax there as the JDBC driver.
     const QString oracleConnectIdentifier =
         service.isEmpty() && !connection.url.isEmpty()
             ? connection.url.section(u'@', 1)
@@ -104,9 +105,9 @@ QString postgreSqlCreationSql(const DatabaseConnection &connection, const QStrin
     return sql;
 }
 
-/// Returns the SQL*Plus statements that create an Oracle user. Oracle looks up user names in upper
-/// case at sign-in, but converts only unquoted names itself. A name that needs quotes is therefore
-/// converted here.
+/// Returns the SQL*Plus statements that create an Oracle user. If the user name has special
+/// characters, it is quoted and also converted to upper case, because Oracle would keep the case of
+/// a quoted name but looks for the upper-case name at sign-in.
 QString oracleCreationSql(const DatabaseConnection &connection, const QString &user,
                           bool /*usesLatin1Charset*/)
 {
@@ -308,7 +309,9 @@ QList<DatabaseHost> hostsOf(const DatabaseConnection &connection)
     QList<DatabaseHost> hosts;
     for (const QString &entry : effectiveHost(connection).split(u',')) {
         const QString text = entry.trimmed();
-        const bool entryHasPort = text.count(u':') == 1; // An IPv6 address has several colons.
+        // Exactly one colon means "host:port". Several colons indicate an IPv6 address, which is
+        // taken to have no port.
+        const bool entryHasPort = text.count(u':') == 1;
         hosts.append({entryHasPort ? text.section(u':', 0, 0) : text,
                       entryHasPort ? text.section(u':', 1).toInt() : connection.port});
     }

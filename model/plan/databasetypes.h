@@ -132,8 +132,8 @@ struct DatabaseType {
     /// The environment variable from which the server's command-line client reads the password.
     /// Empty if the client always prompts for the password.
     QLatin1StringView passwordEnvironmentVariable;
-    /// The SQL comment above the statements that create the databases. The placeholder {user} is
-    /// replaced with the database user of the nodes.
+    /// The text of the comment that a generated SQL script has above its statements for creating
+    /// the databases. The placeholder {user} is replaced with the database user of the nodes.
     QLatin1StringView creationSqlComment;
     /// Builds the JDBC URL of `database` from the host, port and URL parameters of `connection`.
     QString (*buildUrl)(const DatabaseConnection &connection, const QString &database);
@@ -177,15 +177,17 @@ bool isEmbeddedUrl(const QString &url);
 /// Returns true if both JDBC URLs have the same components, ignoring the user. URLs that cannot be
 /// parsed are compared as text.
 bool isSameUrl(const QString &url, const QString &other);
-/// Returns the user that the driver signs in with, given the JDBC URL and the user of a datasource.
+/// Returns the database user that the JDBC driver will actually sign in with. A datasource can name
+/// a user both in its `url` and in a separate `user` setting, and the server type decides which of
+/// the two wins.
 QString effectiveUser(const QString &url, const QString &user);
 /// Returns the JDBC driver class to use for `url`. This is the class that is set in `connection`,
 /// provided that the URL is for the same server type. Otherwise, or if no class is set, it is the
 /// default class of the URL's server type.
 QString driverClassOf(const DatabaseConnection &connection, const QString &url);
 
-/// A JDBC URL in which only the database name has been identified. It is the fallback for URLs that
-/// are too complex to parse completely.
+/// A JDBC URL that is split into the database name and the remaining text. It is used for URLs that
+/// are too complex to be parsed into host, port and parameters.
 struct UrlTemplate {
     QString url; ///< The URL with the placeholder {database} in place of the database name.
     QString database;
@@ -197,8 +199,9 @@ std::optional<UrlTemplate> readUrlTemplate(const QString &url);
 
 /// Returns `url` without the password in "user:password@" and without any password parameters.
 QString withoutUrlPassword(const QString &url);
-/// Returns `url` with the keystore password parameters of `previousUrl` appended. A plan stores no
-/// passwords, so a URL generated from it would otherwise lose them.
+/// Copies the URL parameters that hold keystore passwords from `previousUrl`, the JDBC URL that a
+/// node has now, to its replacement `url`, and returns the result. The new URL lacks them because
+/// it is generated from the plan, which never stores passwords.
 ///
 /// Appends nothing if `url` cannot be parsed or has no URL parameters of its own, or if the two
 /// URLs are for different server types.

@@ -19,8 +19,9 @@ QString formatHostList(const DatabaseConnection &connection)
     return hosts.join(u',');
 }
 
-/// Stores the URL parameters in `urlComponents`. The user is stored separately, and passwords are
-/// dropped.
+/// Splits `options`, the parameter part of a JDBC URL, at `separator` and stores the parameters in
+/// `urlComponents`. The user name goes into a member of its own, and the user's password is
+/// discarded.
 void parseUrlParameters(const QString &options, QChar separator, DatabaseUrl &urlComponents)
 {
     static const QRegularExpression userParameterPattern(u"(?i)\\A\\s*user(?:name)?\\s*=(.*)\\z"_s);
@@ -44,13 +45,13 @@ QString commaSeparatedUrlHosts(const QString &url)
 {
     static const QRegularExpression address(
         uR"((?i)\(\s*host\s*=\s*([^)\s]+)\s*\)\s*\(\s*port\s*=\s*([0-9]+))"_s);
-    static const QRegularExpression urlAuthorityPattern(uR"(//(?:[^/@]*@)?([^/?;\\()@]+))"_s);
+    static const QRegularExpression hostListInUrlPattern(uR"(//(?:[^/@]*@)?([^/?;\\()@]+))"_s);
     const std::optional<DatabaseUrl> urlComponents = readJdbcUrl(url);
     if (!urlComponents) {
         QStringList hosts;
         for (const QRegularExpressionMatch &match : address.globalMatch(url))
             hosts.append(match.captured(1) + u':' + match.captured(2));
-        return hosts.isEmpty() ? urlAuthorityPattern.match(url).captured(1) : hosts.join(u',');
+        return hosts.isEmpty() ? hostListInUrlPattern.match(url).captured(1) : hosts.join(u',');
     }
     QStringList hosts = urlComponents->host.split(u',');
     for (QString &host : hosts)
@@ -146,7 +147,9 @@ std::optional<DatabaseUrl> readSqlServerUrl(const QString &url)
     urlComponents.type = databaseTypeOfUrl(url);
     urlComponents.host = match.captured(1);
     urlComponents.port = match.captured(3);
-    if (urlComponents.port.isEmpty()) { // The driver ignores the instance if the URL has a port.
+    // A SQL Server URL can have both an instance name and a port. The JDBC driver then ignores the
+    // instance name, so the name is stored only if there is no port.
+    if (urlComponents.port.isEmpty()) {
         urlComponents.port = QString::number(urlComponents.type->port);
         urlComponents.instance = match.captured(2);
     }
@@ -276,17 +279,18 @@ std::optional<UrlTemplate> readUrlTemplate(const QString &url)
 
 QString withoutUrlPassword(const QString &url)
 {
-    static const QRegularExpression userInfoPattern(u"(?<=://)([^/@:]*):[^/]*@"_s);
+    static const QRegularExpression credentialsBeforeHostPattern(u"(?<=://)([^/@:]*):[^/]*@"_s);
     static const QRegularExpression parameterPattern(
         u"(?<=[?&;])[^?&;=]*password[^?&;=]*=[^&;]*[&;]?"_s,
         QRegularExpression::CaseInsensitiveOption);
     static const QRegularExpression trailingSeparator(u"[?&;]\\z"_s);
-    const QString urlWithoutUserInfoPassword = QString(url).replace(userInfoPattern, u"\\1@"_s);
-    return parameterPattern.match(urlWithoutUserInfoPassword).hasMatch()
-               ? QString(urlWithoutUserInfoPassword)
+    const QString urlWithoutPasswordBeforeHost =
+        QString(url).replace(credentialsBeforeHostPattern, u"\\1@"_s);
+    return parameterPattern.match(urlWithoutPasswordBeforeHost).hasMatch()
+               ? QString(urlWithoutPasswordBeforeHost)
                      .remove(parameterPattern)
                      .remove(trailingSeparator)
-               : urlWithoutUserInfoPassword;
+               : urlWithoutPasswordBeforeHost;
 }
 
 QString withKeystorePasswords(QString url, const QString &previousUrl)

@@ -33,7 +33,8 @@ public:
     /// Returns the reason why a handler stopped the parser, or an empty string if none did.
     QString errorMessage() const { return m_errorMessage; }
 
-    // RapidJSON's Handler concept dictates the names of the following functions.
+    // RapidJSON calls the following functions for the tokens that it parses. It requires these
+    // exact names, which is why they start with a capital letter.
     bool Null() { return addLeafNode(JsonNode::withKind(JsonNode::Kind::Null)); }
     bool Bool(bool boolean)
     {
@@ -41,8 +42,9 @@ public:
         node.boolean = boolean;
         return addLeafNode(std::move(node));
     }
-    // The typed number handlers are unused. Numbers arrive as text in RawNumber(), because the
-    // full-precision number conversion of RapidJSON 1.1.0 is not memory-safe.
+    // RapidJSON requires the next five handlers but never calls them, because it is configured to
+    // pass all numbers to RawNumber() as text. That avoids a memory error in the full-precision
+    // number conversion of RapidJSON 1.1.0.
     bool Int(int) { return false; }
     bool Uint(unsigned) { return false; }
     bool Int64(int64_t) { return false; }

@@ -109,11 +109,11 @@ public:
     {
         const SettingAccessor &sectionKindAccessor = settingsOf(section).front().accessor;
         for (const Setting &setting : settingsOf(section)) {
-            const bool isRequiredForHBaseOrSvn =
+            const bool isRequiredByEnabledFeature =
                 setting.presence == KeyPresence::RequiredForHBaseOrSvn &&
                 sectionKindAccessor.read(&section) == sectionKindAccessor.allowedValues().first();
             readSetting(setting, &section,
-                        isRequiredForHBaseOrSvn ? KeyPresence::Required : setting.presence);
+                        isRequiredByEnabledFeature ? KeyPresence::Required : setting.presence);
         }
     }
 
@@ -179,8 +179,9 @@ public:
         }
     }
 
-    /// Returns the members of the JSON object that have not been read. If one of them looks like a
-    /// misspelling of a missing required key, the recorded error is replaced by a suggestion.
+    /// Returns the members of the JSON object that are not known plan settings. If the key of such
+    /// a member resembles a required key that is missing, the "missing key" error is replaced with
+    /// one that points out the probable typing mistake.
     QJsonObject unknownKeys()
     {
         QJsonObject unreadMembers;
@@ -345,7 +346,9 @@ void readVersion1(PlanSectionReader &root, ClusterPlan &plan)
     root.visitObject(mySqlSectionKey, plan.connection(),
                      [&plan, mySqlSectionKey](PlanSectionReader &reader, auto &connection) {
                          connection.name = mySqlSectionKey;
-                         // Skip the first setting, "type", which version 1 does not have.
+                         // Skip the connection's first setting, the database server type. Plan
+                         // files of format version 1 do not have it, because they supported only
+                         // MySQL.
                          for (const Setting &setting : settingsOf(connection).subspan(1)) {
                              if (setting.presence != KeyPresence::OmittedIfDefault)
                                  reader.readSetting(setting, &connection, setting.presence);
@@ -417,7 +420,8 @@ Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file)
     PlanSectionReader root(errorRecorder, *tree, {});
     const int version = readFormatVersion(root, *tree);
     ClusterPlan plan;
-    // Read the event store first, because its kind determines which databases are required.
+    // Read the "eventStore" section before the others. It says whether events are stored in HBase
+    // or in a database, and thus whether the plan file must describe a database for them.
     root.visitObject("eventStore"_L1, plan.eventStore);
     if (version == 1)
         readVersion1(root, plan);

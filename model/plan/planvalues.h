@@ -37,8 +37,9 @@ const Setting *settingForPlanKey(const QString &planKey);
 /// or a comma-separated list.
 QString valueToText(const QVariant &value);
 
-/// Converts `text` to the type of `valueOfTargetType`, as the inverse of valueToText(). Returns an
-/// invalid QVariant if the text is not a valid number or an allowed keyword.
+/// Parses `text` as a value for a plan setting; this is the inverse of valueToText(). The result
+/// has the same type as `valueOfTargetType`, the setting's present value. Returns an invalid
+/// QVariant if the text is not a valid number or an allowed keyword.
 QVariant valueFromText(const QString &text, const PlanValue &valueOfTargetType);
 
 } // namespace das

@@ -75,7 +75,8 @@ bool isDasProduct(const QString &productId)
 NodePlan withExampleSettings(NodePlan node, const QString &productId)
 {
     const QString productPrefix = shortProductName(productId);
-    // Use the default port offset of the product pack (facts: ports, port offset).
+    // The port offset is a number that the server adds to its ports. Use the value that WSO2 ships:
+    // 0 for DAS and 1 for the other products (facts: ports, port offset).
     node.portOffset = isDasProduct(productId) ? 0 : 1;
     node.hostName = node.id + u".example.com"_s;
     node.managementHostName = u"mgt."_s + node.hostName;

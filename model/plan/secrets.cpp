@@ -30,7 +30,9 @@ Secrets secretsFromEnvironment()
 {
     Secrets secrets;
     for (const auto &[name, variable] : kPasswordVariables) {
-        // An empty password counts as missing, because CI systems pass unset secrets that way.
+        // Ignore an empty environment variable instead of treating it as an empty password.
+        // Continuous integration systems pass an empty variable for a secret that was never
+        // configured.
         if (!qEnvironmentVariableIsEmpty(variable))
             secrets.insert(name, qEnvironmentVariable(variable));
     }

@@ -1,8 +1,9 @@
 #pragma once
 
 /// \file
-/// Reads secrets files, and keeps the passwords that DAS Setup generates in such a file beside the
-/// plan. The command line always saves them there, and the window does if it has no keyring.
+/// A secrets file is a JSON file of passwords that is stored next to a plan file. These functions
+/// read such files and save generated passwords in them. The command line always saves passwords
+/// this way; the wizard does so only if the system has no keyring.
 
 #include "plan/clusterplan.h"
 #include "plan/secrets.h"

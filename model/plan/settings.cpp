@@ -183,7 +183,7 @@ constexpr Setting kRegistrySettings[]{
      .accessor = kPlainFieldAccessor<&RegistryMountPlan::configPath>,
      .presence = OmittedIfDefault},
     {.key = "mount"_L1,
-     .accessor = kEnumKeywordAccessor<&RegistryMountPlan::mount, kMountKindKeywords>,
+     .accessor = kEnumKeywordAccessor<&RegistryMountPlan::mount, kRegistryMountModeKeywords>,
      .presence = OmittedIfDefault},
 };
 

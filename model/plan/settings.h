@@ -54,8 +54,9 @@ std::span<const Setting> settingsOf(const SecurityPlan &);
 std::span<const Setting> settingsOf(const SshPlan &);
 std::span<const Setting> settingsOf(const NodePlan &);
 
-/// Visits the sections that follow the databases in a plan file. It is a separate function because
-/// these sections are the same in format versions 1 and 2.
+/// Passes the later sections of a plan file, starting with "eventStore", to `visitor`. Format
+/// versions 1 and 2 of the file have these sections in common, so the code for both versions calls
+/// this function.
 void visitSectionsAfterDatabases(auto &visitor, auto &plan)
 {
     visitor.visitObject("eventStore"_L1, plan.eventStore);

@@ -14,24 +14,25 @@ QStringList requiredSparkLinkPaths(const ClusterPlan &plan, const NodePlan &node
     if (!runsSparkWorker(plan, node))
         return {};
     static const QRegularExpression trailingSlashes(u"/+\\z"_s);
-    const auto normalizedHomePath = [](const NodePlan &nodePlan) {
+    const auto normalizedInstallationPath = [](const NodePlan &nodePlan) {
         return QString(nodePlan.home).remove(trailingSlashes);
     };
     QStringList linkPaths;
-    QStringList pathsOnSameHost{normalizedHomePath(node)};
+    QStringList installationPathsOnSameHost{normalizedInstallationPath(node)};
     for (const NodePlan &otherNode : plan.nodes) {
         if (otherNode.home == node.home)
-            // Spark needs no symbolic link for a node with the same installation path. This is the
-            // usual case, so test it first to keep large plans fast.
+            // Both nodes are installed at the same path, so Spark finds its files on both without a
+            // symbolic link. This usual case is tested first, to keep large plans fast.
             continue;
         if (!node.ip.isEmpty() && otherNode.ip == node.ip)
-            pathsOnSameHost.append(normalizedHomePath(otherNode));
+            installationPathsOnSameHost.append(normalizedInstallationPath(otherNode));
         else if (otherNode.roles.testFlag(Role::Analyzer) && otherNode.home.startsWith(u'/'))
-            linkPaths.append(normalizedHomePath(otherNode));
+            linkPaths.append(normalizedInstallationPath(otherNode));
     }
     linkPaths.removeDuplicates();
-    linkPaths.removeIf(
-        [&pathsOnSameHost](const QString &home) { return pathsOnSameHost.contains(home); });
+    linkPaths.removeIf([&installationPathsOnSameHost](const QString &home) {
+        return installationPathsOnSameHost.contains(home);
+    });
     return linkPaths;
 }
 
