@@ -39,8 +39,8 @@ QString formatFaultText(const char *messageTemplate, const QString &serverMessag
                         const SignInContext &signInContext)
 {
     QString text = Text::tr(messageTemplate);
-    // The placeholders are replaced from left to right, and inserted text is skipped. Otherwise a
-    // "%3" inside a user name would be replaced as well.
+    // Replace the placeholders %1, %2 and %3 in a single pass that never rescans the inserted text.
+    // Otherwise a user name that happens to contain "%3" would be mistaken for a placeholder.
     for (qsizetype position = 0; (position = text.indexOf(u'%', position)) >= 0;) {
         const QChar placeholderDigit = position + 1 < text.size() ? text.at(position + 1) : QChar();
         const QString value = placeholderDigit == u'1'   ? signInContext.user
@@ -216,17 +216,17 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimit
                 facts};
     }
     for (const UserOrDatabaseConnectionLimit &userOrDatabaseLimit : limits.userAndDatabaseLimits) {
-        const qsizetype connectionsCountedAgainstLimit =
+        const qsizetype connectionsNeededForUserOrDatabase =
             nodeCount * userOrDatabaseLimit.connectionPoolsPerNode * kConnectionsPerPool;
         if (userOrDatabaseLimit.limit > 0 &&
-            userOrDatabaseLimit.limit < connectionsCountedAgainstLimit)
+            userOrDatabaseLimit.limit < connectionsNeededForUserOrDatabase)
             return {ProbeStatus::Warned,
                     Text::tr("The cluster needs up to %3 connections; %1 is limited to %2")
                         .arg(userOrDatabaseLimit.name, localizedNumber(userOrDatabaseLimit.limit),
-                             localizedNumber(connectionsCountedAgainstLimit)),
+                             localizedNumber(connectionsNeededForUserOrDatabase)),
                     describePoolSizes(userOrDatabaseLimit.connectionPoolsPerNode) +
                         userOrDatabaseLimit.fixHint(
-                            roundUpToNextHundred(connectionsCountedAgainstLimit)),
+                            roundUpToNextHundred(connectionsNeededForUserOrDatabase)),
                     facts};
     }
     return {ProbeStatus::Passed,

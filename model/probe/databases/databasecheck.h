@@ -69,8 +69,8 @@ struct TlsMode {
 /// Returns the server as host:port, such as "192.0.2.53:3306".
 QString databaseHostAndPort(const DatabaseConnection &server);
 
-/// Reports the result of a check. Masks passwords in the result's JSON details, because the
-/// details contain text from the server.
+/// Reports the result of one check of a database connection test to `run`. Passwords in the
+/// result's JSON details are masked first, because the details quote text from the database server.
 void reportResult(ProbeRun &run, const QString &check, const CheckResult &result);
 
 /// Combines the issues that one check found into a single result with the worst status and the
@@ -97,7 +97,8 @@ struct DatabasesFoundOnServer {
     /// The database user that would create missing databases. Empty if only an administrator can
     /// create them.
     QString account;
-    /// Returns whether the user may create the given database. An empty function means "no".
+    /// A callback that returns whether the database user has the privilege to create the given
+    /// database. If the callback is not set, the user is assumed to lack that privilege.
     std::function<bool(const QString &database)> mayCreate = {};
     /// The hint to show if the user may not create a missing database.
     QString fixHint = {};
@@ -116,7 +117,8 @@ struct UserOrDatabaseConnectionLimit {
     qsizetype limit = 0;
     /// The number of connection pools that each node opens for this user or database.
     int connectionPoolsPerNode = 0;
-    /// Returns the hint that explains how to raise the limit to the given number.
+    /// A callback that returns instructions for the administrator on raising this connection limit.
+    /// Its argument is the recommended new limit.
     std::function<QString(qsizetype)> fixHint;
 };
 /// The connection limits of a database server, with its current and planned connection usage.

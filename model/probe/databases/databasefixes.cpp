@@ -12,7 +12,7 @@ namespace das {
 
 namespace {
 
-bool connectsTo(const DatabaseConnection &connection, const QString &target)
+bool connectsToHostAndPort(const DatabaseConnection &connection, const QString &target)
 {
     return std::ranges::any_of(hostsOf(connection), [&target](const DatabaseHost &host) {
         return formatHostAndPort(host.name, host.port) == target;
@@ -25,23 +25,24 @@ QString withPrepareThresholdZero(const QString &urlOptions)
     return (otherOptions.isEmpty() ? QString() : otherOptions + u'&') + u"prepareThreshold=0"_s;
 }
 
-/// Adds prepareThreshold=0 to every JDBC URL of the plan that connects to the server `target`.
+/// Adds prepareThreshold=0, which turns off PostgreSQL's server-side prepared statements, to every
+/// JDBC URL of the plan that connects to the server `target` ("host:port").
 void turnOffPreparedStatements(ClusterPlan &plan, const QString &target)
 {
-    const auto changeUrl = [&target](QString &url) {
-        if (!url.isEmpty() && connectsTo(connectionForUrl(url, {}), target))
+    const auto addPrepareThresholdIfOnTarget = [&target](QString &url) {
+        if (!url.isEmpty() && connectsToHostAndPort(connectionForUrl(url, {}), target))
             url = url.section(u'?', 0, 0) + u'?' + withPrepareThresholdZero(url.section(u'?', 1));
     };
     for (DatabaseConnection &connection : plan.connections) {
-        if (connection.url.isEmpty() && connectsTo(connection, target))
+        if (connection.url.isEmpty() && connectsToHostAndPort(connection, target))
             connection.urlOptions = withPrepareThresholdZero(connection.urlOptions);
-        changeUrl(connection.url);
+        addPrepareThresholdIfOnTarget(connection.url);
     }
     for (const SharedDatabase &database : sharedDatabases())
-        changeUrl((plan.databases.*database.member).url);
-    changeUrl(plan.databases.local.url);
+        addPrepareThresholdIfOnTarget((plan.databases.*database.member).url);
+    addPrepareThresholdIfOnTarget(plan.databases.local.url);
     for (NodePlan &node : plan.nodes)
-        changeUrl(node.databaseUrl);
+        addPrepareThresholdIfOnTarget(node.databaseUrl);
 }
 
 } // namespace

@@ -8,17 +8,23 @@
 
 namespace das {
 
-/// The key in ProbeReport::facts whose value is one of the following IDs.
+/// The JSON key under which the report of a database test suggests an automatic fix. Its value in
+/// ProbeReport::facts is the ID of the fix, such as "use-innodb".
 inline constexpr QLatin1StringView kFixReportKey{"fix"};
-/// Sets eventStore/innoDb in the plan.
+/// The ID of the automatic fix that changes the plan so that events are stored in MySQL's InnoDB
+/// tables instead of MyISAM tables.
 inline constexpr QLatin1StringView kUseInnoDbFixId{"use-innodb"};
-/// Adds prepareThreshold=0 to the JDBC URLs of the tested server.
+/// The ID of the automatic fix that adds prepareThreshold=0 to the JDBC URLs of a PostgreSQL
+/// server. The parameter turns off server-side prepared statements, which fail behind a connection
+/// pooler such as PgBouncer.
 inline constexpr QLatin1StringView kPrepareThresholdFixId{"prepare-threshold"};
-/// Creates the tables with prepareDatabases(). The plan stays unchanged.
+/// The ID of the automatic fix that creates the product's missing tables on the database server.
+/// Unlike the other fixes, it does not change the plan.
 inline constexpr QLatin1StringView kCreateTablesFixId{"create-tables"};
 
-/// Returns the plan fix with the ID `fixId`, or an empty Fix if that ID does not change the plan.
-/// `target` is the tested server as "host:port".
+/// Returns the change to the plan that a database test has suggested with `fixId`, such as
+/// "use-innodb". Returns an empty Fix if the ID does not stand for a change to the plan. `target`
+/// is the tested server as "host:port".
 Fix planFixForDatabaseTest(const QString &fixId, const QString &target);
 
 } // namespace das

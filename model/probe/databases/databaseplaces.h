@@ -8,8 +8,9 @@ namespace das {
 /// Specifies which hosts to use if a database connection lists several hosts for failover.
 enum class FailoverHostSelection : quint8 { AllHosts, FirstHostOnly };
 
-/// Splits the test input into one copy per database host, so that each host can be handled
-/// separately. Omits servers of unsupported types.
+/// Returns one copy of the connection test's `input` for each database host. Each copy describes
+/// only that host, so that the hosts can be handled separately. Database servers of unsupported
+/// types are left out.
 QList<ProbeInput> splitInputByServer(const ProbeInput &input, FailoverHostSelection selection);
 
 /// Returns the product profile of `input`, or an empty profile if the product is unknown.

@@ -59,8 +59,9 @@ Result<QStringList> tableStatements(const ProbeInput &input, const TableScriptsB
 Result<> createTablesOnServer(const ProbeInput &input, const TableScriptsByPath &scripts,
                               const CancelCheck &isCancelled, QStringList &databasesWithNewTables)
 {
-    // Several datasources can share a database, so only one datasource per database is kept.
-    // Datasources whose tables are not created by an SQL script are skipped.
+    // Find the databases in which to run the product's SQL scripts that create tables. Several
+    // datasources can use the same database, so only the first datasource of each database is kept.
+    // A datasource is skipped if its tables are not created by such a script.
     QList<PlannedDatasource> datasources;
     QHash<QString, QList<TableCreationMethod>> creationMethodsByDatabase;
     for (const PlannedDatasource &datasource : plannedDatasources(input)) {

@@ -16,8 +16,8 @@ namespace das {
 
 namespace {
 
-/// The longest frame that is accepted. Normal replies have a few hundred bytes, and replies with a
-/// stack trace a few thousand.
+/// The maximum accepted size of one RPC message from a Hadoop or HBase server. Normal replies have
+/// a few hundred bytes, and replies with a stack trace a few thousand.
 constexpr qsizetype kMaxRpcFrameBytes = qsizetype(1024) * 1024;
 /// The special call ID that marks the first message of a Hadoop RPC connection, which names the
 /// user and the protocol.
@@ -82,7 +82,9 @@ QByteArray encodeHadoopHandshake(const QString &user, const char *protocol)
     context.set_protocol(protocol);
     QByteArray greeting("hrpc");
     greeting.append(char(kHadoopIpcVersion));
-    greeting.append('\0'); // The "service class" field of the header; 0 is the default.
+    // The next byte of Hadoop's connection header is the "service class". This client always sends
+    // the default, 0.
+    greeting.append('\0');
     greeting.append('\0'); // The authentication protocol: none.
     return greeting + toLengthPrefixedFrame(serializeRpcHeader(kConnectionContextCallId) +
                                             serializeDelimited(context));
@@ -95,14 +97,15 @@ QByteArray encodeHadoopCall(int callId, const HadoopRpcMethod &method, const QBy
     header.set_protocol(method.protocol);
     header.set_protocol_version(1);
     QByteArray content = serializeRpcHeader(callId) + serializeDelimited(header);
-    // The varint length needs only one byte, because all requests are shorter than 128 bytes.
+    // The request is preceded by its length as a protobuf variable-length integer. That is a single
+    // byte here, because all requests are shorter than 128 bytes.
     content.append(char(request.size()));
     return toLengthPrefixedFrame(content + request);
 }
 
 QByteArray encodeHBaseCall(const HadoopRpcMethod &method)
 {
-    constexpr char kSimpleAuthCode = 80;
+    constexpr char kSimpleAuthenticationMethodCode = 80;
     wire::HBaseConnectionHeader connection;
     connection.mutable_user()->set_effective_user("das-setup");
     connection.set_service_name(method.protocol);
@@ -112,7 +115,7 @@ QByteArray encodeHBaseCall(const HadoopRpcMethod &method)
     request.set_has_parameter(true);
     QByteArray greeting("HBas");
     greeting.append('\0'); // The HBase RPC version.
-    greeting.append(kSimpleAuthCode);
+    greeting.append(kSimpleAuthenticationMethodCode);
     const QByteArray emptyRequestMessage(1, '\0');
     return greeting +
            toLengthPrefixedFrame(QByteArray::fromStdString(connection.SerializeAsString())) +

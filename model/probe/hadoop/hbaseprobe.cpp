@@ -81,9 +81,11 @@ void checkHBaseVersion(ProbeRun &run, const HBaseRegistry &registry)
 bool checkHostNamesResolve(ProbeRun &run, const HBaseRegistry &registry)
 {
     const QStringList hostNames = registry.hosts();
-    // Holds the addresses of each name according to this computer's resolver.
+    // Element i receives the IP addresses that this computer finds for hostNames[i]. It stays empty
+    // if the DNS lookup fails.
     QList<QStringList> resolvedAddresses(hostNames.size());
-    // The lookups get only half of the remaining time, so that the later checks can still run.
+    // The DNS lookups may use only half of the test's remaining time, so that a slow DNS server
+    // leaves time for the later checks.
     const std::chrono::milliseconds dnsLookupTimeout(run.remainingMs() / 2);
     runInParallel(hostNames.size(), [&](qsizetype i) {
         resolvedAddresses[i] =
@@ -157,10 +159,10 @@ void checkHBaseMaster(ProbeRun &run, const HBaseRegistry &registry, const QStrin
                           Text::tr("Start it: bin/hbase-daemon.sh start master"));
     const HBaseServer &master = *registry.master;
     const QString name = formatHostAndPort(master.host, master.port);
-    // The master gets only half of the remaining time, so that the region servers can still be
-    // tested.
-    ProbeRun masterPingRun = run.subRun(std::chrono::milliseconds(run.remainingMs() / 2));
-    if (const ProbeFault fault = pingHBaseServer(masterPingRun, master, kMasterPingMethod);
+    // Wait for the HBase master for at most half of the test's remaining time. If the master hangs,
+    // there is then still time to test the region servers.
+    ProbeRun timeLimitedMasterTest = run.subRun(std::chrono::milliseconds(run.remainingMs() / 2));
+    if (const ProbeFault fault = pingHBaseServer(timeLimitedMasterTest, master, kMasterPingMethod);
         !fault.summary.isEmpty())
         return run.report(u"master"_s, ProbeStatus::Failed, fault.summary, fault.hint,
                           masterDetailsAsJson(registry));
@@ -188,17 +190,18 @@ void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)
         return run.report(u"region-servers"_s, ProbeStatus::Failed,
                           Text::tr("HBase is still starting: its catalog is not available yet"),
                           safeModeHint);
-    QList<ProbeFault> pingFaults(servers.size());
+    QList<ProbeFault> regionServerPingErrors(servers.size());
     std::atomic<bool> ranOutOfTime = false;
     runInParallel(servers.size(), [&](qsizetype i) {
         if (run.remainingMs() == 0)
             ranOutOfTime = true; // Pinging the earlier region servers used up the time limit.
         else
-            pingFaults[i] = pingHBaseServer(run, servers.at(i), kRegionServerPingMethod);
+            regionServerPingErrors[i] =
+                pingHBaseServer(run, servers.at(i), kRegionServerPingMethod);
     });
     QStringList failureSummaries;
     QString hint;
-    for (const ProbeFault &fault : std::as_const(pingFaults)) {
+    for (const ProbeFault &fault : std::as_const(regionServerPingErrors)) {
         if (fault.summary.isEmpty())
             continue;
         failureSummaries.append(fault.summary);

@@ -15,7 +15,7 @@ namespace das {
 namespace {
 
 /// The HBase version is read from at most this many region servers.
-constexpr qsizetype kMaxVersionQueries = 20;
+constexpr qsizetype kMaxRegionServersAskedForVersion = 20;
 
 /// Contacts all ZooKeeper servers in parallel, and returns the address of the first one that opens
 /// a session. If none does, fails with the error of the first server in `quorum`.
@@ -25,10 +25,10 @@ ProbeResult<QString> findRespondingZooKeeper(ProbeRun &run, const QStringList &q
     QMutex addressMutex;
     ProbeResult<QString> address;
     runInParallel(quorum.size(), [&](qsizetype i) {
-        ProbeRun handshakeRun(run.task(), run.budget(), {},
-                              [&] { return hasRespondingServer || run.isCancelled(); });
+        ProbeRun cancellableHandshakeRun(run.task(), run.budget(), {},
+                                         [&] { return hasRespondingServer || run.isCancelled(); });
         const ProbeResult<QString> handshake =
-            performZooKeeperHandshake(handshakeRun, quorum.at(i), port);
+            performZooKeeperHandshake(cancellableHandshakeRun, quorum.at(i), port);
         const QMutexLocker lock(&addressMutex);
         if (!hasRespondingServer && (handshake || i == 0)) {
             address = handshake;
@@ -100,7 +100,8 @@ Result<> readRegionServers(ZooKeeperSession &session, HBaseRegistry &registry)
     if (!names)
         return tl::unexpected(names.error());
     registry.regionServers = parseServerNames(*names);
-    for (const QString &name : names->first(std::min(names->size(), kMaxVersionQueries))) {
+    for (const QString &name :
+         names->first(std::min(names->size(), kMaxRegionServersAskedForVersion))) {
         const auto znodeData = session.data(regionServersZnode + u'/' + name);
         if (!znodeData)
             return tl::unexpected(znodeData.error());

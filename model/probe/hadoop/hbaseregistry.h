@@ -20,7 +20,8 @@ struct HBaseRegistry {
     std::optional<HBaseServer> master;
     QList<HBaseServer> backupMasters;
     QList<HBaseServer> regionServers;
-    /// The region server last assigned to the catalog table hbase:meta. The server may be down.
+    /// The HBase region server that, according to ZooKeeper, hosts hbase:meta, the table through
+    /// which clients find all other tables. The server may have crashed since it was registered.
     std::optional<HBaseServer> metaServer;
     /// The distinct HBase versions that the region servers report.
     QStringList regionServerVersions;

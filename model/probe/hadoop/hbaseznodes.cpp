@@ -50,13 +50,13 @@ std::optional<HBaseServer> parseHBaseServerName(const QString &name)
 
 QByteArray stripZnodeHeader(const QByteArray &znodeData)
 {
-    constexpr qsizetype kMagicAndLengthSize = 5;
-    if (znodeData.size() < kMagicAndLengthSize || znodeData.front() != kMetadataMagicByte)
+    constexpr qsizetype kZnodeHeaderPrefixBytes = 5;
+    if (znodeData.size() < kZnodeHeaderPrefixBytes || znodeData.front() != kMetadataMagicByte)
         return znodeData;
     const auto size = qFromBigEndian<qint32>(znodeData.constData() + 1);
-    if (size < 0 || size > znodeData.size() - kMagicAndLengthSize)
+    if (size < 0 || size > znodeData.size() - kZnodeHeaderPrefixBytes)
         return {};
-    return znodeData.mid(kMagicAndLengthSize + size);
+    return znodeData.mid(kZnodeHeaderPrefixBytes + size);
 }
 
 Result<HBaseServer> parseHBaseServerZnode(const QByteArray &znodeData)
@@ -71,7 +71,8 @@ Result<HBaseServer> parseHBaseServerZnode(const QByteArray &znodeData)
         }
     }
     QByteArray text = stripZnodeHeader(znodeData);
-    // The old text format may start with a two-byte format version.
+    // HBase 0.94 and older store the server's name in ZooKeeper as plain text. Skip the two zero
+    // bytes (a format version) that may precede that text.
     if (text.startsWith(QByteArrayView("\0\0", 2)))
         text = text.mid(2);
     if (const auto server = parseHBaseServerName(

@@ -18,7 +18,7 @@ namespace das {
 namespace {
 
 constexpr const char *kHdfsClientProtocol = "org.apache.hadoop.hdfs.protocol.ClientProtocol";
-constexpr HadoopRpcMethod kFsStatsRpcMethod{kHdfsClientProtocol, "getFsStats"};
+constexpr HadoopRpcMethod kFileSystemStatisticsRpcMethod{kHdfsClientProtocol, "getFsStats"};
 constexpr HadoopRpcMethod kServerDefaultsRpcMethod{kHdfsClientProtocol, "getServerDefaults"};
 constexpr HadoopRpcMethod kSafeModeRpcMethod{kHdfsClientProtocol, "setSafeMode"};
 constexpr HadoopRpcMethod kHighAvailabilityStatusMethod{"org.apache.hadoop.ha.HAServiceProtocol",
@@ -26,7 +26,7 @@ constexpr HadoopRpcMethod kHighAvailabilityStatusMethod{"org.apache.hadoop.ha.HA
 constexpr HadoopRpcMethod kVersionRpcMethod{
     "org.apache.hadoop.hdfs.server.protocol.NamenodeProtocol", "versionRequest"};
 constexpr HadoopRpcMethod kFileInfoRpcMethod{kHdfsClientProtocol, "getFileInfo"};
-constexpr int kSafeModeQueryAction = 3;
+constexpr int kGetSafeModeStateActionCode = 3;
 /// The NameNode port that is used if the hdfs:// URL has none.
 constexpr int kDefaultNameNodePort = 8020;
 /// The default web ports of a NameNode: 9870 since Hadoop 3, and 50070 before.
@@ -147,8 +147,9 @@ bool checkNameNodeIsActive(ProbeRun &run, NameNode &nameNode, const HadoopReply 
     const auto status =
         parseReplyBody<wire::ServiceStatus>(nameNode.call(kHighAvailabilityStatusMethod));
     QString state = stats.failedWithException("StandbyException"_L1) ? u"standby"_s : u"active"_s;
-    // Only "standby" and "observer" count as inactive. "initializing" does not, because a working
-    // NameNode without high availability reports that state.
+    // Use the state that the NameNode reports only if it is "standby" or "observer" (codes 2 and
+    // 3). The state "initializing" is treated as active, because a working NameNode reports it when
+    // high availability is not configured.
     if (status && status->state() > 1 && status->state() < highAvailabilityStateNames.size())
         state = highAvailabilityStateNames.at(status->state());
     if (state == "active"_L1) {
@@ -167,7 +168,7 @@ bool checkNameNodeIsActive(ProbeRun &run, NameNode &nameNode, const HadoopReply 
 void checkSafeMode(ProbeRun &run, NameNode &nameNode)
 {
     wire::SafeModeRequest request;
-    request.set_action(kSafeModeQueryAction);
+    request.set_action(kGetSafeModeStateActionCode);
     const ProbeResult<HadoopReply> rpcReply =
         nameNode.call(kSafeModeRpcMethod, QByteArray::fromStdString(request.SerializeAsString()));
     const auto reply = parseReplyBody<wire::SafeModeReply>(rpcReply);
@@ -266,8 +267,9 @@ QStringList fetchDataNodes(ProbeRun &run, const NameNodeAddress &target)
 {
     constexpr qsizetype kMaxJmxResponseBytes = qsizetype(4) * 1024 * 1024;
     for (const int port : kNameNodeWebPorts) {
-        ProbeRun shortenedRun = run.subRun(std::chrono::milliseconds(run.remainingMs() / 3));
-        ProbeSocket socket(shortenedRun, target.host, port);
+        ProbeRun runWithShorterTimeout =
+            run.subRun(std::chrono::milliseconds(run.remainingMs() / 3));
+        ProbeSocket socket(runWithShorterTimeout, target.host, port);
         if (!socket.connectToHost() ||
             !socket.write(
                 "GET /jmx?qry=Hadoop:service=NameNode,name=NameNodeInfo HTTP/1.0\r\n\r\n"))
@@ -311,11 +313,12 @@ void checkDataNodesReachable(ProbeRun &run, const NameNodeAddress &target)
 
 void testNameNode(ProbeRun &run, const NameNodeAddress &target)
 {
-    // The RPC calls get 80% of the time limit. If they time out, the remaining 20% is used to find
-    // out whether the port belongs to a web server.
-    ProbeRun shortenedRun = run.subRun(run.budget() * 4 / 5);
-    NameNode nameNode(shortenedRun, target.host, target.port);
-    const ProbeResult<HadoopReply> stats = nameNode.call(kFsStatsRpcMethod);
+    // The calls to the NameNode may use only 80% of the test's time limit. If they time out, the
+    // rest is needed to detect a common mistake: that the user entered the NameNode's web port
+    // instead of its RPC port.
+    ProbeRun runWithShorterTimeout = run.subRun(run.budget() * 4 / 5);
+    NameNode nameNode(runWithShorterTimeout, target.host, target.port);
+    const ProbeResult<HadoopReply> stats = nameNode.call(kFileSystemStatisticsRpcMethod);
     const ProbeFault fault =
         stats ? fatalFaultInReply(*stats, run, formatHostAndPort(target.host, target.port))
               : withHdfsUrlAdvice(stats.error(), run, nameNode, target);

@@ -15,7 +15,7 @@ namespace {
 
 /// The maximum number of RPC messages to read while waiting for one reply. The limit prevents an
 /// endless loop if the server keeps sending unrelated messages.
-constexpr int kMaxFramesPerReply = 4;
+constexpr int kMaxMessagesReadPerCall = 4;
 
 } // namespace
 
@@ -24,8 +24,8 @@ QStringList parseLiveDataNodes(const QByteArray &jmxResponse)
     const qsizetype bodyOffset = jmxResponse.indexOf("\r\n\r\n");
     const QJsonValue jmxBean = QJsonDocument::fromJson(
         jmxResponse.sliced(std::max<qsizetype>(0, bodyOffset)))[u"beans"_s][0];
-    // LiveNodes is parsed separately, because its value is a string that contains another JSON
-    // document.
+    // The NameNode lists its running DataNodes in the field "LiveNodes". The value of that field is
+    // a JSON document inside a string, so it must be parsed a second time.
     const QJsonObject liveDataNodes =
         QJsonDocument::fromJson(jmxBean[u"LiveNodes"_s].toString().toUtf8()).object();
     QStringList addresses;
@@ -67,7 +67,7 @@ ProbeResult<HadoopReply> NameNode::call(const HadoopRpcMethod &method, const QBy
 
 ProbeResult<HadoopReply> NameNode::readReply(int callId)
 {
-    for (int i = 0; i < kMaxFramesPerReply; ++i) {
+    for (int i = 0; i < kMaxMessagesReadPerCall; ++i) {
         const QByteArray lengthPrefix = m_socket.read(4);
         if (m_socket.failure() != SocketFailure::None)
             return failWithSocketError();

@@ -11,7 +11,7 @@ namespace das {
 
 namespace {
 
-struct QuorumMember {
+struct ZooKeeperQuorumMember {
     QString host;
     int port = 0;
     /// The number of distinct servers in the ZooKeeper quorum.
@@ -19,7 +19,7 @@ struct QuorumMember {
 };
 
 /// Returns a sentence that states how many servers the ZooKeeper quorum needs.
-QString describeRequiredMajority(const QuorumMember &member)
+QString describeRequiredMajority(const ZooKeeperQuorumMember &member)
 {
     if (member.quorumSize < 2)
         return Text::tr("It is the only server of the quorum");
@@ -28,7 +28,7 @@ QString describeRequiredMajority(const QuorumMember &member)
         .arg(member.quorumSize);
 }
 
-bool checkSessionOpens(ProbeRun &run, const QuorumMember &member, const QString &address)
+bool checkSessionOpens(ProbeRun &run, const ZooKeeperQuorumMember &member, const QString &address)
 {
     ZooKeeperSession session(run);
     const Result<> openResult = session.open(address, member.port);
@@ -46,7 +46,7 @@ bool checkSessionOpens(ProbeRun &run, const QuorumMember &member, const QString 
     return true;
 }
 
-void checkQuorumRole(ProbeRun &run, const QuorumMember &member)
+void checkQuorumRole(ProbeRun &run, const ZooKeeperQuorumMember &member)
 {
     const Result<ZooKeeperStatus> status = queryZooKeeperStatus(run, member.host, member.port);
     if (!status || !status->isServing)
@@ -64,7 +64,7 @@ void checkQuorumRole(ProbeRun &run, const QuorumMember &member)
                Text::tr("ZooKeeper %1, %2").arg(status->version, status->mode), {}, facts);
 }
 
-void testQuorumMember(ProbeRun &run, const QuorumMember &member)
+void testQuorumMember(ProbeRun &run, const ZooKeeperQuorumMember &member)
 {
     const ProbeResult<QString> address = performZooKeeperHandshake(run, member.host, member.port);
     if (!address) {
@@ -80,7 +80,8 @@ void testQuorumMember(ProbeRun &run, const QuorumMember &member)
         checkQuorumRole(run, member);
 }
 
-/// Counts the servers of the quorum. Names that the plan maps to the same address count once.
+/// Returns the number of different ZooKeeper servers among the host names in `quorum`. Two names
+/// count as one server if `addressByHostName` maps them to the same IP address.
 qsizetype countDistinctServers(const QStringList &quorum,
                                const QMap<QString, QString> &addressByHostName)
 {
@@ -98,7 +99,7 @@ QList<ProbeTask> zooKeeperTasks(const ProbeInput &input)
     const qsizetype quorumSize = countDistinctServers(quorum, addressByHostName);
     QList<ProbeTask> tasks;
     for (const QString &host : quorum) {
-        const QuorumMember member{host, store.zookeeperPort, quorumSize};
+        const ZooKeeperQuorumMember member{host, store.zookeeperPort, quorumSize};
         tasks.append({u"zookeeper"_s,
                       formatHostAndPort(host, member.port),
                       u"eventStore/zookeeperQuorum"_s,

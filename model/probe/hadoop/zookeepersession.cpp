@@ -24,8 +24,9 @@ constexpr int kSessionTimeoutMs = 4000;
 
 using ResponsePromise = std::promise<ZooKeeperResponse>;
 
-/// Passes the response to the waiting thread through the std::promise that `context` points to, and
-/// deletes the promise. This is safe because libzookeeper completes each request exactly once.
+/// Hands a ZooKeeper response to the thread that is waiting for it. `context` points to the
+/// request's std::promise, which this function fulfills and then deletes. libzookeeper answers each
+/// request exactly once, so the promise is never used again.
 void fulfillResponsePromise(const void *context, const ZooKeeperResponse &response)
 {
     const std::unique_ptr<ResponsePromise> promise(

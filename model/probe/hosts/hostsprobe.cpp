@@ -36,9 +36,9 @@ QJsonArray portNumbers(const QList<EffectivePort> &ports)
     return portNumberArray;
 }
 
-/// Returns the process ID of the node's running DAS server, or 0 if the server is not running.
-/// Reads wso2carbon.pid from the installation folder, or else from the subfolder that contains the
-/// start script's bin folder.
+/// Returns the process ID of the node's running DAS server, or 0 if the server is not running. The
+/// ID is read from wso2carbon.pid in the installation folder. Some products keep the server and
+/// that file in a subfolder, such as wso2/analytics, which is derived from `startScriptPath`.
 qint64 runningServerPid(const NodePlan &node, const QString &startScriptPath)
 {
     if (const qint64 pid = readServerPid(node.home + u"/wso2carbon.pid"_s))
@@ -73,7 +73,7 @@ void testPorts(const NodePlan &node, const QList<EffectivePort> &ports,
         facts);
 }
 
-QList<ProbeTask> hostsTasks(const ProbeInput &input)
+QList<ProbeTask> createPortCheckTasks(const ProbeInput &input)
 {
     QList<ProbeTask> tasks;
     if (input.profile == nullptr)
@@ -103,7 +103,7 @@ QList<ProbeTask> hostsTasks(const ProbeInput &input)
 
 Probe hostsProbe()
 {
-    return {kHostsProbeName, Text::tr("Hosts"), hostsTasks};
+    return {kHostsProbeName, Text::tr("Hosts"), createPortCheckTasks};
 }
 
 } // namespace das

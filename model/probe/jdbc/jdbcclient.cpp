@@ -25,8 +25,8 @@ QString findJavaExecutable()
                                         : javaHomeExecutable;
 }
 
-/// Returns the datasources to test, one for each combination of URL and user. Of the local
-/// registries, only that of the first node is included.
+/// Returns the datasources to open with the JDBC driver, skipping any that repeat the URL and user
+/// of an earlier one. Each node has its own registry database, but only the first node's is tested.
 QList<PlannedDatasource> datasourcesToOpen(const ProbeInput &input,
                                            const QStringList &databasesToSkip)
 {
@@ -99,8 +99,9 @@ std::optional<CheckResult> testWithJdbcDriver(const ProbeRun &run, const ProbeIn
     const Result<> javaHelperResult = runHelperProgram(
         run,
         {javaPath,
-         {u"-Djava.net.preferIPv4Stack=true"_s, // Connect as the product's start scripts do.
-          u"-Xshare:auto"_s, u"-XX:TieredStopAtLevel=1"_s, u"-Xmx128m"_s, u"-cp"_s,
+         // Use IPv4 only, because the WSO2 start scripts restrict the real servers in the same way.
+         {u"-Djava.net.preferIPv4Stack=true"_s, u"-Xshare:auto"_s, u"-XX:TieredStopAtLevel=1"_s,
+          u"-Xmx128m"_s, u"-cp"_s,
           jar.absoluteFilePath() + QDir::listSeparator() + helperClassFile.absolutePath(),
           helperClassFile.baseName()},
          encodeJdbcHelperInput(server, datasources)},

@@ -21,26 +21,28 @@ QString firstCell(const std::optional<QList<QStringList>> &rows)
     return rows.value_or(QList<QStringList>()).value(0).value(0);
 }
 
-/// Drops each table that `statements` create, because MySQL cannot roll back CREATE TABLE. Returns
-/// false if a statement fails.
+/// Cleans up after a failed SQL script by dropping every table that `statements` would create. This
+/// is needed because MySQL cannot roll back CREATE TABLE. Returns false if any step of the cleanup
+/// fails.
 bool dropCreatedTables(MySqlSession &session, const QStringList &statements)
 {
     static const QRegularExpression createTablePattern(
         u"^CREATE TABLE (IF NOT EXISTS )?([A-Z0-9_]+)"_s,
         QRegularExpression::CaseInsensitiveOption);
-    bool areAllTablesDropped = session.query(u"SET SESSION foreign_key_checks = 0"_s).has_value();
+    bool haveAllStatementsSucceeded =
+        session.query(u"SET SESSION foreign_key_checks = 0"_s).has_value();
     for (const QString &statement : statements) {
         if (const auto match = createTablePattern.match(statement); match.hasMatch())
-            areAllTablesDropped =
+            haveAllStatementsSucceeded =
                 session.query(u"DROP TABLE IF EXISTS "_s + match.captured(2)).has_value() &&
-                areAllTablesDropped;
+                haveAllStatementsSucceeded;
     }
-    return areAllTablesDropped;
+    return haveAllStatementsSucceeded;
 }
 
-/// Adds an invisible primary key if `statement` creates a table without one. Setting
-/// sql_generate_invisible_primary_key would do the same, but needs an administrator's privileges
-/// and does not exist in MariaDB (facts: databases, primary keys).
+/// Returns `statement` with a hidden primary key column added if it is a CREATE TABLE without a
+/// primary key. MySQL can add such a column itself (sql_generate_invisible_primary_key), but only
+/// an administrator may turn that on, and MariaDB lacks it (facts: databases, primary keys).
 QString withPrimaryKey(QString statement)
 {
     static const QRegularExpression keylessTablePattern(
@@ -120,9 +122,10 @@ Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
     const Result<QStringList> scriptStatements = statements(server.needsStrictModeScript());
     if (!scriptStatements)
         return tl::unexpected(scriptStatements.error());
-    const bool addsPrimaryKeys = server.requiresPrimaryKeys() && server.supportsInvisibleColumns();
+    const bool shouldAddPrimaryKeys =
+        server.requiresPrimaryKeys() && server.supportsInvisibleColumns();
     for (const QString &statement : *scriptStatements) {
-        if (session.query(addsPrimaryKeys ? withPrimaryKey(statement) : statement))
+        if (session.query(shouldAddPrimaryKeys ? withPrimaryKey(statement) : statement))
             continue;
         Error error =
             failWithFault(lastMySqlSessionFault(session, inputWithDatasourceUser, run)).value();

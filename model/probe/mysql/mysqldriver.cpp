@@ -58,14 +58,15 @@ QVersionNumber minimumDriverVersion(const ProbeInput &input, const MySqlServer &
         return {};
     if (urlEnablesTls12)
         return {5, 1, 46};
-    const bool isLateMySql56Release =
+    const bool isMySql56FromPatch46 =
         serverVersion >= QVersionNumber(5, 6, 46) && serverVersion < QVersionNumber(5, 7);
-    return isLateMySql56Release || serverVersion >= QVersionNumber(5, 7, 28)
+    return isMySql56FromPatch46 || serverVersion >= QVersionNumber(5, 7, 28)
                ? QVersionNumber(5, 1, 49)
                : QVersionNumber(8, 0);
 }
 
-/// Returns whether the server offers TLS 1.0 or 1.1, which Java accepted before 8u291.
+/// Returns whether the MySQL server offers the obsolete TLS versions 1.0 or 1.1. Java disables them
+/// from Java 8 update 291 on.
 bool offersLegacyTls(const MySqlServer &server)
 {
     const QStringList versions = server.variables.value(u"tls_version"_s).split(u',');

@@ -41,7 +41,7 @@ QString readIdentifier(QStringView text, qsizetype &position)
 /// Calls `visit(index)` for each character outside quotes and parentheses. Stops when `visit`
 /// returns false.
 template <typename CharVisitor>
-void forEachTopLevelChar(QStringView text, CharVisitor visit)
+void forEachCharOutsideQuotesAndParentheses(QStringView text, CharVisitor visit)
 {
     QChar quote;
     int parenthesisDepth = 0;
@@ -71,7 +71,7 @@ QStringList parsePrivileges(QStringView text)
             privileges.append(name == "ALL"_L1 ? QString(kAllPrivileges) : name);
     };
     qsizetype begin = 0;
-    forEachTopLevelChar(text, [&](qsizetype i) {
+    forEachCharOutsideQuotesAndParentheses(text, [&](qsizetype i) {
         if (text.at(i) == u',') {
             addPrivilege(text.sliced(begin, i - begin));
             begin = i + 1;
@@ -86,7 +86,7 @@ QStringList parsePrivileges(QStringView text)
 qsizetype indexOfOnKeyword(QStringView line)
 {
     qsizetype onKeywordIndex = -1;
-    forEachTopLevelChar(line, [&](qsizetype i) {
+    forEachCharOutsideQuotesAndParentheses(line, [&](qsizetype i) {
         if (line.sliced(i).startsWith(" ON "_L1, Qt::CaseInsensitive))
             onKeywordIndex = i;
         return onKeywordIndex < 0;
@@ -124,18 +124,20 @@ bool matchesLikePattern(QStringView pattern, QStringView name, bool areWildcards
 {
     if (areWildcardsDisabled)
         return pattern == name;
-    // After a mismatch, matching backtracks to the last % and lets it match one more character.
+    // Compare `name` with the SQL LIKE pattern from left to right. When a character does not match,
+    // go back to the most recent % wildcard, let it cover one more character of `name`, and try
+    // again.
     qsizetype patternIndex = 0;
     qsizetype nameIndex = 0;
     qsizetype lastWildcardIndex = -1;
-    qsizetype backtrackNameIndex = 0;
+    qsizetype nameIndexToRetryFrom = 0;
     while (nameIndex < name.size()) {
         const bool isEscaped =
             patternIndex + 1 < pattern.size() && pattern.at(patternIndex) == u'\\';
         const qsizetype patternTokenLength = isEscaped ? 2 : 1;
         if (patternIndex < pattern.size() && !isEscaped && pattern.at(patternIndex) == u'%') {
             lastWildcardIndex = patternIndex++;
-            backtrackNameIndex = nameIndex;
+            nameIndexToRetryFrom = nameIndex;
         } else if (patternIndex < pattern.size() &&
                    ((!isEscaped && pattern.at(patternIndex) == u'_') ||
                     pattern.at(patternIndex + patternTokenLength - 1) == name.at(nameIndex))) {
@@ -143,7 +145,7 @@ bool matchesLikePattern(QStringView pattern, QStringView name, bool areWildcards
             ++nameIndex;
         } else if (lastWildcardIndex >= 0) {
             patternIndex = lastWildcardIndex + 1;
-            nameIndex = ++backtrackNameIndex;
+            nameIndex = ++nameIndexToRetryFrom;
         } else {
             return false;
         }
@@ -153,8 +155,9 @@ bool matchesLikePattern(QStringView pattern, QStringView name, bool areWildcards
     return patternIndex == pattern.size();
 }
 
-/// Ranks a database name pattern by the position of its first wildcard: "das%" returns 3 and "d%"
-/// returns 1. A pattern without wildcards is the most specific and ranks highest.
+/// Returns how specific the database name pattern of a MySQL grant is; a higher number is more
+/// specific. The number is the position of the first wildcard, so "das%" gives 3 and "d%" gives 1.
+/// A pattern without wildcards gets the highest possible number.
 qsizetype patternSpecificity(const QString &pattern, const GrantMatchRules &matchRules)
 {
     if (matchRules.areWildcardsDisabled)

@@ -85,33 +85,33 @@ Result<MySqlGreeting> parseGreeting(const QByteArray &body)
     // - capabilities (2), character set (1), status (2), more capabilities (2)
     // - challenge length (1), reserved (10), challenge part 2, authentication plugin name
     // Before MySQL 4.1, the packet ends after the first capabilities field.
-    constexpr qsizetype kCapabilitiesOffsetAfterVersion = 4 + 8 + 1;
-    constexpr qsizetype kChallengeOffsetFromCapabilities = 2 + 1 + 2 + 2 + 1 + 10;
+    constexpr qsizetype kBytesBetweenVersionAndCapabilities = 4 + 8 + 1;
+    constexpr qsizetype kBytesFromCapabilitiesToAuthChallenge = 2 + 1 + 2 + 2 + 1 + 10;
     const Error notMySqlError{u"no greeting of a MySQL server"_s, {}, 0};
     if (body.size() >= 3 && body.front() == kErrorPacketMarker)
         return parseErrorPacket(body);
     const qsizetype versionEndOffset = body.indexOf('\0');
     if (!body.startsWith(kProtocolVersion10) || versionEndOffset < 2)
         return tl::unexpected(notMySqlError);
-    const qsizetype capabilitiesOffset = versionEndOffset + 1 + kCapabilitiesOffsetAfterVersion;
+    const qsizetype capabilitiesOffset = versionEndOffset + 1 + kBytesBetweenVersionAndCapabilities;
     if (body.size() < capabilitiesOffset + 2)
         return tl::unexpected(notMySqlError);
     MySqlGreeting greeting;
     greeting.versionText = QString::fromUtf8(body.mid(1, versionEndOffset - 1));
     greeting.version = mySqlVersion(greeting.versionText);
     greeting.offersTls = (readUInt16(body, capabilitiesOffset) & kTlsCapabilityFlag) != 0;
-    const qsizetype challengeOffset = capabilitiesOffset + kChallengeOffsetFromCapabilities;
+    const qsizetype challengeOffset = capabilitiesOffset + kBytesFromCapabilitiesToAuthChallenge;
     if (body.size() < challengeOffset)
         return greeting;
     const quint32 upperCapabilityFlags = quint32(readUInt16(body, capabilitiesOffset + 5)) << 16;
     if ((upperCapabilityFlags & kPluginAuthCapabilityFlag) == 0)
         return greeting;
-    constexpr qsizetype kChallengeHeadBytes = 8;
-    constexpr qsizetype kMinChallengeTailBytes = 13;
-    const qsizetype challengeTailBytes =
-        std::max(kMinChallengeTailBytes,
-                 qsizetype(quint8(body.at(capabilitiesOffset + 7))) - kChallengeHeadBytes);
-    const QByteArray authPluginField = body.mid(challengeOffset + challengeTailBytes);
+    constexpr qsizetype kAuthChallengePart1Bytes = 8;
+    constexpr qsizetype kMinAuthChallengePart2Bytes = 13;
+    const qsizetype authChallengePart2Bytes =
+        std::max(kMinAuthChallengePart2Bytes,
+                 qsizetype(quint8(body.at(capabilitiesOffset + 7))) - kAuthChallengePart1Bytes);
+    const QByteArray authPluginField = body.mid(challengeOffset + authChallengePart2Bytes);
     greeting.authPlugin = QString::fromUtf8(authPluginField.first(
         std::max<qsizetype>(0, authPluginField.indexOf('\0') < 0 ? authPluginField.size()
                                                                  : authPluginField.indexOf('\0'))));

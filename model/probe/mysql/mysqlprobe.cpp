@@ -57,8 +57,8 @@ void reportTlsOffered(ProbeRun &run, const TlsMode &tlsMode, bool driverUsesTls,
     if (driverUsesTls && isClientLibraryError(session.errorCode()))
         return run.report(kTlsCheckId, ProbeStatus::Skipped,
                           Text::tr("The connection ended before this check"));
-    // The client library discards the TLS version when the server denies access. The report then
-    // shows "TLS" without a version number.
+    // After a rejected sign-in, the MySQL client library no longer knows which TLS version was
+    // used. In that case, report just "TLS" without a version number.
     const QString version = session.tlsVersion().isEmpty() ? u"TLS"_s : session.tlsVersion();
     const QJsonObject facts{{u"offered"_s, true},
                             {u"used"_s, driverUsesTls},

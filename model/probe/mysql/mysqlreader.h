@@ -7,7 +7,8 @@
 
 namespace das {
 
-/// Reads only the variables and the status into `server`. Returns false if a query fails.
+/// Reads the MySQL server's global variables and its number of open connections into `server`.
+/// Returns false if a query fails.
 bool readMySqlVariables(MySqlSession &session, MySqlServer &server);
 
 /// Queries the variables, databases, tables and grants that the checks need from an open session.

@@ -36,7 +36,7 @@ bool userMayCreateDatabase(const MySqlServer &server, const QString &database)
 
 /// Returns the first two planned database names that differ only in case, as text such as "Regdb
 /// and regdb". Returns an empty string if there are none.
-QString findCaseCollision(const QList<PlannedDatabase> &databasesInPlan)
+QString findNamesDifferingOnlyInCase(const QList<PlannedDatabase> &databasesInPlan)
 {
     for (qsizetype i = 0; i < databasesInPlan.size(); ++i) {
         for (qsizetype j = 0; j < i; ++j) {
@@ -104,8 +104,9 @@ bool MySqlServer::refusesZeroDates() const
 
 bool MySqlServer::needsStrictModeScript() const
 {
-    // The product's table script for strict mode does not work on MySQL 5.5, which allows only one
-    // column per table to default to the current time.
+    // WSO2 supplies a second table creation script for servers that reject the date 0000-00-00
+    // (strict mode). That script fails on MySQL 5.5, which allows only one column per table to
+    // default to the current time.
     return refusesZeroDates() && (version.isMariaDb || version.isMySqlAtLeast(5, 6));
 }
 
@@ -148,8 +149,9 @@ CheckResult checkDatabasesExist(const ProbeInput &input, const MySqlServer &serv
         }
     }
     const CheckResult existenceResult = checkDatabasesExist(input, serverDatabases);
-    const QString collidingNamesText =
-        server.hasCaseInsensitiveNames() ? findCaseCollision(databasesInPlan) : QString();
+    const QString collidingNamesText = server.hasCaseInsensitiveNames()
+                                           ? findNamesDifferingOnlyInCase(databasesInPlan)
+                                           : QString();
     return collidingNamesText.isEmpty()
                ? existenceResult
                : nameCollisionFailure(server, collidingNamesText, existenceResult.facts);

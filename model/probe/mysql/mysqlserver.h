@@ -19,12 +19,14 @@ struct MySqlSchema {
     QString collation;
 };
 
-/// The column that gives a table a primary key without changing the results of the product's
-/// statements. MySQL adds the same column if sql_generate_invisible_primary_key is on.
+/// The SQL definition of a primary key column that is added to tables that have none. The column is
+/// invisible, so it does not affect the product's queries. MySQL adds the same column itself if
+/// sql_generate_invisible_primary_key is on.
 inline constexpr QLatin1StringView kInvisibleKeyColumn{
     "my_row_id BIGINT UNSIGNED NOT NULL AUTO_INCREMENT INVISIBLE PRIMARY KEY"};
 
-/// The outcome of performTestWrite(). The default value means that no write was attempted.
+/// The result of a trial write, which is rolled back, that finds out whether the MySQL server
+/// accepts writes from the nodes. A default-constructed value means that no write was attempted.
 struct MySqlTestWrite {
     bool wasAccepted = false;
     unsigned errorCode = 0;
@@ -42,17 +44,19 @@ struct MySqlServer {
     QString account;
     /// The result of SHOW GLOBAL VARIABLES, keyed by lower-case variable name.
     QMap<QString, QString> variables;
-    /// The values that the checks need from SHOW GLOBAL STATUS, keyed by lower-case name.
+    /// The result of SHOW GLOBAL STATUS, keyed by lower-case name. Only "threads_connected", the
+    /// number of open connections, is read.
     QMap<QString, QString> status;
     /// The databases that the user can see, keyed by database name.
     QMap<QString, MySqlSchema> schemas;
     /// The table names of the planned databases, keyed by database name.
     QMap<QString, QStringList> tables;
-    /// The quoted, qualified names of the registry and user tables that have no primary key. Unless
-    /// the server uses group replication, only one database is examined.
+    /// The WSO2 registry and user management tables (REG_* and UM_*) that have no primary key, each
+    /// as a quoted "database.table". Only one database is examined, unless the server uses MySQL
+    /// group replication.
     QStringList tablesWithoutKey;
-    /// The quoted, qualified names of the examined registry and user tables that have a primary
-    /// key.
+    /// The WSO2 registry and user management tables (REG_* and UM_*) that were found to have a
+    /// primary key, each as a quoted "database.table".
     QStringList tablesWithKey;
     /// The quoted, qualified names of the MyISAM tables in the planned databases. They are read
     /// only if the server uses group replication.
@@ -80,7 +84,8 @@ struct MySqlServer {
     /// 10.2) instead of 767 bytes.
     bool supportsLongKeys() const;
     bool refusesZeroDates() const;
-    /// Returns whether the tables must be created by the product's script for MySQL 5.7.
+    /// Returns whether the tables must be created with WSO2's SQL script for MySQL 5.7, because the
+    /// server rejects the date 0000-00-00 that the standard script contains.
     bool needsStrictModeScript() const;
     bool usesGroupReplication() const;
     /// Returns whether the server refuses tables without a primary key, or writes to such tables.

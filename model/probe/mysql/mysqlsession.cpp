@@ -25,8 +25,8 @@ constexpr const char *kAllowedAuthPlugins =
 
 void initializeMySqlLibrary()
 {
-    static std::once_flag initialisedFlag;
-    std::call_once(initialisedFlag, [] { mysql_server_init(0, nullptr, nullptr); });
+    static std::once_flag libraryInitializationFlag;
+    std::call_once(libraryInitializationFlag, [] { mysql_server_init(0, nullptr, nullptr); });
 }
 
 } // namespace
@@ -73,8 +73,9 @@ void MySqlSession::interruptBlockedCall(int socketDescriptor)
     ::shutdown(socketDescriptor, SHUT_RDWR);
 }
 
-/// Detects a TLS downgrade, because the client library does not reliably enforce TLS. Peeks at the
-/// server's handshake packet and returns true if the server has stopped offering TLS.
+/// Returns true if the server no longer offers TLS, although it did on an earlier connection. The
+/// function looks at the server's first packet without consuming it. The check is needed because
+/// the MySQL client library may otherwise sign in without encryption.
 bool MySqlSession::detectTlsDowngrade()
 {
     constexpr qsizetype kPacketHeaderBytes = 4;
@@ -102,18 +103,18 @@ bool MySqlSession::open(const MySqlCredentials &credentials)
     int awaitedSocketEvents = mysql_real_connect_start(
         &establishedConnection, m_mysql, address.constData(), user.constData(),
         password.constData(), nullptr, unsigned(credentials.port), nullptr, 0);
-    // With TLS, even the non-blocking calls of the client library can block, so a watchdog must
-    // enforce the time budget.
+    // The MySQL client library's non-blocking calls can still block when TLS is used. Start a
+    // watchdog that shuts the socket down when the connection test runs out of time.
     if (awaitedSocketEvents != 0 && credentials.useTls) {
         m_duplicateSocketDescriptor = ::fcntl(int(mysql_get_socket(m_mysql)), F_DUPFD_CLOEXEC, 0);
         m_watchdog.emplace(m_run, [this] { interruptBlockedCall(m_duplicateSocketDescriptor); });
     }
-    bool isDowngradeCheckDone = !credentials.useTls;
+    bool hasCheckedForTlsDowngrade = !credentials.useTls;
     while (awaitedSocketEvents != 0) {
         const int readyEvents = waitForSocket(awaitedSocketEvents);
-        if (!isDowngradeCheckDone && mysql_get_server_info(m_mysql) == nullptr)
+        if (!hasCheckedForTlsDowngrade && mysql_get_server_info(m_mysql) == nullptr)
             m_isTlsDowngradeDetected = detectTlsDowngrade();
-        isDowngradeCheckDone = true;
+        hasCheckedForTlsDowngrade = true;
         if (m_isTlsDowngradeDetected)
             ::shutdown(int(mysql_get_socket(m_mysql)), SHUT_RDWR);
         awaitedSocketEvents = mysql_real_connect_cont(&establishedConnection, m_mysql, readyEvents);

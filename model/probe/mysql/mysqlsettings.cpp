@@ -53,7 +53,7 @@ bool hasTablesFromSqlScript(const MySqlServer &server, const PlannedDatabase &da
 
 /// The length in characters of the longest index key of AN_FS_PATH, the table in which DAS 3.0.0
 /// stores file paths (facts: databases, character sets).
-constexpr int kFilePathKeyCharacters = 256;
+constexpr int kFilePathIndexLengthInCharacters = 256;
 constexpr int kMaxMyIsamKeyBytes = 1000;
 
 bool storesAnalyticsFileSystem(const ProbeInput &input, const PlannedDatabase &database)
@@ -65,7 +65,7 @@ bool storesAnalyticsFileSystem(const ProbeInput &input, const PlannedDatabase &d
 
 /// Returns true if DAS will create very wide tables (ten VARCHAR(4000) columns) in the database.
 /// With a multi-byte character set, these tables exceed MySQL's row size limit of 65535 bytes.
-bool willHaveVeryWideTables(const ProbeInput &input, const PlannedDatabase &database)
+bool willHaveTablesWithLargeRows(const ProbeInput &input, const PlannedDatabase &database)
 {
     return hasWideEventTables(productProfileOrDefault(input)) &&
            database.tables == TableCreationMethod::CreatedAtRuntime;
@@ -89,10 +89,10 @@ std::optional<CheckResult> findEncodingIssue(const ProbeInput &input, const MySq
                                .arg(database.name, characterSet, errorCode),
                            hint};
     };
-    if (willHaveVeryWideTables(input, database))
+    if (willHaveTablesWithLargeRows(input, database))
         return makeSizeLimitError(u"1118"_s);
     if (storesAnalyticsFileSystem(input, database) &&
-        kFilePathKeyCharacters * bytesPerCharacter > kMaxMyIsamKeyBytes)
+        kFilePathIndexLengthInCharacters * bytesPerCharacter > kMaxMyIsamKeyBytes)
         return makeSizeLimitError(u"1071"_s);
     // Spark scripts create tables whose keys span up to eight text columns. With a multi-byte
     // character set, MySQL rejects such keys as too long (error 1071).
@@ -191,8 +191,9 @@ CheckResult zeroDateIssue(const QString &script)
                   .arg(script)};
 }
 
-/// Returns advice on enabling UTF-8, which user names need for non-Latin letters. Returns an empty
-/// string if UTF-8 is already enabled or cannot be used.
+/// Returns advice on switching the user database to UTF-8, so that the names of DAS users can
+/// contain non-Latin letters. Returns an empty string if UTF-8 is already enabled or cannot be
+/// used.
 QString userNameEncodingHint(const ProbeInput &input, const MySqlServer &server)
 {
     const QString usersDatabase = server.findSchemaName(input.plan.databases.users.name);
@@ -263,8 +264,9 @@ CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &serv
     const QString tableScriptPath =
         tableScript(*input.plan.connection().type, profile, TableCreationMethod::ServerScript,
                     usesStrictModeScript);
-    // Suggest running the table script by hand only if that can work. It cannot if the server
-    // requires primary keys and does not generate them, because some tables have none.
+    // Advise the user to run WSO2's table creation script by hand only if the script would succeed.
+    // Some of its tables have no primary key, so it fails on a server that requires primary keys
+    // but does not generate them automatically.
     const bool canRunScriptByHand = !server.requiresPrimaryKeys() ||
                                     server.isVariableOn(u"sql_generate_invisible_primary_key"_s);
     if (server.refusesZeroDates() && canRunScriptByHand && scriptsToRun.contains(tableScriptPath))

@@ -162,7 +162,9 @@ ProbeFault lastMySqlSessionFault(const MySqlSession &session, const ProbeInput &
 ProbeFault mySqlFault(unsigned code, const QString &serverMessage,
                       const SignInContext &signInContext)
 {
-    // The client library also reports its own missing plugin with the code for a wrong password.
+    // If an authentication plugin is not installed on this computer, the MySQL client library
+    // returns the same error code as for a wrong password. Only the message tells the two cases
+    // apart.
     if (serverMessage.startsWith("Plugin "_L1) && serverMessage.contains("could not be loaded"_L1))
         return {
             Text::tr("The sign-in was not tested, because a plugin is missing on this computer"),
