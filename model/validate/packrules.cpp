@@ -33,11 +33,11 @@ std::vector<InspectedPackOrHome> inspectedPacksAndHomes(const RuleInput &input)
     std::vector<InspectedPackOrHome> packs;
     if (input.profile == nullptr)
         return packs;
-    const auto addIfMatchesProduct = [&](const PackInspectionResult &packSurvey,
+    const auto addIfMatchesProduct = [&](const PackInspectionResult &inspectionResult,
                                          const QString &planKey, const QString &name,
                                          qsizetype nodeIndex) {
-        if (packSurvey.isUsable() && packSurvey.productId == input.profile->id)
-            packs.push_back({packSurvey, planKey, name, nodeIndex});
+        if (inspectionResult.isUsable() && inspectionResult.productId == input.profile->id)
+            packs.push_back({inspectionResult, planKey, name, nodeIndex});
     };
     if (input.packs.source)
         addIfMatchesProduct(*input.packs.source, u"source"_s, Text::tr("The product pack"), -1);
@@ -232,11 +232,11 @@ void checkMissingMembershipSettings(const RuleInput &input, Issues &issues)
                input.packs.homes.value(node.folderOnThisComputer()).editedFiles.isEmpty();
     };
     for (const InspectedPackOrHome &pack : inspectedPacksAndHomes(input)) {
-        const bool suppliesNodeConfiguration =
+        const bool isUsedToConfigureNode =
             pack.isInstallationFolder()
                 ? input.plan.nodes[pack.nodeIndex].templateNodeId.isEmpty()
                 : std::ranges::any_of(input.plan.nodes, startsFromProductPack);
-        if (suppliesNodeConfiguration && pack.contents.editedFiles.filter(u"axis2.xml"_s).isEmpty())
+        if (isUsedToConfigureNode && pack.contents.editedFiles.filter(u"axis2.xml"_s).isEmpty())
             issues.add(
                 pack.planKey,
                 Text::tr("%1 lacks the cluster's membership settings in axis2.xml").arg(pack.name),
@@ -249,7 +249,7 @@ void checkMissingMembershipSettings(const RuleInput &input, Issues &issues)
 /// Reminds the user that this two-node cluster relies on a third server to prevent split brain.
 /// That server is not in the plan, so the user must repeat any change of the cluster domain or of a
 /// node address there (facts: clustering, split brain).
-void checkUnplannedSplitBrainArbiter(const RuleInput &input, Issues &issues)
+void checkSplitBrainArbiterOutsidePlan(const RuleInput &input, Issues &issues)
 {
     if (input.plan.nodes.size() == 2 &&
         std::ranges::any_of(input.packs.homes, &PackInspectionResult::isQuorumEnabled))
@@ -264,11 +264,11 @@ void checkUnplannedSplitBrainArbiter(const RuleInput &input, Issues &issues)
 /// (facts: registry, changed mounts).
 void checkIgnoredConfigRegistryDatabase(const RuleInput &input, Issues &issues)
 {
-    const auto remembersCurrentRegistryMount = [](const PackInspectionResult &home) {
+    const auto hasAlreadyRunWithOneRegistryDatabase = [](const PackInspectionResult &home) {
         return home.registryMountsShareInstance && (home.nodeId || home.processId);
     };
     if (input.plan.databases.configRegistry.isPlanned() &&
-        std::ranges::any_of(input.packs.homes, remembersCurrentRegistryMount))
+        std::ranges::any_of(input.packs.homes, hasAlreadyRunWithOneRegistryDatabase))
         issues.add(u"databases/configRegistry/name"_s,
                    Text::tr("Nodes that have run keep their config registry in the old database"),
                    Text::tr("The local registry remembers the mount."),
@@ -333,8 +333,9 @@ void checkPreconfiguredProductPack(const RuleInput &input, Issues &issues)
     }
 }
 
-/// Returns true if at least one node uses the jars in `pack`. A new node that has a template node
-/// (NodePlan::templateNodeId) gets its jars from the template instead.
+/// Returns true if at least one node takes its jar files from `pack`, so that a jar missing there
+/// matters. A new node that copies an existing node (NodePlan::templateNodeId) takes the jars from
+/// that node instead.
 bool suppliesJarsToNode(const RuleInput &input, const InspectedPackOrHome &pack)
 {
     if (pack.isInstallationFolder())
@@ -360,7 +361,8 @@ struct MissingJarGroup {
         return hasSinglePack() && packs.first()->isInstallationFolder() ? packs.first()->planKey
                                                                         : fallbackPlanKey;
     }
-    /// Returns the subject of the message, such as "The installation folder of receiver1".
+    /// Returns the words that name this group in an issue's message, such as "The installation
+    /// folder of receiver1".
     QString describePacks(const ClusterPlan &plan) const
     {
         QStringList nodes;
@@ -373,8 +375,8 @@ struct MissingJarGroup {
     }
 };
 
-/// Groups the packs that lack the same jars, so that each group needs only one issue. Packs that
-/// lack nothing are omitted. The product pack is never grouped with installation folders.
+/// Groups the installation folders that lack the same jars, so that one issue can name them all. A
+/// product pack that lacks jars gets a group of its own.
 QList<MissingJarGroup>
 groupByMissingJars(const RuleInput &input, const std::vector<InspectedPackOrHome> &packs,
                    const std::function<QString(const InspectedPackOrHome &)> &describeMissingJars)
@@ -457,7 +459,7 @@ constexpr Rule kPackRules[] = {
     {"pack.store-queries", Severity::Warning, checkMissingRecordStoreQueries,
      "databases, older settings"},
     {"pack.membership", Severity::Warning, checkMissingMembershipSettings, "clustering, members"},
-    {"pack.quorum", Severity::Hint, checkUnplannedSplitBrainArbiter, "clustering, split brain"},
+    {"pack.quorum", Severity::Hint, checkSplitBrainArbiterOutsidePlan, "clustering, split brain"},
     {"pack.mount", Severity::Warning, checkIgnoredConfigRegistryDatabase,
      "registry, changed mounts"},
     {"pack.purging", Severity::Hint, checkEventsAreNeverPurged, "event store, purging"},

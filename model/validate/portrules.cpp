@@ -74,7 +74,7 @@ QList<int> distinctPortNumbers(const QList<PortCollision> &collisions)
     return portNumbers;
 }
 
-Fix unusedClusterPortFix(const RuleInput &input, qsizetype index)
+Fix makeFixWithFreeClusterPort(const RuleInput &input, qsizetype index)
 {
     const std::optional<int> port =
         PortAllocator(input.plan, input.profile).findFreeClusterPort(index);
@@ -85,7 +85,7 @@ Fix unusedClusterPortFix(const RuleInput &input, qsizetype index)
         index, [value = *port](NodePlan &node) { node.port = value; });
 }
 
-Fix unusedPortOffsetFix(const RuleInput &input, qsizetype index)
+Fix makeFixWithFreePortOffset(const RuleInput &input, qsizetype index)
 {
     const std::optional<int> offset =
         PortAllocator(input.plan, input.profile).findFreePortOffset(index);
@@ -102,7 +102,8 @@ void checkClusterPortRange(const RuleInput &input, Issues &issues)
         if (!isValidPortNumber(input.plan.nodes[i].port))
             issues.add(nodePlanKey(i, "port"_L1),
                        Text::tr("%1 is not a valid port").arg(input.plan.nodes[i].port),
-                       Text::tr("Enter a port from 1 to 65535."), unusedClusterPortFix(input, i));
+                       Text::tr("Enter a port from 1 to 65535."),
+                       makeFixWithFreeClusterPort(input, i));
 }
 
 /// Reports nodes on one host that have the same Hazelcast port. Different port offsets do not help,
@@ -120,7 +121,7 @@ void checkDuplicateClusterPorts(const RuleInput &input, Issues &issues)
                                 QString::number(nodes[j].port)),
                        Text::tr("Hazelcast would move one of them to another port, where other "
                                 "nodes cannot find it."),
-                       unusedClusterPortFix(input, j));
+                       makeFixWithFreeClusterPort(input, j));
             break;
         }
     }
@@ -165,8 +166,8 @@ void checkPortCollisionsWithinNode(const RuleInput &input, Issues &issues)
                    Text::tr("%1 opens %2 twice")
                        .arg(nodeLabel(input.plan, i), joinPortNumbers(portNumbers)),
                    Text::tr("Two of its services use this port."),
-                   involvesClusterPort ? unusedClusterPortFix(input, i)
-                                       : unusedPortOffsetFix(input, i));
+                   involvesClusterPort ? makeFixWithFreeClusterPort(input, i)
+                                       : makeFixWithFreePortOffset(input, i));
     }
 }
 
@@ -192,9 +193,8 @@ QString collisionMessage(const ClusterPlan &plan, qsizetype firstNodeIndex,
         .arg(left, right, portText);
 }
 
-/// Reports the ports that two nodes on the same host both open. `leftNodeIndex` and
-/// `rightNodeIndex` are node indexes. `reportedPorts` collects the port numbers that have been
-/// reported, to avoid duplicate issues.
+/// Reports the ports that two nodes on the same host would both open. Port numbers are added to
+/// `reportedPorts` as they are reported, so that no collision is reported twice.
 void checkNodePairPorts(const RuleInput &input, qsizetype leftNodeIndex, qsizetype rightNodeIndex,
                         QSet<int> &reportedPorts, Issues &issues)
 {
@@ -222,7 +222,7 @@ void checkNodePairPorts(const RuleInput &input, qsizetype leftNodeIndex, qsizety
                 collisionMessage(input.plan, leftNodeIndex, rightNodeIndex, collisions),
                 Text::tr("No other service on the host may use the cluster port. The port offset "
                          "does not change it."),
-                unusedClusterPortFix(input, nodeIndex));
+                makeFixWithFreeClusterPort(input, nodeIndex));
     };
     reportClusterPortCollisions(leftNodeHazelcastCollisions, leftNodeIndex);
     reportClusterPortCollisions(rightNodeHazelcastCollisions, rightNodeIndex);
@@ -233,7 +233,7 @@ void checkNodePairPorts(const RuleInput &input, qsizetype leftNodeIndex, qsizety
             Text::tr("Both run on %1. The second one would fail to start. Nodes on one host "
                      "need different port offsets.")
                 .arg(joinPortNumbers(distinctPortNumbers(portOffsetCollisions))),
-            unusedPortOffsetFix(input, rightNodeIndex));
+            makeFixWithFreePortOffset(input, rightNodeIndex));
 }
 
 /// Reports port collisions between nodes on the same host. If three nodes open the same port, the

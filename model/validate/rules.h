@@ -33,8 +33,8 @@ private:
     QList<Issue> m_issues;
 };
 
-/// The data that rules examine. `profile` is null if the product is not supported; rules that need
-/// a profile then report nothing.
+/// The input of every validation rule: the plan and what is known about its product and files.
+/// `profile` is null if the product is not supported; rules that need it then report nothing.
 struct RuleInput {
     const ClusterPlan &plan;
     const ProductProfile *profile = nullptr;
@@ -79,13 +79,15 @@ std::span<const Rule> portRules();
 std::span<const Rule> connectionRules();
 /// Returns the validation rules about the names and locations of the databases that all nodes use.
 std::span<const Rule> databaseRules();
-/// Returns the rules about HBase, HDFS and the hosts table.
+/// Returns the validation rules for the event store: HBase, HDFS, the retention period, and the
+/// host names that the plan adds to /etc/hosts.
 std::span<const Rule> eventStoreRules();
 /// Returns the rules about the contents of the JDBC driver jars and the SVN client libraries.
 std::span<const Rule> jarRules();
 /// Returns the rules about the deployment synchronizer.
 std::span<const Rule> syncRules();
-/// Returns the rules about the number of Spark masters and Spark's symbolic link.
+/// Returns the validation rules for the number of Spark masters, and for the symbolic link that
+/// gives Spark the same installation path on every node.
 std::span<const Rule> sparkRules();
 /// Returns the rules about the SSH settings.
 std::span<const Rule> sshRules();
@@ -93,7 +95,8 @@ std::span<const Rule> sshRules();
 std::span<const Rule> packRules();
 /// Returns the rules about the administrator's default password.
 std::span<const Rule> insecureDefaultsRules();
-/// Returns the rules about the keystore of the plan and those of the installation folders.
+/// Returns the validation rules for the keystore file that the plan names, and for the keystores
+/// that the nodes already have.
 std::span<const Rule> keystoreRules();
 /// Returns the rules about characters and patterns that are not allowed in any text value.
 std::span<const Rule> textRules();

@@ -11,7 +11,7 @@ namespace das {
 
 namespace {
 
-Fix sparkMasterCountFix(qsizetype count)
+Fix makeFixSettingSparkMasterCount(qsizetype count)
 {
     return {Text::tr("Use %1").arg(count),
             [count](ClusterPlan &plan) { plan.spark.masterCount = int(count); }};
@@ -28,14 +28,14 @@ void checkTooManySparkMasters(const RuleInput &input, Issues &issues)
                        .arg(input.plan.spark.masterCount)
                        .arg(analyzerCount),
                    Text::tr("Spark waits for all its masters, so it would never start."),
-                   sparkMasterCountFix(analyzerCount));
+                   makeFixSettingSparkMasterCount(analyzerCount));
 }
 
 void checkTooFewSparkMasters(const RuleInput &input, Issues &issues)
 {
     if (input.plan.spark.masterCount < 1)
         issues.add(u"spark/masterCount"_s, Text::tr("Spark needs at least one master"), {},
-                   sparkMasterCountFix(
+                   makeFixSettingSparkMasterCount(
                        std::clamp<qsizetype>(input.plan.nodesWith(Role::Analyzer).size(), 1, 2)));
 }
 
@@ -43,7 +43,8 @@ void checkSingleSparkMaster(const RuleInput &input, Issues &issues)
 {
     if (input.plan.spark.masterCount == 1 && input.plan.nodesWith(Role::Analyzer).size() > 1)
         issues.add(u"spark/masterCount"_s, Text::tr("No standby Spark master"),
-                   Text::tr("There are enough analyzers for two masters."), sparkMasterCountFix(2));
+                   Text::tr("There are enough analyzers for two masters."),
+                   makeFixSettingSparkMasterCount(2));
 }
 
 void checkSparkLinkIsAbsolute(const RuleInput &input, Issues &issues)
@@ -57,9 +58,9 @@ void checkSparkLinkIsAbsolute(const RuleInput &input, Issues &issues)
                    }));
 }
 
-/// Reports analyzer nodes with different installation paths if the plan sets no symbolic link.
-/// Spark needs the link to reach the installation under the same path on every analyzer
-/// (facts: spark, settings).
+/// Reports analyzer nodes that are installed in different folders while the setting
+/// spark/symbolicLink is empty. Spark needs the same path on every analyzer, which a symbolic link
+/// to the installation folder provides (facts: spark, settings).
 void checkMissingSparkLink(const RuleInput &input, Issues &issues)
 {
     if (haveDifferentHomePaths(input.plan.nodesWith(Role::Analyzer)) &&
@@ -71,10 +72,10 @@ void checkMissingSparkLink(const RuleInput &input, Issues &issues)
                     [](ClusterPlan &plan) { plan.spark.symbolicLink = kDefaultSparkLinkPath; }});
 }
 
-/// Reports an analyzer node for which the plan's symbolic link is not enough. Spark uses one
-/// analyzer's installation path on all analyzers, so each differing path needs another link. Only
-/// the first such node is reported.
-void checkAnalyzerPathsNeedLinks(const RuleInput &input, Issues &issues)
+/// Tells the user that an analyzer node needs extra symbolic links because the analyzers are
+/// installed in different folders. Spark uses the leading analyzer's installation path on all
+/// analyzers, so that path must exist on each of them. Only the first affected node is reported.
+void checkAnalyzersNeedExtraSymlinks(const RuleInput &input, Issues &issues)
 {
     if (input.plan.spark.symbolicLink.isEmpty())
         return;
@@ -136,7 +137,7 @@ constexpr Rule kSparkRules[] = {
      "spark, symbolic link"},
     {"spark.symbolic-link.shared", Severity::Warning, checkSparkLinkOnSharedHost,
      "spark, symbolic link"},
-    {"spark.home.different", Severity::Hint, checkAnalyzerPathsNeedLinks,
+    {"spark.home.different", Severity::Hint, checkAnalyzersNeedExtraSymlinks,
      "spark, different folders"},
 };
 

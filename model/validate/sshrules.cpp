@@ -19,8 +19,8 @@ void checkSshPort(const RuleInput &input, Issues &issues)
                     [](ClusterPlan &plan) { plan.ssh.port = 0; }});
 }
 
-/// Returns true if `name` cannot be mistaken for an option of ssh or sudo, for several arguments,
-/// or for an Ansible template.
+/// Returns true if `name` is safe to pass to ssh, sudo and Ansible. An unsafe name could be read as
+/// a command-line option, as several arguments, or as an Ansible template expression.
 bool isSafeSshName(const QString &name)
 {
     return !name.startsWith(u'-') && std::ranges::none_of(name, [](QChar c) {

@@ -43,14 +43,14 @@ void checkPlanKeepsDefaultAdminPassword(const RuleInput &input, Issues &issues)
     const auto isUnconfiguredWithDefaultPassword = [](const PackInspectionResult &pack) {
         return pack.hasDefaultAdminPassword && pack.editedFiles.isEmpty();
     };
-    const auto getsDefaultPassword = [&](const NodePlan &node) {
+    const auto wouldKeepDefaultPassword = [&](const NodePlan &node) {
         const auto home = input.packs.homes.constFind(node.snapshotOrHomePath());
         return home != input.packs.homes.constEnd()
                    ? isUnconfiguredWithDefaultPassword(*home)
                    : input.packs.source && isUnconfiguredWithDefaultPassword(*input.packs.source);
     };
     if (!input.plan.security.hasCustomAdminPassword && !input.plan.nodes.isEmpty() &&
-        std::ranges::all_of(input.plan.nodes, getsDefaultPassword))
+        std::ranges::all_of(input.plan.nodes, wouldKeepDefaultPassword))
         issues.add(u"security/ownAdminLogin"_s,
                    Text::tr("The plan keeps the default administrator password, admin"),
                    Text::tr("Anyone can sign in to the management console, unless you supply "

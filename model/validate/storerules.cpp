@@ -98,7 +98,7 @@ void checkHBaseMasterFormat(const RuleInput &input, Issues &issues)
 
 /// Returns true if every node already has a customized analytics-config.xml. That file defines
 /// where the search index is stored, so the plan then needs no HDFS address for the index.
-bool areRecordStoresCustomized(const RuleInput &input)
+bool allNodesHaveEditedAnalyticsConfig(const RuleInput &input)
 {
     const auto hasEditedAnalyticsConfig = [&input](const NodePlan &node) {
         return std::ranges::any_of(
@@ -117,7 +117,7 @@ bool areRecordStoresCustomized(const RuleInput &input)
 void checkMissingHdfsUrl(const RuleInput &input, Issues &issues)
 {
     if (!usesHdfs(input) || !input.plan.eventStore.hdfs.isEmpty() ||
-        areRecordStoresCustomized(input))
+        allNodesHaveEditedAnalyticsConfig(input))
         return;
     Fix fix = manualFix(Text::tr("Enter hdfs://host:port of the NameNode"));
     const QString host = hostOf(input.plan.eventStore.hbaseMaster.trimmed());
@@ -275,7 +275,7 @@ void checkLoopbackHostEntries(const RuleInput &input, Issues &issues)
                        manualFix(Text::tr("Enter the address, as seen from the nodes")));
 }
 
-void checkNegativeKeepDays(const RuleInput &input, Issues &issues)
+void checkNegativeEventRetention(const RuleInput &input, Issues &issues)
 {
     if (const int days = input.plan.eventStore.keepDays; days < 0)
         issues.add(u"eventStore/keepDays"_s, Text::tr("%1 is not a valid number of days").arg(days),
@@ -283,7 +283,7 @@ void checkNegativeKeepDays(const RuleInput &input, Issues &issues)
                    manualFix(Text::tr("Enter the number of days to keep events")));
 }
 
-void checkTooFewKeepDays(const RuleInput &input, Issues &issues)
+void checkEventRetentionTooShort(const RuleInput &input, Issues &issues)
 {
     if (input.plan.eventStore.keepDays == 1)
         issues.add(u"eventStore/keepDays"_s,
@@ -306,8 +306,8 @@ void checkAllTablesArePurged(const RuleInput &input, Issues &issues)
 }
 
 constexpr Rule kEventStoreRules[] = {
-    {"purging.days.range", Severity::Error, checkNegativeKeepDays, "event store, purging"},
-    {"purging.days.few", Severity::Warning, checkTooFewKeepDays, "event store, purging"},
+    {"purging.days.range", Severity::Error, checkNegativeEventRetention, "event store, purging"},
+    {"purging.days.few", Severity::Warning, checkEventRetentionTooShort, "event store, purging"},
     {"purging.all-tables", Severity::Hint, checkAllTablesArePurged, "event store, purged tables"},
     {"hbase.quorum.empty", Severity::Error, checkEmptyZooKeeperQuorum, "event store, hbase"},
     {"hbase.quorum.invalid", Severity::Error, checkInvalidQuorumHosts, "event store, hbase"},

@@ -34,8 +34,9 @@ void forEachTextValue(const RuleInput &input, const auto &visitText)
     }
 }
 
-/// Returns a fix that applies `change` to the text at `planKey`, or to each item if it is a list.
-Fix textTransformFix(const QString &label, const QString &planKey, void (*change)(QString &text))
+/// Returns an automatic correction that calls `change` on the value of the setting `planKey`. If
+/// the setting is a list of strings, `change` is called on each of them.
+Fix makeTextEditingFix(const QString &label, const QString &planKey, void (*change)(QString &text))
 {
     return {label, [planKey, change](ClusterPlan &plan) {
                 const std::optional<PlanValue> planValueToFix = valueAt(plan, planKey);
@@ -80,7 +81,7 @@ void checkControlCharacters(const RuleInput &input, Issues &issues)
                 planKey,
                 Text::tr("A value contains a line break, control character or direction mark"),
                 Text::tr("It could break a file, or change how the value is displayed."),
-                textTransformFix(Text::tr("Remove it"), planKey, [](QString &textToFix) {
+                makeTextEditingFix(Text::tr("Remove it"), planKey, [](QString &textToFix) {
                     textToFix.removeIf(isControlCharacter);
                     if (!textToFix.isValidUtf16())
                         textToFix.removeIf([](QChar c) { return c.isSurrogate(); });
@@ -95,7 +96,7 @@ void checkSurroundingWhitespace(const RuleInput &input, Issues &issues)
         if (text.trimmed() != text && std::ranges::none_of(text, isControlCharacter))
             issues.add(planKey, Text::tr("\"%1\" starts or ends with a space").arg(text),
                        Text::tr("The servers treat spaces as part of the value."),
-                       textTransformFix(Text::tr("Remove them"), planKey, [](QString &textToFix) {
+                       makeTextEditingFix(Text::tr("Remove them"), planKey, [](QString &textToFix) {
                            textToFix = textToFix.trimmed();
                        }));
     });

@@ -22,10 +22,10 @@ ClusterMembershipGraph::ClusterMembershipGraph(const ClusterPlan &plan,
 {
     mapAddressesToNodes(plan);
     for (qsizetype a = 0; a < m_nodeLogs.size(); ++a)
-        readMembers(a);
-    joinNodesBySyncRequests();
-    joinNodesThatSawSameMemberLeave();
-    joinNodesSeenByStoppedNode();
+        collectMembershipLogLines(a);
+    inferMembershipFromSyncRequests();
+    inferMembershipFromLoggedDepartures();
+    inferMembershipFromStoppedNodeLogs();
     for (qsizetype a = 0; a < m_nodeLogs.size(); ++a)
         m_clusterIdByNode.append(hasServerStopped(a) || isReportedGoneByOtherNode(a) ? -1 : a);
     mergeClusters();
@@ -36,18 +36,19 @@ bool ClusterMembershipGraph::areJoined(qsizetype a, qsizetype b) const
     if (isDown(a) || isDown(b) || findLeaveLine(a, b) != nullptr || findLeaveLine(b, a) != nullptr)
         return false;
     return m_clusterIdByNode[a] == m_clusterIdByNode[b] || findJoinLine(a, b) != nullptr ||
-           findJoinLine(b, a) != nullptr || m_indirectlyJoinedPairs.contains(NodePair(a, b));
+           findJoinLine(b, a) != nullptr ||
+           m_nodePairsInferredInSameCluster.contains(NodePair(a, b));
 }
 
 const LogMember *ClusterMembershipGraph::findLeaveLine(qsizetype a, qsizetype b) const
 {
-    const LogMember *line = lastLineAbout(a, b);
+    const LogMember *line = findLastMembershipLine(a, b);
     return line != nullptr && !line->isInCluster ? line : nullptr;
 }
 
 const LogMember *ClusterMembershipGraph::findJoinLine(qsizetype a, qsizetype b) const
 {
-    const LogMember *line = lastLineAbout(a, b);
+    const LogMember *line = findLastMembershipLine(a, b);
     return line != nullptr && line->isInCluster ? line : nullptr;
 }
 
@@ -70,7 +71,8 @@ qsizetype ClusterMembershipGraph::nodeAt(const QString &address) const
 
 void ClusterMembershipGraph::mapAddressesToNodes(const ClusterPlan &plan)
 {
-    // The address that a node has really bound takes precedence over a planned one.
+    // Prefer the address on which a node listens according to its log. Its address in the plan is
+    // only a fallback, because the node may be configured differently.
     for (qsizetype i = 0; i < m_nodeLogs.size(); ++i) {
         if (m_nodeLogs[i] && m_nodeLogs[i]->localMember.isKnown())
             m_nodeIndexByAddress.insert(m_nodeLogs[i]->localMember.value, i);
@@ -82,13 +84,13 @@ void ClusterMembershipGraph::mapAddressesToNodes(const ClusterPlan &plan)
     }
 }
 
-void ClusterMembershipGraph::readMembers(qsizetype a)
+void ClusterMembershipGraph::collectMembershipLogLines(qsizetype a)
 {
     if (!m_nodeLogs[a])
         return;
     for (const LogMember &member : m_nodeLogs[a]->members) {
-        const qsizetype nodeIndexByAddress = nodeAt(member.address);
-        const qsizetype b = nodeIndexByAddress >= 0 ? nodeIndexByAddress : nodeAt(member.name);
+        const qsizetype indexOfNodeAtAddress = nodeAt(member.address);
+        const qsizetype b = indexOfNodeAtAddress >= 0 ? indexOfNodeAtAddress : nodeAt(member.name);
         if (b < 0 || b == a)
             continue;
         const LogMember *&line = m_lastMemberLogLines[a][b];
@@ -99,7 +101,7 @@ void ClusterMembershipGraph::readMembers(qsizetype a)
 
 /// Records that two nodes are in one cluster if one has received an artifact synchronization
 /// request that the other sent (facts: logs, synchronizer).
-void ClusterMembershipGraph::joinNodesBySyncRequests()
+void ClusterMembershipGraph::inferMembershipFromSyncRequests()
 {
     QHash<QString, qsizetype> senderByRequestId;
     for (qsizetype a = 0; a < m_nodeLogs.size(); ++a) {
@@ -113,33 +115,34 @@ void ClusterMembershipGraph::joinNodesBySyncRequests()
             continue;
         for (const QString &id : m_nodeLogs[b]->receivedRequestIds) {
             if (const qsizetype a = senderByRequestId.value(id, b); a != b)
-                m_indirectlyJoinedPairs.insert(NodePair(a, b));
+                m_nodePairsInferredInSameCluster.insert(NodePair(a, b));
         }
     }
 }
 
-/// Records that two nodes are in one cluster if both logged that the same Hazelcast member left.
-/// The log of that member may have been the only other evidence.
-void ClusterMembershipGraph::joinNodesThatSawSameMemberLeave()
+/// Records that two nodes are in one cluster if both logged the departure of the same Hazelcast
+/// member. This matters when neither node has logged the other one joining.
+void ClusterMembershipGraph::inferMembershipFromLoggedDepartures()
 {
-    QHash<QString, qsizetype> firstObserverByMemberId;
+    QHash<QString, qsizetype> firstReporterByDepartedMemberId;
     for (qsizetype a = 0; a < m_nodeLogs.size(); ++a) {
         if (!m_nodeLogs[a] || hasServerStopped(a))
             continue;
         for (const LogMember &member : m_nodeLogs[a]->members) {
             if (member.isInCluster)
                 continue;
-            if (const qsizetype witness = firstObserverByMemberId.value(member.id, a); witness != a)
-                m_indirectlyJoinedPairs.insert(NodePair(a, witness));
+            if (const qsizetype witness = firstReporterByDepartedMemberId.value(member.id, a);
+                witness != a)
+                m_nodePairsInferredInSameCluster.insert(NodePair(a, witness));
             else
-                firstObserverByMemberId.insert(member.id, a);
+                firstReporterByDepartedMemberId.insert(member.id, a);
         }
     }
 }
 
-/// Records that nodes are in one cluster if a node that has since stopped logged that they joined.
-/// They may not have logged its departure yet.
-void ClusterMembershipGraph::joinNodesSeenByStoppedNode()
+/// Uses the logs of stopped servers as evidence. If such a log shows that several nodes joined the
+/// cluster, and those nodes still run, they are recorded as being in one cluster.
+void ClusterMembershipGraph::inferMembershipFromStoppedNodeLogs()
 {
     for (qsizetype witness = 0; witness < m_nodeLogs.size(); ++witness) {
         QList<qsizetype> joinedNodeIndexes = m_lastMemberLogLines[witness].keys();
@@ -148,7 +151,7 @@ void ClusterMembershipGraph::joinNodesSeenByStoppedNode()
                    findJoinLine(witness, b) == nullptr;
         });
         for (qsizetype i = 1; i < joinedNodeIndexes.size(); ++i)
-            m_indirectlyJoinedPairs.insert(
+            m_nodePairsInferredInSameCluster.insert(
                 NodePair(joinedNodeIndexes.first(), joinedNodeIndexes[i]));
     }
 }
@@ -162,7 +165,8 @@ bool ClusterMembershipGraph::hasServerStopped(qsizetype a) const
 bool ClusterMembershipGraph::isReportedGoneByOtherNode(qsizetype a) const
 {
     for (qsizetype b = 0; b < m_nodeLogs.size(); ++b) {
-        // In a split brain, each side logs that the other has left. A dead node logs nothing.
+        // Node `a` is down only if it has not also logged that `b` left. If each node has logged
+        // the other's departure, both are running and the network between them has failed.
         if (b != a && !hasServerStopped(b) && findLeaveLine(b, a) != nullptr &&
             findLeaveLine(a, b) == nullptr)
             return true;
@@ -183,14 +187,16 @@ void ClusterMembershipGraph::mergeClusters()
         for (const qsizetype b : m_lastMemberLogLines[a].keys())
             mergeIfJoined(a, b);
     }
-    for (const auto &[a, b] : m_indirectlyJoinedPairs)
+    for (const auto &[a, b] : m_nodePairsInferredInSameCluster)
         mergeIfJoined(a, b);
 }
 
 /// Returns the last "Member joined" or "Member left" line that node `a` logged about node `b`, or
-/// nullptr. A line from before the last restart of `b` is ignored. It is recognized by both an
-/// older time and another member ID, because the ID also changes when two clusters merge.
-const LogMember *ClusterMembershipGraph::lastLineAbout(qsizetype a, qsizetype b) const
+/// nullptr if there is none or `b` has restarted since.
+///
+/// A restart is assumed only if `b` started after the line and has a new Hazelcast member ID. A new
+/// ID alone is not enough, because IDs also change when two clusters merge.
+const LogMember *ClusterMembershipGraph::findLastMembershipLine(qsizetype a, qsizetype b) const
 {
     const LogMember *line = m_lastMemberLogLines[a].value(b, nullptr);
     if (line == nullptr || !m_nodeLogs[b])
@@ -199,8 +205,8 @@ const LogMember *ClusterMembershipGraph::lastLineAbout(qsizetype a, qsizetype b)
     if (!other.first.isKnown() &&
         m_processObservations.value(b)) // The new run has not logged anything yet.
         return nullptr;
-    const bool hasOtherMemberId = other.localMemberId.value != line->id;
-    return hasOtherMemberId && line->fact.time < other.run.time ? nullptr : line;
+    const bool hasMemberIdChanged = other.localMemberId.value != line->id;
+    return hasMemberIdChanged && line->fact.time < other.run.time ? nullptr : line;
 }
 
 } // namespace das

@@ -11,8 +11,8 @@
 
 namespace das {
 
-/// The state of a server's process, as its host reported it together with the log. It is not
-/// available for a log file that the user has copied.
+/// The state of a server's process, such as whether it is running. A node's host reports it
+/// together with the log, so it is unavailable if the user only supplies a copied log file.
 struct ProcessObservation {
     bool isRunning = false;
     qint64 logAge = 0;    ///< The number of seconds since the server last wrote to its log.
@@ -40,8 +40,8 @@ public:
     const LogMember *findJoinLine(qsizetype a, qsizetype b) const;
     /// Returns the cluster members in the log of node `a` that are not nodes of the plan.
     QList<LogMember> unplannedMembers(qsizetype a) const;
-    /// Returns true if the node is stopped, or if other nodes have logged that it left while it has
-    /// not logged the same about them.
+    /// Returns true if the server of node `a` has stopped or seems to be dead. It seems dead if
+    /// another node has logged its departure, while its own log shows no loss of that node.
     bool isDown(qsizetype a) const { return m_clusterIdByNode[a] < 0; }
     /// Returns true if the node has a log and is not down.
     bool isLive(qsizetype a) const { return m_nodeLogs[a] && !isDown(a); }
@@ -59,23 +59,26 @@ private:
     };
 
     void mapAddressesToNodes(const ClusterPlan &plan);
-    void readMembers(qsizetype a);
-    void joinNodesBySyncRequests();
-    void joinNodesThatSawSameMemberLeave();
-    void joinNodesSeenByStoppedNode();
+    void collectMembershipLogLines(qsizetype a);
+    void inferMembershipFromSyncRequests();
+    void inferMembershipFromLoggedDepartures();
+    void inferMembershipFromStoppedNodeLogs();
     bool hasServerStopped(qsizetype a) const;
     bool isReportedGoneByOtherNode(qsizetype a) const;
     void mergeClusters();
-    const LogMember *lastLineAbout(qsizetype a, qsizetype b) const;
+    const LogMember *findLastMembershipLine(qsizetype a, qsizetype b) const;
 
     const QList<Result<LogFacts>> &m_nodeLogs;
     const ProcessObservations &m_processObservations;
     QHash<QString, qsizetype> m_nodeIndexByAddress;
-    /// For each node, the last line of its log about each other node, by node index.
+    /// Element [a][b] is the last "Member joined" or "Member left" line that node `a` logged about
+    /// node `b`. Both are indexes into the plan's nodes.
     QList<QHash<qsizetype, const LogMember *>> m_lastMemberLogLines;
-    /// Pairs of nodes that other evidence than a "Member joined" line shows to be in one cluster.
-    std::set<NodePair> m_indirectlyJoinedPairs;
-    /// For each node, the index of one node that represents its cluster, or -1 if it is down.
+    /// Pairs of nodes that are known to be in one cluster from indirect evidence, such as a message
+    /// that one node sent and the other received.
+    std::set<NodePair> m_nodePairsInferredInSameCluster;
+    /// The cluster that each node belongs to, or -1 if the node is down. Nodes in the same cluster
+    /// have the same value, which is the index of one of them.
     QList<qsizetype> m_clusterIdByNode;
 };
 

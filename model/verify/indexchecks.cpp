@@ -26,14 +26,15 @@ QString indexIdOf(const VerdictInput &input)
 /// nodes.
 struct IndexerGroupState {
     /// The log with the newest assignment of shards to indexers, or null if no log has one.
-    const LogFacts *newest = nullptr;
+    const LogFacts *logWithNewestShardMapping = nullptr;
     QSet<QString>
         absentShardOwnerIds; ///< The index node IDs that own shards but have left the group.
 };
 
-/// Returns the current group of indexers. A node that has dropped out of the group logs no more
-/// changes, so only the newest shard mappings are used.
-IndexerGroupState indexGroupOf(const VerdictInput &input)
+/// Determines from the logs which indexer nodes currently own the shards of the search index. Only
+/// the newest logged assignments are used, because an indexer that has lost contact with the others
+/// keeps an outdated one.
+IndexerGroupState currentIndexerGroupState(const VerdictInput &input)
 {
     QMultiMap<qint64, const LogFacts *> logsByAge;
     for (qsizetype i = 0; i < input.nodes.size(); ++i) {
@@ -45,7 +46,7 @@ IndexerGroupState indexGroupOf(const VerdictInput &input)
     for (const auto &[age, facts] : logsByAge.asKeyValueRange()) {
         if (age > logsByAge.firstKey() + kShardMappingLogDelaySeconds)
             break;
-        group.newest = logsByAge.first();
+        group.logWithNewestShardMapping = logsByAge.first();
         for (const QList<ShardOwner> &owners : facts->shards) {
             for (const ShardOwner &owner : owners) {
                 if (owner.address.isEmpty())
@@ -56,8 +57,8 @@ IndexerGroupState indexGroupOf(const VerdictInput &input)
     return group;
 }
 
-/// Returns the index node IDs that own shards, but belong neither to a current indexer nor to any
-/// node of the plan.
+/// Returns the IDs of former indexers that still own shards of the search index. These are the
+/// shard owners that have left the cluster and match no node of the plan.
 QSet<QString> unplannedShardOwnerIds(const VerdictInput &input, const IndexerGroupState &group)
 {
     QSet<QString> ids = group.absentShardOwnerIds;
@@ -66,17 +67,17 @@ QSet<QString> unplannedShardOwnerIds(const VerdictInput &input, const IndexerGro
     return ids;
 }
 
-bool hasDroppedOut(const VerdictInput &input, const IndexerGroupState &group)
+bool hasDroppedOutOfIndexerGroup(const VerdictInput &input, const IndexerGroupState &group)
 {
     if (!isIndexer(input) || !input.isLive() || !input.hasFacts() || input.isStarting() ||
-        group.newest == nullptr)
+        group.logWithNewestShardMapping == nullptr)
         return false;
     if (const QString id = indexIdOf(input); !id.isEmpty())
         return group.absentShardOwnerIds.contains(id);
     // The index node ID is unknown if the log lacks the server's start. Identify the node among the
     // shard owners by its address instead.
     const bool isListedAsShardOwner =
-        std::ranges::any_of(group.newest->shards, [&input](const auto &owners) {
+        std::ranges::any_of(group.logWithNewestShardMapping->shards, [&input](const auto &owners) {
             return std::ranges::any_of(owners, [&input](const ShardOwner &owner) {
                 return input.links.nodeAt(owner.address) == input.index;
             });
@@ -98,11 +99,12 @@ void checkIndexerIsInGroup(const VerdictInput &input)
 {
     if (!isIndexer(input) || input.facts().indexing.value == "No"_L1)
         return;
-    if (const IndexerGroupState group = indexGroupOf(input); hasDroppedOut(input, group))
+    if (const IndexerGroupState group = currentIndexerGroupState(input);
+        hasDroppedOutOfIndexerGroup(input, group))
         input.addIssue(
-            group.newest->shardMapping.place,
+            group.logWithNewestShardMapping->shardMapping.place,
             Text::tr("The indexer runs, but has dropped out of the group of indexers (as of %1)")
-                .arg(group.newest->shardMapping.time.left(kLogTimeLength)),
+                .arg(group.logWithNewestShardMapping->shardMapping.time.left(kLogTimeLength)),
             Text::tr("Restart this indexer"));
 }
 
@@ -113,12 +115,13 @@ qsizetype countUnownedShards(const VerdictInput &input, const IndexerGroupState 
         return !group.absentShardOwnerIds.contains(owner.indexId) &&
                (node < 0 || !input.links.isDown(node));
     };
-    return std::ranges::count_if(group.newest->shards, [&](const QList<ShardOwner> &owners) {
-        return std::ranges::none_of(owners, isRunning);
-    });
+    return std::ranges::count_if(
+        group.logWithNewestShardMapping->shards,
+        [&](const QList<ShardOwner> &owners) { return std::ranges::none_of(owners, isRunning); });
 }
 
-/// Reports the shards that no running indexer owns. The issue is shown once, on the first indexer.
+/// Reports shards of the search index that no running indexer owns, because searches miss their
+/// events. The issue concerns the whole cluster, so it is added only to the first indexer.
 void checkShardsHaveOwners(const VerdictInput &input)
 {
     const auto isStartingIndexer = [](const VerdictInput &node) {
@@ -130,33 +133,35 @@ void checkShardsHaveOwners(const VerdictInput &input)
     if (!input.anyNode([](const VerdictInput &node) { return isIndexer(node) && !node.isDown(); }))
         return input.addIssue({}, Text::tr("No indexer is running, so every search finds nothing"),
                               Text::tr("Start the indexers"));
-    const IndexerGroupState group = indexGroupOf(input);
-    if (const qsizetype count = group.newest == nullptr ? 0 : countUnownedShards(input, group))
+    const IndexerGroupState group = currentIndexerGroupState(input);
+    if (const qsizetype count =
+            group.logWithNewestShardMapping == nullptr ? 0 : countUnownedShards(input, group))
         input.addIssue(
-            group.newest->shardMapping.place,
+            group.logWithNewestShardMapping->shardMapping.place,
             Text::tr("Searches miss events. Index shards without a running owner: %1 of %2 (as "
                      "of %3)")
                 .arg(count)
-                .arg(group.newest->shards.size())
-                .arg(group.newest->shardMapping.time.left(kLogTimeLength)),
+                .arg(group.logWithNewestShardMapping->shards.size())
+                .arg(group.logWithNewestShardMapping->shardMapping.time.left(kLogTimeLength)),
             Text::tr("Start or restart the indexers, one after another"));
 }
 
-/// Reports shard owners that are not nodes of the plan (facts: event store, node id). The issue is
-/// shown once, on the first indexer.
+/// Reports index shards that are assigned to an indexer ID that no node of the plan has, as happens
+/// when an indexer is replaced (facts: event store, node id). The issue concerns the whole cluster,
+/// so it is added only to the first indexer.
 void checkShardOwnersArePlanned(const VerdictInput &input)
 {
-    const auto hasUnknownId = [](const VerdictInput &node) {
+    const auto isIndexerWithUnknownId = [](const VerdictInput &node) {
         return isIndexer(node) && indexIdOf(node).isEmpty();
     };
     if (!isIndexer(input) || input.firstNode(isIndexer) != input.index ||
-        input.anyNode(hasUnknownId))
+        input.anyNode(isIndexerWithUnknownId))
         return;
-    const IndexerGroupState group = indexGroupOf(input);
+    const IndexerGroupState group = currentIndexerGroupState(input);
     QStringList ids = unplannedShardOwnerIds(input, group).values();
     ids.sort();
     if (!ids.isEmpty())
-        input.addIssue(group.newest->shardMapping.place,
+        input.addIssue(group.logWithNewestShardMapping->shardMapping.place,
                        Text::tr("Copies of the index belong to a node ID that no node has: %1")
                            .arg(ids.join(u", "_s)),
                        Text::tr("Give this ID to the indexer that has replaced the former one"));

@@ -72,7 +72,8 @@ QList<KnownError> loadBuiltInErrors()
     return *errors;
 }
 
-/// Searches a text for the identifying texts ("signs") of all known errors in one pass.
+/// A hash table of the texts that identify the known errors (KnownError::signs). It finds all of
+/// them in a single pass over a log message.
 class KnownErrorTextIndex {
 public:
     KnownErrorTextIndex()
@@ -86,7 +87,7 @@ public:
     template <typename MatchHandler>
     void find(QStringView text, MatchHandler onMatch) const
     {
-        for (; text.size() >= kHashedLength; text = text.sliced(1)) {
+        for (; text.size() >= kHashedPrefixLength; text = text.sliced(1)) {
             for (const SearchText &sign : m_searchTextBuckets[bucketIndex(text)]) {
                 if (text.startsWith(sign.text))
                     onMatch(*sign.row);
@@ -100,16 +101,18 @@ private:
         const KnownError *row;
     };
 
-    // The number of leading characters that are hashed. Three distinguish most of the search texts.
-    static constexpr qsizetype kHashedLength = 3;
+    // Each search text is put into a hash bucket by its first three characters, which are enough to
+    // tell most of the texts apart.
+    static constexpr qsizetype kHashedPrefixLength = 3;
     static constexpr size_t kBucketCount = 4096;
 
     static size_t bucketIndex(QStringView text)
     {
-        const auto letter = [text](qsizetype position) -> size_t {
+        const auto characterCodeAt = [text](qsizetype position) -> size_t {
             return text[position].unicode();
         };
-        return (letter(0) ^ letter(1) << 3 ^ letter(2) << 6) % kBucketCount;
+        return (characterCodeAt(0) ^ characterCodeAt(1) << 3 ^ characterCodeAt(2) << 6) %
+               kBucketCount;
     }
 
     std::array<std::vector<SearchText>, kBucketCount> m_searchTextBuckets;
@@ -117,10 +120,10 @@ private:
 
 /// Returns true if the event meets the conditions of the known error `row`, such as its logger. The
 /// search texts (KnownError::signs) are checked separately.
-bool meetsOtherConditions(const KnownError &row, const LogEvent &event, QStringView logger)
+bool matchesLoggerAndRequiredText(const KnownError &row, const LogEvent &event, QStringView logger)
 {
-    // A known error that names no logger matches only warnings and errors, which excludes most
-    // events.
+    // If the known error names a logging class, the event must come from that class. Otherwise the
+    // event must have the level WARN or higher.
     if (row.logger.isEmpty() ? event.level < LogLevel::Warn : logger != row.logger)
         return false;
     return event.message.contains(row.also) || event.more.contains(row.also);
@@ -161,7 +164,8 @@ const KnownError *findKnownError(const LogEvent &event, bool isStarted)
     const KnownError *firstMatch = nullptr;
     const auto onMatch = [&](const KnownError &row) {
         if ((firstMatch == nullptr || &row < firstMatch) &&
-            !(isStarted && row.appliesOnlyDuringStart) && meetsOtherConditions(row, event, logger))
+            !(isStarted && row.appliesOnlyDuringStart) &&
+            matchesLoggerAndRequiredText(row, event, logger))
             firstMatch = &row;
     };
     signs.find(event.message, onMatch);

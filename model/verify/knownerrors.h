@@ -21,7 +21,8 @@ enum class ErrorKind : quint8 {
     Connection,
     Permanent, ///< The error is current until the server restarts.
     Traffic,   ///< The error affects single events, and is expected until the server has started.
-    /// The error matters only if it repeats after the start. Unknown errors have this kind.
+    /// The error counts as unresolved only if it keeps recurring after the server has finished
+    /// starting. Errors that are not listed in knownerrors.xml are treated this way.
     Sporadic,
     /// The error results from another node's outage, and ends soon after that node is back.
     Outage,
@@ -53,11 +54,11 @@ struct KnownError {
 /// missing.
 Result<QList<KnownError>> readKnownErrors(const QByteArray &bytes, const QString &file);
 
-/// Returns the table that is built into the program.
+/// Returns the well-known server errors that resources/verify/knownerrors.xml lists.
 const QList<KnownError> &knownErrors();
 
-/// Returns the first row that matches `event`, or nullptr. `isStarted` tells whether the server had
-/// completed its start when it logged the event.
+/// Returns the first known error that matches the log event, or nullptr. `isStarted` is true if the
+/// server had finished starting when it logged the event.
 const KnownError *findKnownError(const LogEvent &event, bool isStarted);
 
 } // namespace das

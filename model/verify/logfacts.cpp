@@ -123,11 +123,11 @@ void clearLeaderWait(LogFacts &facts, const LogEvent &, const Match &)
 /// Parses a shard mapping such as "{0={ID=Member [10.0.0.5]:4000 this, ID=null}, 1={...}}".
 void recordShardMapping(LogFacts &facts, const LogEvent &event, const Match &match)
 {
-    static const QRegularExpression shard(uR"(\d+=\{([^{}]*)\})"_s);
+    static const QRegularExpression shardEntryPattern(uR"(\d+=\{([^{}]*)\})"_s);
     static const QRegularExpression owner(uR"(([^\s=,]+)=(?:null|Member \[([^\]]*)\](:\d+)))"_s);
     facts.shardMapping = factFromEvent(event, {});
     facts.shards.clear();
-    for (const Match &shardMatch : shard.globalMatch(match.captured(1))) {
+    for (const Match &shardMatch : shardEntryPattern.globalMatch(match.captured(1))) {
         QList<ShardOwner> &owners = facts.shards.emplaceBack();
         for (const Match &found : owner.globalMatch(shardMatch.captured(1)))
             owners.append({found.captured(1), found.captured(2) + found.captured(3)});
@@ -144,7 +144,8 @@ void recordOpenPort(LogFacts &facts, const LogEvent &, const Match &match)
     facts.ports.insert(portIds[match.captured(1)], match.captured(2).toInt());
 }
 
-/// Forgets the failure of an artifact that the server has deployed or removed since.
+/// Removes the recorded errors of an artifact, such as a Carbon application, when a later log line
+/// shows that the server has deployed or removed that artifact.
 void clearArtifactErrors(LogFacts &facts, const LogEvent &, const Match &match)
 {
     const QString artifact = match.captured(1).section(u'/', -1);
@@ -276,8 +277,9 @@ QByteArray fixedPatternPrefix(const LogLinePattern &row)
             qsizetype(std::min(pattern.size(), pattern.find_first_of("\\()[]{}.*+?|$")))};
 }
 
-/// Returns the fixed texts of all patterns by class name. A message without any of these texts need
-/// not be decoded.
+/// Returns, for each logging Java class, the literal texts with which its patterns in
+/// kLogLinePatterns begin. They allow a fast pre-filter: a log message that contains none of them
+/// is skipped without being decoded.
 QHash<QByteArray, QByteArrayList> fixedTextsByLogger()
 {
     QHash<QByteArray, QByteArrayList> parts;
@@ -347,10 +349,10 @@ bool mayContainFact(const LogLineFields &head)
 
 QStringList factSearchTexts()
 {
-    constexpr qsizetype kMinDistinctiveLength = 12;
+    constexpr qsizetype kMinSearchTextLength = 12;
     QStringList texts;
     for (const LogLinePattern &row : kLogLinePatterns) {
-        if (const QByteArray text = fixedPatternPrefix(row); text.size() >= kMinDistinctiveLength)
+        if (const QByteArray text = fixedPatternPrefix(row); text.size() >= kMinSearchTextLength)
             texts.append(QString::fromLatin1(text));
         else
             texts += QString::fromLatin1(row.loggers).split(u' ');

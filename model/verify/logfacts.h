@@ -104,8 +104,8 @@ bool storesEvents(const LogFacts &facts);
 /// it need not be decoded.
 bool mayContainFact(const LogLineFields &head);
 
-/// Returns the texts that a host searches for in the older part of a large log. Every line that
-/// states a fact contains one of them.
+/// Returns search strings that select the relevant lines of a log. For the older part of a large
+/// log, a node's host sends only the lines that contain one of them, to limit the transfer.
 QStringList factSearchTexts();
 
 /// Updates `facts` with the information in one log event. If the event shows that the server has

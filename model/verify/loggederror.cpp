@@ -20,9 +20,11 @@ constexpr qsizetype kMaxDistinctErrors = 20;
 constexpr qsizetype kMaxQuoteLength = 400;
 /// The maximum length of the part of a message that is quoted before its cause.
 constexpr qsizetype kMaxMessagePrefixLength = 160;
-/// Occurrences that follow each other within this time belong to one burst.
+/// Repetitions of a logged error that are at most this far apart count as one burst. Only longer
+/// pauses are used to estimate how often the error recurs.
 constexpr std::chrono::seconds kMaxPauseWithinBurst = 20s;
-/// Receivers deploy their event stores within this time after the start (facts: logs, lost events).
+/// The time that a receiver needs after its startup to deploy its event stores. Errors about
+/// incoming events are expected until then (facts: logs, lost events).
 constexpr std::chrono::seconds kArtifactDeploymentDelay = 30s;
 
 /// Returns the innermost exception of an event, such as "PoolExhaustedException: Pool empty". The
@@ -79,13 +81,14 @@ void dropRarestErrorIfFull(QList<LoggedError> &errors)
 /// regularly, such as that of a nightly script, must be absent for several of its intervals.
 std::chrono::seconds quietTimeUntilResolved(const LoggedError &error)
 {
-    constexpr int kMissedIntervals = 3;
+    constexpr int kErrorFreeIntervalsUntilResolved = 3;
     const bool isOutage = error.kind() == ErrorKind::Outage;
     const auto [shorter, longer] = std::minmax(error.interval, error.previousInterval);
     if (shorter == 0 || longer > 2 * shorter)
         return isOutage ? 2min : 30min;
-    return std::clamp<std::chrono::seconds>(std::chrono::seconds(kMissedIntervals * longer),
-                                            isOutage ? 2min : 10min, 26h);
+    return std::clamp<std::chrono::seconds>(
+        std::chrono::seconds(kErrorFreeIntervalsUntilResolved * longer), isOutage ? 2min : 10min,
+        26h);
 }
 
 /// Returns true if the error has recurred often enough to matter. A user who mistypes a password
@@ -98,24 +101,24 @@ bool isRepeated(const LoggedError &error)
             std::chrono::seconds(error.interval) <= 1h);
 }
 
-bool isContinuing(const LoggedError &error, const ServerRunTimes &times)
+bool isErrorStillCurrent(const LoggedError &error, const ServerRunTimes &times)
 {
     const qint64 last = secondsOfLogTime(error.last.time);
-    const auto isLoggedBeforeDelayAfterStartup = [&](std::chrono::seconds delay) {
+    const auto lastOccurredDuringStartupOrWithin = [&](std::chrono::seconds delay) {
         return !times.started || last <= *times.started + delay.count();
     };
     const bool isRecent = times.now - last <= quietTimeUntilResolved(error).count();
     switch (error.kind()) {
     case ErrorKind::Fault:
-        return isRecent || isLoggedBeforeDelayAfterStartup(0s);
+        return isRecent || lastOccurredDuringStartupOrWithin(0s);
     case ErrorKind::Connection:
-        return isRecent || (isLoggedBeforeDelayAfterStartup(0s) && !times.areStoresUp);
+        return isRecent || (lastOccurredDuringStartupOrWithin(0s) && !times.areStoresUp);
     case ErrorKind::Permanent:
         return true;
     case ErrorKind::Traffic:
-        return isRecent && !isLoggedBeforeDelayAfterStartup(kArtifactDeploymentDelay);
+        return isRecent && !lastOccurredDuringStartupOrWithin(kArtifactDeploymentDelay);
     case ErrorKind::Sporadic:
-        return isRecent && isRepeated(error) && !isLoggedBeforeDelayAfterStartup(0s);
+        return isRecent && isRepeated(error) && !lastOccurredDuringStartupOrWithin(0s);
     case ErrorKind::Outage:
         break;
     }
@@ -179,9 +182,10 @@ void addLoggedError(QList<LoggedError> &errors, const KnownError *known, const L
         errors.append({known, signature, 0, event.place, event.time, event});
         entry = std::prev(errors.end());
     }
-    const qint64 pause = secondsOfLogTime(event.time) - secondsOfLogTime(entry->last.time);
-    if (pause > kMaxPauseWithinBurst.count())
-        entry->previousInterval = std::exchange(entry->interval, pause);
+    const qint64 secondsSinceLastOccurrence =
+        secondsOfLogTime(event.time) - secondsOfLogTime(entry->last.time);
+    if (secondsSinceLastOccurrence > kMaxPauseWithinBurst.count())
+        entry->previousInterval = std::exchange(entry->interval, secondsSinceLastOccurrence);
     ++entry->count;
     entry->last = event;
 }
@@ -200,7 +204,7 @@ Issue issueOf(const LoggedError &error, const ServerRunTimes &times)
         issue.message = error.known->translatedMeaning();
         issue.fix = {error.known->translatedFix()};
     }
-    if (issue.severity == Severity::Error && !isContinuing(error, times)) {
+    if (issue.severity == Severity::Error && !isErrorStillCurrent(error, times)) {
         issue.severity = Severity::Warning;
         if (error.kind() != ErrorKind::Sporadic)
             issue.message = Text::tr("Earlier: %1").arg(issue.message);

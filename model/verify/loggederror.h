@@ -28,9 +28,9 @@ struct LoggedError {
 /// Returns a text from a log as one line of limited length, with its passwords masked.
 QString quoteLogText(QString text);
 
-/// Counts `event` in the entry of `errors` that has the same `known` row and artifact. Unknown
-/// errors share an entry if their messages differ only in numbers and IDs. If there are too many
-/// different ones, the rarest is dropped.
+/// Records an occurrence of an error in `errors`, which has one entry for each distinct error.
+/// `known` is the matching entry of knownerrors.xml, or null. Unknown errors count as the same if
+/// their messages differ only in numbers and IDs. If the list is full, the rarest error is dropped.
 void addLoggedError(QList<LoggedError> &errors, const KnownError *known, const LogEvent &event);
 
 /// The times that decide whether a logged error is still current, in seconds as returned by
@@ -43,8 +43,8 @@ struct ServerRunTimes {
     bool areStoresUp = false; ///< True if the server has logged that its stores are connected.
 };
 
-/// Returns the issue for `error`, with its first and last time. An error that has ended is only a
-/// warning; ErrorKind describes when that is.
+/// Converts a logged error into an issue for the user, which says when it first and last occurred.
+/// An error that is no longer current (see ErrorKind) is only a warning.
 Issue issueOf(const LoggedError &error, const ServerRunTimes &times);
 
 } // namespace das

@@ -12,7 +12,7 @@ constexpr size_t kNotFoundPosition = std::string_view::npos;
 
 constexpr size_t kMaxLineLength = 16 * 1024; ///< The number of bytes that are kept of a line.
 /// The number of characters that are kept of an event's following lines, such as a stack trace.
-constexpr qsizetype kMaxFollowingLinesLength = 16 * 1024;
+constexpr qsizetype kMaxContinuationLinesLength = 16 * 1024;
 /// A line's message must begin within this number of bytes.
 constexpr size_t kMaxLinePrefixLength = 1024;
 
@@ -26,7 +26,8 @@ constexpr LevelName kLevels[] = {{"INFO ", LogLevel::Info},   {"WARN ", LogLevel
                                  {"ERROR ", LogLevel::Error}, {"DEBUG ", LogLevel::Debug},
                                  {"TRACE ", LogLevel::Trace}, {"FATAL ", LogLevel::Fatal}};
 
-/// Returns true if `text` begins with `shape`, in which a 0 matches any digit.
+/// Returns true if `text` begins with the pattern `shape`, such as "0000-00-00" for a date. A '0'
+/// in the pattern matches any digit, and every other character matches itself.
 bool startsWithPattern(std::string_view text, std::string_view shape)
 {
     const auto matchesCharacter = [](char wanted, char c) {
@@ -47,7 +48,7 @@ bool isJavaFailure(std::string_view line)
 
 /// Parses a line that begins an event (facts: logs, lines). On the console the tenant is missing,
 /// and the name of the server may follow the time (CARBON_CONSOLE in log4j.properties).
-std::optional<LogLineFields> parseLogHead(std::string_view line)
+std::optional<LogLineFields> parseFirstLineOfEvent(std::string_view line)
 {
     if (isJavaFailure(line))
         return LogLineFields{LogLevel::Fatal, {}, "java", line};
@@ -131,16 +132,17 @@ std::string_view takeContainerName(std::string_view &line)
     return name;
 }
 
-/// Removes the time that `--timestamps` adds, such as "2026-03-02T10:00:00.123456789Z ".
-void takeTimestamp(std::string_view &line)
+/// Removes the timestamp that `docker logs --timestamps` and `kubectl logs --timestamps` put before
+/// each line, such as "2026-03-02T10:00:00.123456789Z ".
+void removeContainerTimestamp(std::string_view &line)
 {
     const size_t end =
         startsWithPattern(line, "0000-00-00T00:00:00") ? line.find(' ') : kNotFoundPosition;
     if (end == kNotFoundPosition)
         return;
-    const std::string_view zone = line.substr(end - 6, 6);
-    if (zone.ends_with('Z') || startsWithPattern(zone, "+00:00") ||
-        startsWithPattern(zone, "-00:00"))
+    const std::string_view timeZoneSuffix = line.substr(end - 6, 6);
+    if (timeZoneSuffix.ends_with('Z') || startsWithPattern(timeZoneSuffix, "+00:00") ||
+        startsWithPattern(timeZoneSuffix, "-00:00"))
         line.remove_prefix(end + 1);
 }
 
@@ -168,7 +170,7 @@ UndecoratedLine stripLineDecorations(std::string_view line, std::string &buffer)
     if (line.find('\x1b') != kNotFoundPosition)
         line = buffer = withoutColours(line);
     const std::string_view container = takeContainerName(line);
-    takeTimestamp(line);
+    removeContainerTimestamp(line);
     return {line, container};
 }
 
@@ -225,7 +227,7 @@ QList<LogEvent> LogReader::pending() const
         events.append(pendingEvent());
     std::string buffer;
     const std::string_view last = stripLineDecorations(m_incompleteLine, buffer).text;
-    if (std::optional<LogLineFields> head = parseLogHead(last);
+    if (std::optional<LogLineFields> head = parseFirstLineOfEvent(last);
         head && (last.starts_with('[') || removeLoggerSuffix(head->message, head->logger)))
         events.append(decodeLogEvent(*head, {m_file, m_lineCount + 1}, {}));
     return events;
@@ -233,8 +235,8 @@ QList<LogEvent> LogReader::pending() const
 
 LogEvent LogReader::pendingEvent() const
 {
-    return decodeLogEvent(*parseLogHead(m_firstLineText), {m_file, m_firstLineNumber},
-                          m_followingLines);
+    return decodeLogEvent(*parseFirstLineOfEvent(m_firstLineText), {m_file, m_firstLineNumber},
+                          m_eventContinuationLines);
 }
 
 void LogReader::processLine(std::string_view line, const LogEventHandler &handleEvent)
@@ -244,23 +246,25 @@ void LogReader::processLine(std::string_view line, const LogEventHandler &handle
         line.remove_prefix(byteOrderMark.size());
     std::string buffer;
     const UndecoratedLine undecorated = stripLineDecorations(line, buffer);
-    if (const std::optional<LogLineFields> head = parseLogHead(undecorated.text)) {
-        if (m_isPendingEventAccepted)
+    if (const std::optional<LogLineFields> head = parseFirstLineOfEvent(undecorated.text)) {
+        if (m_pendingEventPassesFilter)
             handleEvent(pendingEvent());
-        m_isPendingEventAccepted = m_firstLineNumber == 0 || m_filter == nullptr || m_filter(*head);
+        m_pendingEventPassesFilter =
+            m_firstLineNumber == 0 || m_filter == nullptr || m_filter(*head);
         m_firstLineNumber = m_lineCount;
         m_firstLineText = undecorated.text;
-        m_followingLines.clear();
+        m_eventContinuationLines.clear();
         m_isInStackTrace = false;
         recordContainer(undecorated.container);
-    } else if (m_isPendingEventAccepted) {
-        const bool isFrameLine = isStackFrame(undecorated.text);
-        if (m_followingLines.size() < kMaxFollowingLinesLength &&
-            !(isFrameLine && m_isInStackTrace))
-            m_followingLines += QString::fromUtf8(undecorated.text)
-                                    .left(kMaxFollowingLinesLength - m_followingLines.size()) +
-                                u'\n';
-        m_isInStackTrace = isFrameLine;
+    } else if (m_pendingEventPassesFilter) {
+        const bool isStackFrameLine = isStackFrame(undecorated.text);
+        if (m_eventContinuationLines.size() < kMaxContinuationLinesLength &&
+            !(isStackFrameLine && m_isInStackTrace))
+            m_eventContinuationLines +=
+                QString::fromUtf8(undecorated.text)
+                    .left(kMaxContinuationLinesLength - m_eventContinuationLines.size()) +
+                u'\n';
+        m_isInStackTrace = isStackFrameLine;
     }
 }
 
@@ -270,7 +274,7 @@ void LogReader::recordContainer(std::string_view container)
     if (m_container.isEmpty())
         m_container = name;
     else if (m_container != name)
-        m_otherContainer = name;
+        m_secondContainerName = name;
 }
 
 } // namespace das

@@ -44,7 +44,7 @@ struct LogLineFields {
     std::string_view message; ///< The message, which may end with the repeated class name.
 };
 
-/// Returns false for an event that need not be decoded.
+/// A fast pre-filter that sees the first line of a log event. It returns false to skip the event.
 using LogFilter = bool (*)(const LogLineFields &head);
 
 using LogEventHandler = std::function<void(const LogEvent &)>;
@@ -68,14 +68,18 @@ public:
     /// because more of its lines may follow.
     void feed(QByteArrayView bytes, const LogEventHandler &handleEvent);
 
-    /// Returns the pending events. A last line without a line break is still being written, so it
-    /// counts only if it ends with the class name. Console lines have no such ending.
+    /// Returns the events at the end of the input that have not been passed to a handler yet,
+    /// because more of their lines may follow.
+    ///
+    /// An unterminated last line may be only half written. In a log file, it is included only if it
+    /// ends with the logging class, as complete lines do. In console output, it is always included.
     QList<LogEvent> pending() const;
 
     /// Returns the number of complete lines that precede the next input in the current file.
     qint64 lineCount() const { return m_lineCount; }
-    /// Returns the name of a second container whose lines the file contains, or an empty string.
-    const QString &otherContainer() const { return m_otherContainer; }
+    /// If the input mixes the output of several containers, as `docker compose logs` can, returns
+    /// the name of a container other than the first. Otherwise returns an empty string.
+    const QString &otherContainer() const { return m_secondContainerName; }
 
 private:
     void processLine(std::string_view line, const LogEventHandler &handleEvent);
@@ -90,12 +94,12 @@ private:
     // These members describe the pending event.
     qint64 m_firstLineNumber = 0; ///< The first line's number, or 0 if no event is pending.
     std::string m_firstLineText;
-    QString m_followingLines;
-    bool m_isPendingEventAccepted = false;
+    QString m_eventContinuationLines;
+    bool m_pendingEventPassesFilter = false;
     bool m_isInStackTrace = false; ///< True if the event's last line was a stack frame.
 
     QString m_container; ///< The container that wrote the first event.
-    QString m_otherContainer;
+    QString m_secondContainerName;
 };
 
 } // namespace das

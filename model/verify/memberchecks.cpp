@@ -16,8 +16,9 @@ QString hostPartOf(const QString &address)
     return address.left(address.lastIndexOf(u':'));
 }
 
-/// Returns true if the plan leaves the membership scheme and the addresses to the nodes, as on AWS.
-bool isMembershipLeftToNodes(const VerdictInput &input)
+/// Returns true if the plan keeps each node's existing settings for finding the other cluster
+/// members, such as discovery through AWS.
+bool keepsExistingMembershipSettings(const VerdictInput &input)
 {
     return input.plan.cluster.membership == Membership::KeepExisting;
 }
@@ -41,7 +42,7 @@ void checkHazelcastConfiguration(const VerdictInput &input)
 
 void checkMembershipScheme(const VerdictInput &input)
 {
-    if (input.facts().scheme.isKnown() && !isMembershipLeftToNodes(input) &&
+    if (input.facts().scheme.isKnown() && !keepsExistingMembershipSettings(input) &&
         input.facts().scheme.value != "wka"_L1)
         input.addIssue(
             input.facts().scheme.place,
@@ -58,8 +59,9 @@ void checkClusterDomain(const VerdictInput &input)
                        compareWithPlanHint());
 }
 
-/// Returns true if localMemberHost is 127.0.0.1. The server then warns, and announces port 0.
-bool isAtLoopback(const VerdictInput &input)
+/// Returns true if the log has the warning that the node's cluster address (localMemberHost in
+/// axis2.xml) is 127.0.0.1. Such a server reports 0 as its cluster port.
+bool hasLoopbackClusterAddress(const VerdictInput &input)
 {
     return std::ranges::any_of(input.facts().errors, [](const LoggedError &error) {
         return error.known->id == "cluster.loopback"_L1;
@@ -68,7 +70,7 @@ bool isAtLoopback(const VerdictInput &input)
 
 void checkBoundClusterPort(const VerdictInput &input)
 {
-    if (input.facts().localMember.isKnown() && !isAtLoopback(input) &&
+    if (input.facts().localMember.isKnown() && !hasLoopbackClusterAddress(input) &&
         portOf(input.facts().localMember.value) != QString::number(input.node().port))
         input.addIssue(
             input.facts().localMember.place,
@@ -82,7 +84,8 @@ void checkAnnouncedHost(const VerdictInput &input)
 {
     const QString host = hostPartOf(input.facts().localMember.value);
     if (input.facts().localMember.isKnown() && host != input.node().ip &&
-        host != input.node().hostName && !isAtLoopback(input) && !isMembershipLeftToNodes(input))
+        host != input.node().hostName && !hasLoopbackClusterAddress(input) &&
+        !keepsExistingMembershipSettings(input))
         input.addIssue(input.facts().localMember.place,
                        Text::tr("Hazelcast announces this node at %1 instead of %2")
                            .arg(host, input.node().ip),
@@ -115,16 +118,16 @@ void checkLostMember(const VerdictInput &input)
 /// Reports the nodes on the other side of a network partition.
 void checkNetworkPartition(const VerdictInput &input)
 {
-    const auto hasLeft = [&input](const VerdictInput &other) {
+    const auto isRunningButDisconnected = [&input](const VerdictInput &other) {
         return !other.isDown() && input.links.findLeaveLine(input.index, other.index) != nullptr;
     };
-    const qsizetype first = input.firstNode(hasLeft);
+    const qsizetype first = input.firstNode(isRunningButDisconnected);
     if (first < 0)
         return;
     const LogFact &memberLeftLine = input.links.findLeaveLine(input.index, first)->fact;
     input.addIssue(memberLeftLine.place,
                    Text::tr("It lost the connection to %1 at %2")
-                       .arg(input.otherNodeIds(hasLeft).join(u", "_s),
+                       .arg(input.otherNodeIds(isRunningButDisconnected).join(u", "_s),
                             memberLeftLine.time.left(kLogTimeLength)),
                    Text::tr("Open the cluster port in both directions, then restart one of them"));
 }
@@ -165,15 +168,15 @@ void checkUnplannedMembers(const VerdictInput &input)
             Text::tr("Add it to the plan, correct its address, or give it another domain"));
 }
 
-/// Returns true if two clusters have merged: each coordinator saw the other join after its
-/// election.
+/// Returns true if nodes `a` and `b`, which both became Hazelcast coordinators, have since merged
+/// their clusters. That is the case if each logged the other joining after its own election.
 bool haveClustersMerged(const VerdictInput &a, const VerdictInput &b)
 {
-    const LogMember *joinOfB = a.links.findJoinLine(a.index, b.index);
-    const LogMember *joinOfA = a.links.findJoinLine(b.index, a.index);
-    return joinOfA != nullptr && joinOfB != nullptr &&
-           joinOfB->fact.time >= a.facts().coordinator.time &&
-           joinOfA->fact.time >= b.facts().coordinator.time;
+    const LogMember *secondNodeJoinedLine = a.links.findJoinLine(a.index, b.index);
+    const LogMember *firstNodeJoinedLine = a.links.findJoinLine(b.index, a.index);
+    return firstNodeJoinedLine != nullptr && secondNodeJoinedLine != nullptr &&
+           secondNodeJoinedLine->fact.time >= a.facts().coordinator.time &&
+           firstNodeJoinedLine->fact.time >= b.facts().coordinator.time;
 }
 
 void checkSingleCoordinator(const VerdictInput &input)
@@ -183,20 +186,20 @@ void checkSingleCoordinator(const VerdictInput &input)
     };
     if (!isCoordinator(input))
         return;
-    const QStringList others = input.otherNodeIds([&](const VerdictInput &other) {
+    const QStringList conflictingNodeIds = input.otherNodeIds([&](const VerdictInput &other) {
         return isCoordinator(other) && !haveClustersMerged(input, other);
     });
-    if (!others.isEmpty())
+    if (!conflictingNodeIds.isEmpty())
         input.addIssue(
             input.facts().coordinator.place,
-            Text::tr("Split brain: %1 is also coordinator").arg(others.join(u", "_s)),
+            Text::tr("Split brain: %1 is also coordinator").arg(conflictingNodeIds.join(u", "_s)),
             Text::tr("Compare domain and members, and open the cluster port in both directions. "
                      "Then restart the smaller cluster"));
 }
 
-/// Returns the ID of the leader that the node has logged, its address if it is not in the plan, or
-/// an empty string.
-QString leaderOf(const VerdictInput &input)
+/// Returns the node ID of the analytics group's leader according to this node's log. Returns the
+/// leader's address if it is not in the plan, and an empty string if no leader is known.
+QString loggedGroupLeader(const VerdictInput &input)
 {
     if (!input.links.isLive(input.index))
         return {};
@@ -207,21 +210,21 @@ QString leaderOf(const VerdictInput &input)
 
 void checkSingleLeader(const VerdictInput &input)
 {
-    const QString leader = leaderOf(input);
+    const QString leader = loggedGroupLeader(input);
     if (leader.isEmpty())
         return;
-    const QStringList others = input.otherNodeIds([&](const VerdictInput &other) {
-        const QString otherLeader = leaderOf(other);
+    const QStringList conflictingNodeIds = input.otherNodeIds([&](const VerdictInput &other) {
+        const QString otherLeader = loggedGroupLeader(other);
         // A node of the same cluster that names another leader is merely out of date, because not
         // every node logs a change of leader.
         return !otherLeader.isEmpty() && otherLeader != leader &&
                !input.links.areJoined(input.index, other.index);
     });
-    if (!others.isEmpty())
+    if (!conflictingNodeIds.isEmpty())
         input.addIssue(
             input.facts().groupLeader.place,
             Text::tr("Split brain: its leader is %1, unlike that of %2")
-                .arg(leader, others.join(u", "_s)),
+                .arg(leader, conflictingNodeIds.join(u", "_s)),
             Text::tr("Compare domain and members, and open the cluster port in both directions. "
                      "Then restart the smaller cluster"));
 }

@@ -38,8 +38,9 @@ void checkSparkStarted(const VerdictInput &input)
         Text::tr("Compare its start command with the runbook, and find errors above this line"));
 }
 
-/// Reports a Spark cluster that cannot run scripts, on the first analyzer that is not down. Only
-/// the leader runs Spark's client, so the check needs the logs of all such analyzers.
+/// Reports that Spark cannot run scripts because no analyzer has started the Spark client. Any
+/// analyzer may be the one that starts it, so the check needs the logs of all running analyzers.
+/// The issue is added only to the first of them.
 void checkSparkClientRuns(const VerdictInput &input)
 {
     if (!isAnalyzer(input))

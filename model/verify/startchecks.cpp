@@ -49,14 +49,14 @@ void checkServerNotStopped(const VerdictInput &input)
 {
     const std::optional<ProcessObservation> process = input.process();
     const LogFacts &facts = input.facts();
-    const bool isSeenRunning = process && process->isRunning;
-    if (facts.stopped.isKnown() && isSeenRunning)
+    const bool isProcessKnownToRun = process && process->isRunning;
+    if (facts.stopped.isKnown() && isProcessKnownToRun)
         input.addIssue(facts.stopped.place, Text::tr("The server is shutting down"),
                        Text::tr("Wait until it has stopped, then start it"));
-    else if (facts.stopped.isKnown() || (process && !isSeenRunning && !input.hasFacts()))
+    else if (facts.stopped.isKnown() || (process && !isProcessKnownToRun && !input.hasFacts()))
         input.addIssue(facts.stopped.place, Text::tr("The server is stopped"),
                        Text::tr("Start it"));
-    else if (process && !isSeenRunning)
+    else if (process && !isProcessKnownToRun)
         input.addIssue(
             facts.last.place,
             Text::tr("The server has ended without shutting down. Its log ends at %1")
@@ -80,12 +80,12 @@ bool isStartupStuck(const VerdictInput &input)
     const LogFacts &facts = input.facts();
     if (!input.isStarting() || !input.hasFacts())
         return false;
-    const auto hasWaitedLong = [&input](const LogFact &wait) {
+    const auto hasExceededWaitLimit = [&input](const LogFact &wait) {
         return wait.isKnown() && input.ageOf(wait) > kMaxServiceWaitSeconds;
     };
     return isStuckWaitingForGroupLeader(input) || input.ageOf(facts.run) > kMaxStartSeconds ||
-           hasWaitedLong(facts.awaitedServices) ||
-           std::ranges::any_of(facts.awaitedTaskTypes, hasWaitedLong);
+           hasExceededWaitLimit(facts.awaitedServices) ||
+           std::ranges::any_of(facts.awaitedTaskTypes, hasExceededWaitLimit);
 }
 
 /// Adds an issue that names the OSGi services or task servers that the starting server is waiting

@@ -38,11 +38,11 @@ struct VerdictInput {
     bool isDown() const { return links.isDown(index); }
     bool isLive() const { return links.isLive(index); }
     bool isStarting() const;
-    /// Returns true if the log contains the whole start, so that the absence of a line is
-    /// meaningful.
+    /// Returns true if the log covers the server's startup from beginning to end. Only then does a
+    /// missing log line prove that a component did not start.
     bool isComplete() const { return facts().run.isKnown() && facts().started.isKnown(); }
-    /// Returns the seconds since the node has logged `fact`. For copied logs, the newest line of
-    /// any node counts as the present.
+    /// Returns the age of the log line `fact` in seconds. If the logs are copied files, the age is
+    /// measured from the newest line in any node's log instead of from the current time.
     qint64 ageOf(const LogFact &fact) const;
 
     VerdictInput forNode(qsizetype other) const

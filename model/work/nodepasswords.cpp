@@ -86,18 +86,18 @@ public:
     /// nodes. A node that would be rejected for the same reason with all passwords is ignored.
     bool isSufficient(const Secrets &secrets) const
     {
-        DeploymentInput reducedInput = m_input;
-        reducedInput.secrets = secrets;
-        DeploymentChangeCalculator reducedInputCalculator(reducedInput);
-        DeploymentChangeCalculator fullInputCalculator(m_input);
+        DeploymentInput inputWithFewerPasswords = m_input;
+        inputWithFewerPasswords.secrets = secrets;
+        DeploymentChangeCalculator calculatorWithFewerPasswords(inputWithFewerPasswords);
+        DeploymentChangeCalculator calculatorWithAllPasswords(m_input);
         return std::ranges::all_of(m_sources, [&](const NodeSource &source) {
-            const Result<NodeChanges> changes = reducedInputCalculator.changesFor(source);
+            const Result<NodeChanges> changes = calculatorWithFewerPasswords.changesFor(source);
             if (changes && changes->refusalReason.isEmpty())
                 return true;
             if (!changes)
                 return false;
             const Result<NodeChanges> changesWithAllPasswords =
-                fullInputCalculator.changesFor(source);
+                calculatorWithAllPasswords.changesFor(source);
             return changesWithAllPasswords &&
                    changesWithAllPasswords->refusalReason == changes->refusalReason;
         });
@@ -171,8 +171,9 @@ DeploymentPasswords choosePasswords(const DeploymentInput &input, const QList<No
     DeploymentPasswords chosenPasswords;
     chosenPasswords.missing = addPasswordPlaceholders(inputWithAllPasswords.secrets, input.plan);
     chosenPasswords.secrets = inputWithAllPasswords.secrets;
-    // Find out which passwords the nodes can keep, so that the user need not enter them. The
-    // database passwords are tested as one group, because one can serve as the default for another.
+    // The user need not enter a password if the nodes' files can be generated without it, so try
+    // omitting passwords. All database passwords are omitted together, because one of them can
+    // serve as the default for another.
     QStringList databaseSecretNames = inputWithAllPasswords.secrets.keys();
     for (const QLatin1StringView name :
          {kSvnPasswordName, kAdminPasswordName, kKeystorePasswordName})
@@ -183,13 +184,13 @@ DeploymentPasswords choosePasswords(const DeploymentInput &input, const QList<No
     const PasswordSufficiencyCheck sufficiencyCheck(inputWithAllPasswords, sources);
     const bool mayOmitPasswords = !hasDeployedFolder(sources);
     for (const QStringList &passwordGroup : {databaseSecretNames, QStringList(kSvnPasswordName)}) {
-        Secrets secretsWithoutGroup = chosenPasswords.secrets;
+        Secrets remainingPasswords = chosenPasswords.secrets;
         for (const QString &name : passwordGroup)
-            secretsWithoutGroup.remove(name);
-        if (mayOmitPasswords && secretsWithoutGroup != chosenPasswords.secrets &&
+            remainingPasswords.remove(name);
+        if (mayOmitPasswords && remainingPasswords != chosenPasswords.secrets &&
             std::ranges::none_of(passwordGroup, isPasswordInstalledOrReplaced) &&
-            sufficiencyCheck.isSufficient(secretsWithoutGroup))
-            chosenPasswords.secrets = secretsWithoutGroup;
+            sufficiencyCheck.isSufficient(remainingPasswords))
+            chosenPasswords.secrets = remainingPasswords;
     }
     for (const QString &name : inputWithAllPasswords.secrets.keys()) {
         if (installedPasswords.contains(name) || !chosenPasswords.secrets.contains(name)) {
