@@ -22,7 +22,7 @@ cluster() { sh packaging/testcluster.sh seven; }
 # Deploys two real servers, changes their configuration, and undoes the deployments.
 pair() { sh packaging/testcluster.sh pair; }
 
-# Runs the real-server scenarios that the steps "cluster" and "pair" do not cover.
+# Runs further end-to-end scenarios on real WSO2 servers, such as updating the product pack and importing an existing cluster.
 more_clusters() {
     for scenario in seven-one-folder keys update imported-pair first-hour sandbox administrator; do
         sh packaging/testcluster.sh "$scenario"
@@ -52,8 +52,8 @@ portable() {
     sh packaging/tryportable.sh
 }
 
-# Deploys to simulated hosts without Python. The other tests use Debian's Ansible, so this step uses a current one:
-# 2.19 is the newest series that runs on the Python 3.11 of Debian 12.
+# Tests deployments to simulated hosts that have no Python. The step installs Ansible 2.19, the newest series that runs on Debian
+# 12, because all other tests cover only Debian's older Ansible.
 hosts() {
     version=2.19.15
     venv=build/ansible-$version
@@ -70,7 +70,7 @@ hosts() {
 # Checks that a second build gives identical packages.
 reproducible() { sh packaging/samepackage.sh; }
 
-# Runs both commands of the README in a clean Debian 12 and a clean Debian 13.
+# Checks that packaging/run.sh and packaging/test.sh, which the README tells newcomers to run, work in a clean Debian 12 and 13.
 readme() {
     sh packaging/tryreadme.sh bookworm
     sh packaging/tryreadme.sh trixie

@@ -27,7 +27,8 @@ is_link_into_home() {
     esac
 }
 
-# Creates a symbolic link and the folders above it. "ln -s" alone would create it inside a folder that is in its place.
+# Creates the symbolic link LINK and its parent folders. Fails if LINK already exists, because if it were a folder, "ln -s" would
+# create the link inside it.
 make_link() { # LINK TARGET
     if [ -e "$1" ] || [ -h "$1" ]; then
         print_error "$1 exists, but is not a symbolic link to $2: remove it first"
@@ -36,8 +37,8 @@ make_link() { # LINK TARGET
     (umask 022 && mkdir -p -- "$(dirname -- "$1")" && ln -s -- "$2" "$1")
 }
 
-# Creates or removes the symbolic links that the file $backup/RECORD lists. If root runs the script, links that the owner of the
-# installation folder may not write are skipped here, and root changes them separately.
+# Applies or reverts the changes to symbolic links that a backup has recorded in its file RECORD ("link" or "unlink"). When root
+# runs the script, links that need root's permissions are skipped here and changed in a separate step.
 switch_links() { # RECORD
     [ -f "$backup/$1" ] || return 0
     while IFS= read -r link; do
@@ -130,7 +131,8 @@ new_backup_name() {
     say "$time-$number"
 }
 
-# Runs COMMAND BEFORE AFTER PATH for each file of $backup.
+# Calls COMMAND once for each file in the backup $backup. The arguments are the file's hash before the deployment, its hash after
+# the deployment, and its path.
 each_backup_file() { # COMMAND
     while IFS= read -r line; do
         remaining_fields=${line#* }
@@ -215,8 +217,9 @@ place_file() { # BEFORE AFTER PATH
     fi
 }
 
-# Sets `is_pending` to 1 if PATH still has the hash CURRENT, and to 0 if it already has the hash NEXT. Any other content means that
-# somebody has edited the file. The function then fails during an installation, and skips the file during a restore.
+# Decides whether the file PATH still has to be replaced. Sets `is_pending` to 1 if the file has the hash CURRENT, and to 0 if it
+# already has the hash NEXT. With any other hash, somebody has edited the file: an installation then fails, and a restore skips
+# it.
 find_if_pending() { # CURRENT NEXT PATH
     find_hash "$home/$3"
     case $hash in

@@ -111,7 +111,8 @@ lookup() { # NAME
     say "$found_address"
 }
 
-# Prints the address to connect to. Without getent, the program that connects has to resolve the name.
+# Prints the IP address of the host NAME for a connection test. If getent is not installed and the address is unknown, prints NAME
+# itself, so that the connecting program resolves it.
 address_of() { # NAME
     found_address=$(lookup "$1")
     command -v getent >/dev/null || found_address=${found_address:-$1}
@@ -249,7 +250,8 @@ check_as_server_user() {
     } | sort -u
 }
 
-# HBase rejects servers whose clock differs by 30 seconds. The upper limit adds 60 seconds for the delay of the SSH connection.
+# Checks this host's clock against that of the deploying computer, because HBase rejects a difference of 30 seconds. The host may
+# appear up to 90 seconds ahead, because the reference time takes a while to arrive over SSH.
 check_clock() {
     [ -n "$controller_time" ] || return 0
     offset=$(($(date +%s) - controller_time))

@@ -119,7 +119,8 @@ locate_folder() {
     fi
 }
 
-# Calls locate_folder, and then switches to the node's current installation folder if that is a different one. See move.sh.
+# Sets `home` to the folder in which the node is currently installed. This is the folder on the command line, except during a
+# product update, when the node may still be installed in its previous folder.
 locate_home() {
     locate_folder
     enter_current_home

@@ -7,7 +7,8 @@
 rule_seconds=60
 rule_name=das_setup_${event_ports%%,*}
 
-# Sets `firewall` to the program that can add the rule, or refuses.
+# Sets `firewall` to nft or iptables, whichever can block the event ports on this host. Exits with an error if neither works, or
+# if the script does not run as root.
 require_firewall() {
     [ "$user" = 0 ] || refuse "only root can close the event ports: enter the user who runs the servers, so that sudo is used, or leave the ports open"
     PATH=$PATH:/usr/sbin:/sbin
@@ -33,7 +34,8 @@ table ip $rule_name {
 RULE
 }
 
-# Adds the rule, or renews it. With the verdict "reject", clients turn to another receiver. With "drop", they wait.
+# Adds or renews the firewall rule that blocks the ports on which the server receives events. If VERDICT is "reject", clients fail
+# over to another receiver. If it is "drop", they wait.
 write_rule() { # VERDICT
     if [ "$firewall" = nft ]; then
         print_nft_rule "$1" | nft -f -
@@ -91,8 +93,9 @@ print_role_in_pair() {
     search_log 'Became CEP HA [A-Za-z]+ Member' | sed -n '$s/.*Became CEP HA \([A-Za-z]*\) Member.*/\1/p'
 }
 
-# The command "standby", which runs on one receiver while the other one restarts. A standby drops its events until it has noticed that
-# the active receiver is gone, so this command makes its clients wait until then. It gives up before they do, which is after 30 s.
+# Implements the command "standby", which runs on the passive receiver while the active one restarts. A passive receiver discards
+# events, so the firewall makes its clients wait until it has become active. The ports reopen after at most 22 seconds, because
+# clients time out after 30.
 run_standby() {
     require_firewall
     [ -z "$is_check_only" ] || return 0
@@ -113,8 +116,8 @@ count_artifacts() { # PATTERN
     as_owner find "$server_home/repository/deployment/server/${1%/*}" -name "${1#*/}" 2>/dev/null | grep -c ''
 }
 
-# Succeeds if the lines of the log in `log_matches` show that the server has dealt with all its event stores, and that Thrift's start delay
-# is over (facts: event processing, start delay).
+# Succeeds if the server is ready to store events, judging by the log lines in `log_matches`. The deployment of every event store
+# must have ended, and the Thrift receiver must have started if its start is delayed (facts: event processing, start delay).
 is_storing_events() {
     begun_count=$(say "$log_matches" | grep -c '^Deploying')
     ended_count=$(say "$log_matches" | grep -c -E '^(Deployed|Unable|Error)')

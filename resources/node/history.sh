@@ -61,7 +61,8 @@ verify_deployment_lock() {
     append_history "$cluster_nodes"
 }
 
-# Both mkdir and mv are atomic, so only one of two runs gets the lock.
+# Takes the lock that allows only one deployment at a time to change this node. It uses mkdir or mv, which are atomic, so only one
+# of two competing deployments succeeds.
 acquire_lock() {
     [ "$replaced_run" != any ] || replaced_run=$(ls -- "$run_lock" 2>/dev/null)
     if [ -n "$replaced_run" ] && [ -e "$run_lock/$replaced_run" ]; then

@@ -2,7 +2,7 @@
 
 own_name_mark='# the name of this host'
 
-# Prints the address that the hosts lines on the standard input give to the name $1.
+# Reads lines in the format of /etc/hosts from standard input, and prints the IPv4 address of the host name $1.
 address_in_lines() {
     name=$1 awk '{ sub(/#.*/, "") } $1 !~ /:/ { for (i = 2; i <= NF; i++) if ($i == ENVIRON["name"]) { print $1; exit } }'
 }
@@ -26,7 +26,8 @@ find_if_manages_hosts() {
     [ -z "$hosts_file" ] || [ "$user" != 0 ] || manages_hosts=1
 }
 
-# Prints the plan's lines, and a line for the name of this host if that does not resolve without it (facts: spark, own host name).
+# Prints the lines that a deployment adds to /etc/hosts: the cluster's host names, and this host's own name if it would not
+# resolve otherwise (facts: spark, own host name).
 print_hosts_block() {
     [ -z "$hosts_lines" ] || say "$hosts_lines"
     host_name=$(uname -n)

@@ -62,7 +62,8 @@ restrict_permissions() { # FILE
     fi
 }
 
-# A file that was unzipped into the installation folder can be readable by others although it contains a password.
+# Restricts the permissions of PATH if it contains a password and already has the bundle's content. This happens when the user
+# unzips the bundle over the installation folder, which can leave the file readable by others.
 restrict_unzipped_file() { # MODE BEFORE AFTER PATH
     case $1 in
     *00) ! has_hash "$home/$4" "$3" || restrict_permissions "$home/$4" ;;
@@ -132,7 +133,8 @@ verify_link() { # LINK KIND
     esac
 }
 
-# Verifies a symbolic link that only root can create. Root creates it after the files are written, when a failure would be too late.
+# Checks in advance that a symbolic link that needs root's permissions can be created. Such links are created after the
+# configuration files are written, which is too late to cancel the installation.
 verify_link_of_root() { # LINK KIND
     as_owner test -w "$(existing_parent "$1")" || verify_link "$@"
 }
@@ -168,14 +170,16 @@ open_bundle() {
     [ "$is_refused" = 0 ] || refuse "nothing was changed in $home"
 }
 
-# Copies the next file from file descriptor 3 into the new backup, with its hash as its name.
+# Reads the next file of the bundle from file descriptor 3, where open_bundle has put them all. Stores it in the new backup, named
+# after its hash.
 receive_file() { # MODE BEFORE AFTER PATH
     received=$new_backup/bundle/$3
     read -r size <&3 && : >"$received" || return 1
     [ "$size" = 0 ] || dd bs="$size" count=1 <&3 2>/dev/null >"$received"
 }
 
-# Records a missing link in the new backup, with the folders that it needs.
+# If the symbolic link LINK does not exist yet, records it and its missing parent folders in the new backup, so that the
+# installation creates them and "undo" removes them.
 prepare_link() { # LINK KIND
     inspect_link "$@"
     [ "$link_state" = missing ] || return 0
@@ -231,7 +235,8 @@ prepare_backup() {
         each_file receive_file && each_link prepare_link && each_target prepare_file && rm -rf -- "$new_backup/bundle" && flush_to_disk
 }
 
-# Sets `pending_changes` to a list of the changes, or refuses if the bundle does not fit the installation folder.
+# Sets `pending_changes` to a description of what installing the bundle would change. Exits with an error if the bundle cannot be
+# installed, for example because a file was edited by hand.
 find_pending() {
     is_refused=0 is_edited=0 pending_changes=''
     [ "$(current_start_command)" = "$start_command" ] || pending_changes="  the start command$newline"
@@ -300,8 +305,8 @@ install_files() {
     [ -z "$become" ] || each_link make_missing_link || return 3
 }
 
-# Moves the node to its new installation folder if it has one, and installs the files. If that fails, the node returns to its previous
-# folder.
+# Installs the bundle's files. For a product update, the node's data and settings are first copied to the new installation folder;
+# if the installation then fails, the node goes back to using the old folder.
 move_and_install() {
     move_node install || return 3
     install_files && return
@@ -310,7 +315,8 @@ move_and_install() {
     return "$install_status"
 }
 
-# Offers an administrator at a terminal the steps that only root can do.
+# If root runs the script interactively, asks whether to add the cluster's host names to /etc/hosts and whether to install a
+# systemd service.
 offer_root_steps() {
     [ "$user" = 0 ] && [ -z "$is_confirmed$porcelain" ] && [ -t 0 ] || return 0
     hosts_file=/etc/hosts

@@ -147,13 +147,14 @@ release_shards() {
     stop_server
 }
 
-# Deletes the reserve file, so that the previous files and the result can be written even on a full disk.
+# Frees disk space by deleting the 4 MB filler file that was created when the job began. This lets the job restore the previous
+# files and write its result even if the disk has filled up.
 delete_reserve_file() {
     as_owner rm -f -- "$reserve"
 }
 
-# Ends a job that has failed. A server that the job has stopped gets its previous files and starts again, unless
-# the files are not the cause.
+# Rolls back after a failed step and exits. If the job has stopped the server, it restores the previous configuration and starts
+# the server again. It does not do so if the start was blocked by the state of the cluster.
 recover_from_failure() {
     delete_reserve_file
     [ "$was_stopped" = 1 ] && [ "$is_cluster_stuck" = 0 ] && stop_server || exit 3
@@ -176,7 +177,8 @@ print_last_applied() {
     say "${applied_backups##* }"
 }
 
-# Removes what a deployment has added to the host besides the files.
+# Undoes a deployment's changes to the host: the systemd unit, the lines in /etc/hosts, and the installation folder if the
+# deployment unpacked it.
 remove_from_host() {
     [ -z "$wants_service" ] || [ "$user" != 0 ] || [ ! -e "$unit" ] || remove_unit || return 1
     find_if_manages_hosts
@@ -295,7 +297,8 @@ LAST
     fi
 }
 
-# Refuses before the server stops if its files cannot be changed.
+# Checks that the requested installation or undo is possible, and exits with an error if not. It runs before the server is
+# stopped, so that a refusal causes no downtime.
 prepare_file_action() {
     case $file_action in
     install)
@@ -340,7 +343,8 @@ is_earlier_member_up() {
     done | grep -q -x -e open -e untested
 }
 
-# A node that replaces another one must reuse its ID, or its shards are never indexed again (facts: event store, node id).
+# Writes the indexer ID file, unless the node already has an ID. A node that replaces another one must reuse that node's ID, or
+# its index shards are never updated again (facts: event store, node id).
 write_index_id() {
     id_file=$home/${index_id_files%%"$newline"*}
     [ -s "$id_file" ] || (umask 022 && printf '%s' "$index_id" >"$id_file")

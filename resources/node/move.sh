@@ -39,14 +39,16 @@ follow_moves() {
     done
 }
 
-# Succeeds if $home is configured as this member of this cluster. The address can be a variable that the server gets at its start.
+# Succeeds if axis2.xml in $home has this node's cluster domain, port and address. A variable in place of the address is accepted
+# too, because its value is known only when the server starts.
 has_identity_of_node() {
     clustering=$(as_owner cat -- "$home/$configuration/axis2/axis2.xml" | tr -d '[:space:]')
     say "$clustering" | grep -F -e "\"domain\">$domain<" | grep -F -e "\"localMemberPort\">$cluster_port<" |
         grep -q -F -e "\"localMemberHost\">$address<" -e '"localMemberHost">$'
 }
 
-# Prints "RANK USER FOLDER" if FOLDER is or was this node's. The rank is 1 if its server runs, 2 if --from names it, and otherwise 3.
+# Prints "RANK OWNER FOLDER" if FOLDER is an existing installation of this node. If there are several, the lowest rank is
+# preferred: 1 if its server is running, 2 if the option --from names it, and otherwise 3.
 print_predecessor() ( # FOLDER
     porcelain=''
     # shellcheck disable=SC3013 # Every current shell has -ef.
@@ -62,7 +64,8 @@ print_linked_predecessor() { # LINK KIND
     [ "$2" = home ] || [ ! -h "$1" ] || print_predecessor "$(readlink -f -- "$1" | sed "s|/$analytics_folder\$||")" || :
 }
 
-# Sets `last_home` and `last_account` if the node is still in another folder than $home, which is missing or was never used.
+# Searches for the node's existing installation when the requested folder $home is new, as in a product update. Sets `last_home`
+# to the folder found and `last_account` to its owner.
 find_predecessor() {
     find_parent "$home"
     candidates=$({
@@ -85,7 +88,8 @@ find_predecessor() {
     fi
 }
 
-# Succeeds if the node may move to $home. A trial installation in a folder that the plan does not name must not move the node.
+# Succeeds if the node's data and settings may be transferred to $home from an older installation. Unless --from is given, $home
+# must be the folder in the plan, so that a trial installation elsewhere leaves the real node alone.
 is_node_target_folder() {
     [ -n "$cluster_port" ] || return 1
     # shellcheck disable=SC3013 # Every current shell has -ef.
@@ -122,7 +126,8 @@ print_data_megabytes() {
     du -s -k -- "$server_home"/repository/data* "$server_home/cep_persistence" 2>/dev/null | awk '{ sum += $1 } END { print int(sum / 1024) + 1 }'
 }
 
-# Refuses if the node cannot move.
+# Checks that the node's data and settings can be copied from $home to the new installation folder $next_home. Exits with an error
+# if, for example, permissions or disk space are lacking.
 verify_move() {
     case $next_home/ in "$home"/*) refuse "$next_home is inside $home: choose a folder next to it" ;; esac
     [ -d "$next_home" ] && next_parent=$next_home || next_parent=$(existing_parent "$next_home")
@@ -223,7 +228,7 @@ copy_setting() { # PATH
     copy_to_next_home "$1"
 }
 
-# Succeeds if PATH is a jar, and the next folder's pack has the same jar in another version.
+# Succeeds if PATH is a jar and the updated product pack contains a version of the same library.
 has_other_version() { # PATH
     jar_name=${1##*/}
     [ "$1" != "${1%.jar}" ] && sed -n 's/[-_][0-9][^/]*\.jar$//p' "$next_backups/pack-files" 2>/dev/null |
@@ -275,7 +280,8 @@ note_patches() {
     done
 }
 
-# Copies the index with its queue, the embedded databases and the event processor's state. A folder can be a mount point.
+# Copies the server's data to the new installation folder: the search index, the indexing queue, the embedded databases and the
+# event processor's state. A target folder that is a mount point is emptied and reused.
 copy_data() {
     for data in "$server_home"/repository/data* "$server_home/cep_persistence"; do
         copy=$next_home${data#"$home"}
@@ -351,7 +357,8 @@ retarget_link() { # LINK KIND
     if as_owner test -w "$(existing_parent "$1")"; then as_owner ln -s -f -n -- "$link_target" "$1"; else ln -s -f -n -- "$link_target" "$1"; fi
 }
 
-# Changes only the path of the launcher, so that the unit keeps its Java and its options.
+# Makes the systemd unit start the server from the new installation folder. Only the path in ExecStart changes, so the unit keeps
+# its Java and its options.
 retarget_unit() (
     is_unit_for_home || exit 0
     umask 022
@@ -363,7 +370,8 @@ retarget_unit() (
     done <"$unit" >"$unit.new" && mv -- "$unit.new" "$unit" && systemctl daemon-reload
 )
 
-# Moves the deployment lock to the next folder. That folder becomes the node's current one when its file moved-to is deleted.
+# Makes $next_home the node's current installation folder: transfers the deployment lock to it, and leaves a file moved-to in the
+# old folder that points to the new one.
 mark_next_home_current() {
     umask 077
     rm -rf -- "$next_home/das-setup-backup/deployment-lock"
@@ -389,7 +397,8 @@ switch_homes() {
     fi
 }
 
-# Moves the node if `next_home` is set. Sets `has_moved`. After a failure, the node is still in its folder.
+# If `next_home` is set, copies the node's data and settings to that installation folder, makes it the current one and sets
+# `has_moved`. After a failure, the node keeps using its old folder.
 move_node() { # install|undo
     has_moved=''
     [ -n "$next_home" ] || return 0

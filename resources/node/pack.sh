@@ -33,7 +33,7 @@ checksum_of_pack() {
         sort | hash_of_input
 }
 
-# Reads the tar archive from file descriptor 4.
+# Unpacks the product pack into the installation folder. The pack is read as a tar archive from file descriptor 4.
 extract_pack() { # CREATED-FOLDERS
     umask 022
     if [ ! -d "$backups/pack.ready" ]; then

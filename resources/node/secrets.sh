@@ -15,7 +15,8 @@ function join(list, first, last, separator,    middle) {
     return join(list, first, middle, separator) separator join(list, middle + 1, last, separator)
 }
 
-# Returns a checksum of 24 bits, which is too short to identify a password. It is 0 for a text that names the node itself.
+# Returns a 24-bit checksum, which lets masked values be compared between nodes but is too short to reveal a password. Returns 0
+# if the text contains a host name or the folder of this node, because such values are expected to differ.
 function checksum(text,    i, sum) {
     for (i in own_names)
         if (index(text, own_names[i]))
@@ -140,7 +141,8 @@ function mask_url(text,    start, size, credentials) {
     return start mask_address(text)
 }
 
-# Keeps a value that the masking rules allow, but masks any part of it that could be a credential.
+# Handles the value of a setting that is not secret. The value stays readable, except for parts that could be credentials, such as
+# a password in a URL.
 function mask_allowed(text,    before, after, plain) {
     if (!match(text, /[^ \t\r\n](.*[^ \t\r\n])?/))
         return text
@@ -156,7 +158,8 @@ function mask_allowed(text,    before, after, plain) {
 
 # shellcheck disable=SC2016
 masking_xml_program='
-# Emits a start tag without its "<". `place` is the path of the element. Sets `tag_key` to its name or key attribute.
+# Outputs an XML start tag, given without its "<", and masks its secret attribute values. `place` is the path of the element in
+# the document. Sets `tag_key` to the value of the attribute "name" or "key".
 function emit_tag(tag, place,    start, name, value, count) {
     tag_key = ""
     while (match(tag, /"[^"]*"|\047[^\047]*\047/)) {
@@ -215,7 +218,8 @@ function emit_comment(text,    size, name, rest) {
     emit(mask_value(substr(rest, 1, size - 1)) substr(rest, size))
 }
 
-# Returns the text of the <name> child of the Hadoop property that starts in part `at`. It may follow the <value>.
+# Returns the name of a Hadoop <property> element by looking ahead for its <name> child, which may come after <value>. `at` is the
+# index of the element in `parts`, the XML text split at each "<".
 function property_name(at,    last, name, in_comment) {
     for (last = at++ + 30; at <= last && at <= part_count; at++) {
         if (in_comment || parts[at] ~ /^!--/)
@@ -234,7 +238,8 @@ function line_breaks_of(text) {
     return text
 }
 
-# Emits the comment, CDATA section or processing instruction that starts in part `at`. Returns the part in which it ends.
+# Outputs an XML comment, CDATA section or processing instruction. `at` is the index of its start in `parts`, the XML text split
+# at each "<". Returns the index of its end.
 function emit_section(at, opening, closing,    last, text, size) {
     parts[at] = substr(parts[at], length(opening) + 1)
     for (last = at; last < part_count && !index(parts[last], closing);)

@@ -11,13 +11,13 @@ unit_word() { # TEXT
     printf '"%s"' "$(unit_text "$1" | sed 's/["\\]/\\&/g')"
 }
 
-# Prints the launcher in the installation folder FOLDER as a word of ExecStart.
+# Prints the path of the server's start script in FOLDER, quoted and escaped for the ExecStart line of a systemd unit.
 unit_program() { # FOLDER
     unit_word "$1/$launcher" | sed 's/\$/$$/g'
 }
 
-# Sets `launcher_options` and `spark_setting` from the current start command. The owner can edit that command, so only plain words
-# reach the unit.
+# Extracts the options and the SPARK_LOCAL_IP assignment from the server's start command, for use in the systemd unit. Special
+# characters are dropped, because an unprivileged user can edit that command.
 read_start_command() {
     launcher_options='' spark_setting=''
     for word in $(call_as_owner current_start_command | tr -c 'A-Za-z0-9=._:/-' ' '); do

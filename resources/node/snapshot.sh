@@ -106,7 +106,8 @@ snapshot_list_applications() {
         done' "$home" "${server}repository/deployment/server" 2>/dev/null
 }
 
-# Prints the files with which an import compares the nodes. DAS Setup does not save them with the snapshot.
+# Prints further configuration files, with checksums in place of their secrets, so that an import can report differences between
+# the nodes. DAS Setup does not save these files.
 snapshot_print_comparable_files() {
     own_names=$(
         as_owner sed -n 's|^[[:space:]]*<\(Mgt\)\{0,1\}HostName>\([^<]\{1,\}\)<.*|\2|p; s|^[[:space:]]*<parameter name="localMemberHost">\([^<]\{1,\}\)<.*|\1|p' \

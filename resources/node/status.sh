@@ -168,7 +168,8 @@ run_status() {
     fi
     [ ! -d "$home" ] || call_as_owner print_lock
     if [ -z "$is_missing" ]; then
-        # A deployment waits for the job of an earlier one that has lost its connection, because it may still change the node.
+        # An earlier deployment that lost its SSH connection may have left a background job running. Wait for that job before
+        # reporting the state, because it may still change the node.
         [ -z "$shows_members$awaited_members" ] || ! is_job_running || wait_for_job
         call_as_owner print_folder_state || exit
         ! is_host_prepared || report prepared yes

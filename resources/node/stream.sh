@@ -40,7 +40,8 @@ FILE
     esac
 }
 
-# Each file is written outside of the folder that the server watches, so that it never deploys or commits a partial file.
+# Installs the three artifact files that the server needs to receive a test event. Each file is written elsewhere and then moved
+# into the deployment folder, so that the server never sees a half-written file.
 install_stream() {
     artifacts=$server_home/repository/deployment/server
     partial=${artifacts%/*}/das-setup-stream.$$
@@ -69,7 +70,8 @@ remove_stream() { # FOLDER, or nothing for all files
     return "$exit_code"
 }
 
-# Prints which of the three files the server's last run has deployed, and its last error about them.
+# Searches the server's log and prints which artifacts for the test event (stream, sink and receiver) are deployed, and the last
+# error about them.
 print_stream_state() {
     [ -r "$log_file" ] || refuse "$log_file cannot be read"
     grep -a -F -e "$stream" -e 'Starting WSO2 Carbon...' "$log_file" | awk '

@@ -127,7 +127,8 @@ undo_files() {
     done
 }
 
-# Refuses if files were edited. Fails if there is nothing to restore.
+# Checks that the last deployment can be undone. Exits with an error if its files were edited since, and returns 1 if there is no
+# backup to restore.
 prepare_undo() {
     [ -n "$undo_target" ] || undo_target=$(call_as_owner find_undo_target) || { say "$undo_target" && exit 2; }
     undo_preview=$(call_as_owner list_restorable)

@@ -67,14 +67,14 @@
     <error id="database.startup-parameter" signs="unsupported startup parameter"
            means="PgBouncer refuses a parameter that the JDBC driver sends when it connects"
            cure="Run das-setup test, which names the setting that is needed"/>
-    <!-- This error was reported in wso2/analytics-apim#1141. -->
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/analytics-apim#1141. -->
     <error id="database.page-size" signs="SQLSTATE=54008"
            means="An index is too long for the page size of DB2"
            cure="Create the database with a page size of 32 K"/>
     <error id="database.zero-date" signs="Invalid default value for"
            means="The script for MySQL 5.6 does not work on this server"
            cure="Drop the database and create it as described in the runbook, without -Dsetup"/>
-    <!-- This error was reported in wso2/product-iots#831 and wso2/product-is#15672. -->
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/product-iots#831 and wso2/product-is#15672. -->
     <error id="database.pool" kind="connection" signs="Pool empty. Unable to fetch a connection"
            means="All connections of a datasource are in use"
            cure="Increase maxActive of the datasource and max_connections of the database"/>
@@ -84,7 +84,7 @@
     <error id="database.public-key" signs="Public Key Retrieval is not allowed"
            means="The JDBC driver may not retrieve the server's public key"
            cure="Add the URL parameter allowPublicKeyRetrieval=true"/>
-    <!-- This error was reported in wso2/product-iots#560. -->
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/product-iots#560. -->
     <error id="database.log-table" severity="hint" signs=".REG_LOG' doesn't exist"
            means="Harmless at a start with -Dsetup"
            cure="Nothing to do, unless it is repeated"/>
@@ -97,7 +97,7 @@
     <error id="database.object" signs="ORA-00942|Invalid object name '"
            means="A table is missing"
            cure="Run the pack's script on that database, as described in the runbook"/>
-    <!-- This error was reported in wso2/product-apim#3731. -->
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/product-apim#3731. -->
     <error id="database.name-too-long" signs="ORA-00972"
            means="A table name is too long for this version of Oracle"
            cure="Use Oracle 12.2 or later"/>
@@ -128,7 +128,7 @@
     <error id="database.certificate" signs="could not establish a secure connection to SQL Server" also="PKIX path building failed"
            means="One side of a connection does not trust the other's certificate"
            cure="Import the server's certificate into the client's client-truststore.jks"/>
-    <!-- This error was reported in wso2/carbon-analytics#1931. -->
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/carbon-analytics#1931. -->
     <error id="database.deadlock" kind="traffic" signs="Deadlock found when trying to get lock|was deadlocked on lock resources|ERROR: deadlock detected|ORA-00060"
            means="The database has cancelled a write because of a deadlock, so a script has failed"
            cure="Run the script again. If this repeats, let each Spark worker run only one executor"/>
@@ -138,7 +138,8 @@
     <error id="database.tables" signs="Error occurred while creating the database|Error in creating the database|Failed to create database tables for registry resource store"
            means="The tables of a database could not be created"
            cure="Run the pack's script on an empty database, as described in the runbook"/>
-    <!-- This error was reported in wso2/carbon-metrics#55 and wso2/product-apim#1645. -->
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/carbon-metrics#55 and wso2/product-apim#1645.
+         -->
     <error id="metrics.refused" severity="warning" logger="JDBCReporter" signs="Error when reporting"
            means="The database rejected the metrics. Events are not affected"
            cure="Read the cause below this line, or turn off JDBC reporting in metrics.xml"/>
@@ -235,7 +236,8 @@
     <error id="cluster.member-retry" kind="outage" severity="hint" signs="Exception while executing the check Group Member Removal flow"
            means="This node waited for an indexer that had left"
            cure="Start all indexers. While it waits, this node may log new members late: check the status again in two minutes"/>
-    <!-- This error was reported in wso2/kubernetes-apim#48 and wso2/product-iots#598. -->
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/kubernetes-apim#48 and wso2/product-iots#598.
+         -->
     <error id="cluster.member-gone" kind="outage" signs="ExecutorServiceProxy.submitToMember|TargetNotMemberException|MemberLeftException"
            means="This node still uses a member that has left the cluster"
            cure="If this continues although all nodes run, restart this node"/>
@@ -304,12 +306,12 @@
            means="The other node does not respond on its event sync port"
            cure="Start that node, or open the port between them"/>
     <!-- These errors come from Spark. -->
-    <!-- This error was reported in wso2/product-ei#112. -->
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/product-ei#112. -->
     <error id="spark.bind" kind="permanent" signs="Cannot assign requested address" also="Service '"
            means="The host name leads to an address that this host does not have"
            cure="Correct the name in the hosts file. From DAS 3.1.0 on, you can also put SPARK_LOCAL_IP=ADDRESS before the start command"/>
-    <!-- This error was reported in wso2/puppet-apim#49. Every write that MySQL refuses causes the
-         same message (facts: databases, refused writes). -->
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/puppet-apim#49. Every write that MySQL refuses
+         causes the same message (facts: databases, refused writes). -->
     <error id="spark.meta-table" signs="SQL String can not be NULL|SQL String cannot be NULL"
            means="The database refused a write, and the record store does not log the reason"
            cure="Run das-setup test, which checks the privileges and the server's settings. If it passes, compare rdbms-config.xml with the original file"/>
@@ -325,18 +327,19 @@
     <error id="spark.no-master" kind="permanent" signs="No Spark master is available in the cluster to be elected as the leader"
            means="No Spark master is running"
            cure="Restart the analyzers"/>
-    <!-- This error was reported in wso2/kubernetes-apim#53. -->
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/kubernetes-apim#53. -->
     <error id="spark.key-alias" signs="Cannot process Carbon datasources during Spark executor initialization: null"
            means="The key alias in carbon.xml may be missing in the keystore"
            cure="Compare KeyAlias in carbon.xml with keytool -list"/>
-    <!-- This error was reported in wso2-attic/product-das#349 and wso2/carbon-analytics#1553. -->
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2-attic/product-das#349 and
+         wso2/carbon-analytics#1553. -->
     <error id="spark.stopped" kind="permanent" signs="Cannot call methods on a stopped SparkContext|SparkContext has been shutdown|Master removed our application"
            means="Spark has stopped, for example after a database outage"
            cure="Restart the analyzers"/>
     <error id="spark.executor" kind="permanent" signs="Error initializing analytics executor"
            means="Spark failed to start"
            cure="Read the reason at the end of this line"/>
-    <!-- This error was reported in wso2/puppet-apim#50. -->
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/puppet-apim#50. -->
     <error id="spark.no-table" severity="warning" signs="AnalyticsTableNotAvailableException"
            means="A script reads an event table that does not exist"
            cure="Deploy the stream of that table, or remove the script"/>
@@ -358,7 +361,7 @@
     <error id="spark.peer-lost" kind="outage" severity="warning" signs="Connection to master failed|Failed to send RPC|Lost executor "
            means="Spark has lost the connection to another analyzer"
            cure="Start that analyzer, and open Spark's ports between the analyzers"/>
-    <!-- This error was reported in wso2-attic/product-das#351. -->
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2-attic/product-das#351. -->
     <error id="index.lock" signs="Lock obtain timed out: NativeFSLock"
            means="An index is locked by a server that was killed"
            cure="Stop the node, delete the write.lock named in this line, then start the node"/>
@@ -405,8 +408,8 @@
     <error id="tls.expired" signs="CertificateExpiredException"
            means="A certificate has expired"
            cure="Replace it in the keystore and in the clients' truststores"/>
-    <!-- This error was reported in wso2/docker-apim#56. The gadget server logs it with the level
-         INFO. -->
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/docker-apim#56. The gadget server logs it with
+         the level INFO. -->
     <error id="dashboard.certificate" logger="BasicHttpFetcher" signs="No subject alternative|hostname in certificate didn't match"
            means="Dashboards stay empty, because the certificate lacks the host name that the portal uses"
            cure="Add that name to the certificate, or set the hostname in portal/configs/designer.json to a name that it has"/>
@@ -420,7 +423,7 @@
            cure="Import the server's certificate into the client's client-truststore.jks"/>
     <!-- These errors mean that events are lost on their way to the event store (facts: logs, lost
          events). They come last, because the entries above identify their causes. -->
-    <!-- This error was reported in wso2/analytics-apim#894. -->
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/analytics-apim#894. -->
     <error id="events.denied" kind="sporadic" logger="Authenticator" signs="wrong userName or password"
            means="A publisher is refused because of its password, so its events are lost"
            cure="Correct the password where the publisher keeps it: in api-manager.xml, in its files in deployment/server/eventpublishers, or in its own settings"/>
@@ -429,7 +432,8 @@
     <error id="events.stream-removed" severity="hint" signs="DAS_SETUP_TEST.xml cannot be found|while un-deploying the Event receiver configuration files"
            means="A stream was removed before its event receiver"
            cure="If you have removed both, or have cancelled a test event, nothing needs to be done"/>
-    <!-- This error was reported in wso2/product-iots#1009 and wso2/product-apim#2956. -->
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/product-iots#1009 and wso2/product-apim#2956.
+         -->
     <error id="events.no-stream" kind="traffic" signs="No StreamDefinition for streamId" subject-after="for streamId"
            means="Events are dropped, because their stream is not deployed on this node"
            cure="Deploy the stream on this node, in the version that the publisher sends"/>
@@ -445,11 +449,11 @@
     <error id="events.queue-full" kind="traffic" signs="Event queue is full"
            means="Events are dropped, because this node cannot pass them on to the address in this line"
            cure="Start the receiver at that address, and let this node reach it"/>
-    <!-- This error was reported in wso2/product-is#7612. -->
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/product-is#7612. -->
     <error id="events.no-receiver" kind="traffic" signs="Cannot borrow client for"
            means="This node cannot sign in at the receiver in this line, so its events do not arrive there"
            cure="Check that receiver's address, certificate and password in the file in deployment/server/eventpublishers"/>
-    <!-- This error was reported in wso2/carbon-analytics#386. -->
+    <!-- The log text of the next entry comes from a user report on GitHub: wso2/carbon-analytics#386. -->
     <error id="artifacts.reverted" kind="permanent" logger="ApplicationManager" signs="Reverting successfully deployed" subject-after="CApp :"
            means="A Carbon application failed to deploy, and the server has removed its artifacts again"
            cure="Read the error above this line, correct the application, and deploy it again"/>
