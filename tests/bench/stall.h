@@ -31,9 +31,9 @@ inline double longestStall(const std::function<void()> &action)
         const double before = threadCpuTimeMs();
         work();
         QCoreApplication::processEvents(); // This is one iteration of the event loop.
-        const double stall = threadCpuTimeMs() - before;
-        longestStallMs = std::max(longestStallMs, stall);
-        if (stall > kIdleThresholdMs)
+        const double stallDurationMs = threadCpuTimeMs() - before;
+        longestStallMs = std::max(longestStallMs, stallDurationMs);
+        if (stallDurationMs > kIdleThresholdMs)
             idleTimer.start();
     };
     idleTimer.start();

@@ -30,24 +30,24 @@ double pressKey(QWidget *widget, Qt::Key key, const QString &text)
 /// longest stall.
 double typeIntoTable(QAbstractItemView &table)
 {
-    double longest = 0;
+    double longestStallMs = 0;
     for (int column = 0; column < table.model()->columnCount(); ++column) {
         const QModelIndex cell = table.model()->index(0, column);
         if (!cell.flags().testFlag(Qt::ItemIsEditable) || table.visualRect(cell).isEmpty())
             continue;
         table.setFocus();
         table.setCurrentIndex(cell);
-        longest = std::max(longest, pressKey(&table, Qt::Key_1, u"1"_s));
+        longestStallMs = std::max(longestStallMs, pressKey(&table, Qt::Key_1, u"1"_s));
         if (QWidget *editor = table.indexWidget(cell))
-            longest = std::max(longest, pressKey(editor, Qt::Key_Return, u"\r"_s));
+            longestStallMs = std::max(longestStallMs, pressKey(editor, Qt::Key_Return, u"\r"_s));
     }
-    return longest;
+    return longestStallMs;
 }
 
 /// Types a character into each visible field and table. Returns the longest stall.
 double typeIntoPage(SetupWizard &wizard)
 {
-    double longest = 0;
+    double longestStallMs = 0;
     QList<QPointer<QWidget>> widgets;
     for (QWidget *widget : wizard.findChildren<QWidget *>())
         widgets.append(widget);
@@ -55,14 +55,14 @@ double typeIntoPage(SetupWizard &wizard)
         if (widget == nullptr || !widget->isVisible() || !widget->isEnabled())
             continue;
         if (auto *table = qobject_cast<QAbstractItemView *>(widget.data())) {
-            longest = std::max(longest, typeIntoTable(*table));
+            longestStallMs = std::max(longestStallMs, typeIntoTable(*table));
         } else if (qobject_cast<QLineEdit *>(widget.data()) != nullptr) {
             widget->setFocus();
             test::longestStall([] {});
-            longest = std::max(longest, pressKey(widget, Qt::Key_1, u"1"_s));
+            longestStallMs = std::max(longestStallMs, pressKey(widget, Qt::Key_1, u"1"_s));
         }
     }
-    return longest;
+    return longestStallMs;
 }
 
 } // namespace

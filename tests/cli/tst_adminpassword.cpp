@@ -109,7 +109,7 @@ private slots:
         QVERIFY2(diff.exitCode == ExitDone, (diff.out + diff.err).constData());
     }
 
-    void second_password_comes_with_the_advice_to_use_the_console()
+    void changing_the_password_advises_using_the_management_console()
     {
         const LocalPair pair;
         QCOMPARE(pair.deploy().exitCode, int(ExitDone));
@@ -118,7 +118,7 @@ private slots:
         QVERIFY(pair.deploy().err.contains("management console"));
     }
 
-    void imported_cluster_keeps_its_password_until_the_plan_asks()
+    void imported_cluster_keeps_its_password_unless_the_plan_sets_one()
     {
         LocalPair pair;
         pair.configureByHand();

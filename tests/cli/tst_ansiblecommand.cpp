@@ -63,7 +63,7 @@ private slots:
         QCOMPARE(zipCount, 7);
     }
 
-    void secure_vault_is_refused_since_each_host_would_ask()
+    void ansible_export_refuses_a_plan_with_secure_vault()
     {
         QByteArray plan = readFile(path(u"sample/sample.dasplan"_s)).value();
         plan.replace("\"cluster\": {", "\"cluster\": { \"secureVault\": true,");

@@ -408,22 +408,23 @@ private slots:
         const CliRun runAfterEdit = runCliCommand(
             {u"diff"_s, planFile(), u"--sides"_s, u"--node"_s, u"indexer1"_s, u"--json"_s});
         QCOMPARE(runAfterEdit.exitCode, int(ExitIssuesFound));
-        QStringList sides;
+        QStringList comparedVersionPairs;
         QString diffs;
         for (const QJsonValue &value : QJsonDocument::fromJson(runAfterEdit.out).array()) {
             if (!value[u"path"_s].toString().endsWith(u"axis2.xml"_s))
                 continue;
-            sides.append(value[u"from"_s].toString() + u" to "_s + value[u"to"_s].toString());
+            comparedVersionPairs.append(value[u"from"_s].toString() + u" to "_s +
+                                        value[u"to"_s].toString());
             diffs += value[u"diff"_s].toString();
         }
-        QCOMPARE(sides, QStringList({u"stock to written"_s, u"written to now"_s}));
+        QCOMPARE(comparedVersionPairs, QStringList({u"stock to written"_s, u"written to now"_s}));
         QVERIFY(diffs.contains(u"+<!-- by hand -->"_s));
         QVERIFY(diffs.contains(u"another.domain"_s));
         // The value from the first deployment appears in none of the diffs.
         QVERIFY2(!diffs.contains(u"wso2.qa.das.domain"_s), qPrintable(diffs));
     }
 
-    void script_of_a_bundle_undoes_an_apply()
+    void node_script_can_undo_the_apply_command()
     {
         QCOMPARE(runApply().exitCode, int(ExitDone));
         m_plan.source = home(u"dashboard"_s);

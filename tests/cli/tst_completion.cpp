@@ -61,18 +61,19 @@ void TestCompletion::shell_offers_every_command_and_option_data()
 void TestCompletion::shell_offers_every_command_and_option()
 {
     QFETCH(const QString, shell);
-    auto *complete = bashCompletions;
+    auto *completionFunction = bashCompletions;
     if (shell == "fish"_L1) {
         DAS_NEEDS_PROGRAM("fish");
-        complete = fishCompletions;
+        completionFunction = fishCompletions;
     } else if (shell == "zsh"_L1) {
         DAS_NEEDS_PROGRAM("zsh");
-        complete = zshCompletions;
+        completionFunction = zshCompletions;
     }
-    QCOMPARE(toSet(complete({kProgram, {}}, {})), commandNames());
-    QCOMPARE(toSet(complete({kProgram, u"--"_s}, {})), (QSet{u"--help"_s, u"--version"_s}));
+    QCOMPARE(toSet(completionFunction({kProgram, {}}, {})), commandNames());
+    QCOMPARE(toSet(completionFunction({kProgram, u"--"_s}, {})),
+             (QSet{u"--help"_s, u"--version"_s}));
     for (const Command &command : visibleCommands())
-        QCOMPARE(toSet(complete({kProgram, command.name, u"--"_s}, {})),
+        QCOMPARE(toSet(completionFunction({kProgram, command.name, u"--"_s}, {})),
                  acceptedLongOptions(command) + QSet{u"--help"_s});
 }
 

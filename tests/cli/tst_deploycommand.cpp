@@ -180,23 +180,23 @@ private slots:
             node.ip = u"192.0.2.%1"_s.arg(100 + deploymentInput.plan.nodes.size());
             deploymentInput.plan.nodes.append(node);
         }
-        const auto timeSentTo = [&nodes](const NodePlan &node) {
+        const auto timeArgumentSentToNode = [&nodes](const NodePlan &node) {
             const QStringList arguments = nodes.lastArguments(node.ip, u"check"_s);
             return arguments.value(arguments.indexOf("--time"_L1) + 1).toLongLong();
         };
-        // Hold up the first host checks until the clock reaches the next second, so that the checks
-        // that are still queued must get a later --time argument.
-        const auto delayChecks = [&] {
-            const qint64 firstTime = timeSentTo(deploymentInput.plan.nodes.first());
+        // This callback blocks the deployment until the clock has advanced by a second. Host checks
+        // that start afterwards must then be given a later --time argument than the first one.
+        const auto waitForNextClockSecond = [&] {
+            const qint64 firstTime = timeArgumentSentToNode(deploymentInput.plan.nodes.first());
             const bool hasTimePassed = QTest::qWaitFor(
                 [firstTime] { return QDateTime::currentSecsSinceEpoch() > firstTime; });
             return hasTimePassed ? StopRequest::None : StopRequest::Now;
         };
-        QVERIFY_OK(
-            deploy(deploymentInput, {.kind = DeploymentKind::Check, .stopRequest = delayChecks}));
-        QVERIFY(timeSentTo(deploymentInput.plan.nodes.first()) > 0);
-        QVERIFY(timeSentTo(deploymentInput.plan.nodes.last()) >
-                timeSentTo(deploymentInput.plan.nodes.first()));
+        QVERIFY_OK(deploy(deploymentInput,
+                          {.kind = DeploymentKind::Check, .stopRequest = waitForNextClockSecond}));
+        QVERIFY(timeArgumentSentToNode(deploymentInput.plan.nodes.first()) > 0);
+        QVERIFY(timeArgumentSentToNode(deploymentInput.plan.nodes.last()) >
+                timeArgumentSentToNode(deploymentInput.plan.nodes.first()));
     }
 
     void host_lost_before_installation_leaves_both_nodes_unchanged_data()
@@ -220,7 +220,7 @@ private slots:
         QCOMPARE(m_java.startedServerFolders(), QStringList{m_plan.nodes[0].home});
     }
 
-    void host_lost_at_the_end_fails_although_all_servers_run()
+    void deployment_fails_if_a_host_is_lost_while_unlocking()
     {
         deployAndLoseHostAt("node.sh\" unlock --");
         QCOMPARE(m_java.runningServerCount(), 2);

@@ -95,7 +95,7 @@ private slots:
         QCOMPARE(pair.plan.databases.users.name, u"people"_s);
     }
 
-    void new_node_does_not_get_another_user_store()
+    void new_node_without_the_clusters_user_store_is_refused()
     {
         LocalPair pair;
         pair.configureByHand();
@@ -122,7 +122,7 @@ private slots:
         QCOMPARE(pair.file(u"user-mgt.xml"_s, u"node3"_s), pair.file(u"user-mgt.xml"_s));
     }
 
-    void driver_advice_follows_the_url_data()
+    void suggested_driver_matches_the_jdbc_url_data()
     {
         QTest::addColumn<QString>("scheme");
         QTest::addColumn<QString>("driverClass");
@@ -137,7 +137,7 @@ private slots:
             << u"postgresql"_s << u"org.postgresql.Driver"_s << u"PostgreSQL JDBC"_s;
     }
 
-    void driver_advice_follows_the_url()
+    void suggested_driver_matches_the_jdbc_url()
     {
         QFETCH(QString, scheme);
         QFETCH(QString, driverClass);

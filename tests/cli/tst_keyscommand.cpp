@@ -409,7 +409,7 @@ private slots:
         QVERIFY2(keyIssues().contains(issue), qPrintable(keyIssues()));
     }
 
-    void check_reports_what_it_could_not_test()
+    void check_reports_a_keystore_that_it_cannot_inspect()
     {
         useKeystore(u"expired.p12"_s);
         qunsetenv(kKeystorePasswordVariable);
@@ -492,7 +492,7 @@ private slots:
         QCOMPARE(fileContent(home() + kTruststore), sharedKeystore(u"trust.jks"_s));
     }
 
-    void playbooks_fill_in_only_the_right_password()
+    void playbooks_accept_only_the_correct_keystore_password()
     {
         useKeystore(u"own.jks"_s);
         QVERIFY_EXIT(run(u"ansible --out "_s + path(u"out"_s)), ExitDone);
@@ -535,7 +535,8 @@ private slots:
 
     void encrypted_vault_accepts_a_renewal_but_no_other_key()
     {
-        const QString cipherText = u"/repository/conf/security/cipher-text.properties"_s;
+        const QString cipherTextPropertiesPath =
+            u"/repository/conf/security/cipher-text.properties"_s;
         const QByteArray alias = "Carbon.Security.KeyStore.Password=";
         for (const NodePlan &node : std::as_const(m_plan.nodes)) {
             const QString cipherToolFile =
@@ -547,10 +548,11 @@ private slots:
         m_plan.cluster.secureVault = true;
         useKeystore(u"own.jks"_s);
         QVERIFY_EXIT(run(u"deploy --local"_s), ExitDone);
-        QVERIFY(fileContent(home() + cipherText).contains(alias + '[' + kPassword + ']'));
+        QVERIFY(
+            fileContent(home() + cipherTextPropertiesPath).contains(alias + '[' + kPassword + ']'));
         // Encrypt the keystore password as WSO2's ciphertool.sh would: store cipher text, and make
         // carbon.xml refer to it by its Secure Vault alias.
-        replaceInFile(home() + cipherText, '[' + kPassword + ']', "ZW5jcnlwdGVk");
+        replaceInFile(home() + cipherTextPropertiesPath, '[' + kPassword + ']', "ZW5jcnlwdGVk");
         replaceInFile(
             home() + kCarbonXml, "<Password>" + kPassword,
             "<Password xmlns:svns=\"a\" svns:secretAlias=\"Carbon.Security.KeyStore.Password\">"

@@ -128,7 +128,7 @@ private slots:
                  qPrintable(output));
     }
 
-    void missing_library_leads_to_the_portable_download()
+    void portable_download_is_suggested_if_a_library_is_missing()
     {
         const SimulatedSystem system;
         system.install(u"cmake"_s, "echo cmake version 4.1.0; [ $1 != --preset ]");

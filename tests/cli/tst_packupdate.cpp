@@ -201,7 +201,7 @@ private slots:
                  u"analytics.war common-1.0.jar index.jag log4j.properties own.xml patch0007"_s);
     }
 
-    void undo_returns_with_the_current_index_and_applications()
+    void undo_copies_the_current_index_and_applications_to_the_old_folder()
     {
         const QByteArray carbonXml = fileContent(m_oldHome + kCarbonXml);
         createFile(m_oldHome + kArtifactsFolder + u"carbonapps/deleted.car"_s, "deleted later");

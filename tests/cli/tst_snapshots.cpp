@@ -438,7 +438,7 @@ private slots:
     {
         const QString portalConfigPath =
             u"/repository/deployment/server/jaggeryapps/portal/configs/designer.json"_s;
-        const auto designerJson = [](const QByteArray &host) -> QByteArray {
+        const auto portalConfigWithHost = [](const QByteArray &host) -> QByteArray {
             return R"({"size": 5, "oauth": {"password": "Own-Secret"}, "host": {)" + host + "}}\n";
         };
         m_plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
@@ -446,8 +446,9 @@ private slots:
         for (NodePlan &node : m_plan.nodes) {
             node.home = home(node.id);
             QVERIFY_OK(test::StandInPack(m_plan.product).writeTo(node.home));
-            createFile(node.home + portalConfigPath,
-                       designerJson(R"("hostname": "localhost", "port": "", "protocol": "")"));
+            createFile(
+                node.home + portalConfigPath,
+                portalConfigWithHost(R"("hostname": "localhost", "port": "", "protocol": "")"));
         }
         savePlan();
         QCOMPARE(runCliCommand({u"apply"_s, planFile()}).exitCode, int(ExitDone));
@@ -459,9 +460,9 @@ private slots:
                      .contains("Own-Secret"));
         const CliRun run = installBundle(u"node1"_s);
         QVERIFY2(run.exitCode == 0, (run.out + run.err).constData());
-        QCOMPARE(
-            readFile(home(u"node1"_s) + portalConfigPath).value(),
-            designerJson(R"("hostname": "das.example.com", "port": "443", "protocol": "https")"));
+        QCOMPARE(readFile(home(u"node1"_s) + portalConfigPath).value(),
+                 portalConfigWithHost(
+                     R"("hostname": "das.example.com", "port": "443", "protocol": "https")"));
     }
 
     void changed_url_keeps_its_truststore_password()
@@ -707,7 +708,7 @@ private slots:
                  failedRun.err.constData());
     }
 
-    void new_password_reaches_a_node_that_matches_the_source()
+    void new_password_is_installed_only_if_the_node_files_match_the_pack()
     {
         simulateManualSetup();
         const QString file = kConfFolder + u"datasources/master-datasources.xml"_s;
