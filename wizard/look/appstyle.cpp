@@ -48,7 +48,7 @@ QString withBidiIsolates(const QString &text)
 {
     if (!QApplication::isRightToLeft() || text.isEmpty())
         return text;
-    const QString wrapInIsolatesReplacement = u"\u2066\\1\u2069"_s;
+    const QString bidiIsolateReplacementText = u"\u2066\\1\u2069"_s;
     static const QRegularExpression noRtlLettersPattern(u"\\A([^\\p{Arabic}\\p{Hebrew}]+)\\z"_s);
     // Matches a piece of left-to-right text, such as "/dfs/data" or "+25", inside a right-to-left
     // sentence. Trailing punctuation and enclosing brackets belong to the sentence and are not
@@ -66,7 +66,7 @@ QString withBidiIsolates(const QString &text)
         .replace(noRtlLettersPattern.match(textWithoutDirectionMarks).hasMatch()
                      ? noRtlLettersPattern
                      : leftToRightPhrasePattern,
-                 wrapInIsolatesReplacement);
+                 bidiIsolateReplacementText);
 }
 
 AppStyle::AppStyle(const QString &baseStyleName)
@@ -150,9 +150,9 @@ void AppStyle::drawControl(ControlElement element, const QStyleOption *option, Q
 {
     const auto *item = qstyleoption_cast<const QStyleOptionViewItem *>(option);
     if (element == CE_ItemViewItem && item != nullptr) {
-        QStyleOptionViewItem isolatedTextOption(*item);
-        isolatedTextOption.text = withBidiIsolates(isolatedTextOption.text);
-        return QProxyStyle::drawControl(element, &isolatedTextOption, painter, widget);
+        QStyleOptionViewItem optionWithBidiIsolates(*item);
+        optionWithBidiIsolates.text = withBidiIsolates(optionWithBidiIsolates.text);
+        return QProxyStyle::drawControl(element, &optionWithBidiIsolates, painter, widget);
     }
     const auto *button = qstyleoption_cast<const QStyleOptionButton *>(option);
     m_isDrawingRtlButtonLabel = element == CE_PushButtonLabel && button != nullptr &&

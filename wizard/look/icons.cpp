@@ -8,7 +8,8 @@
 #include <QPixmapCache>
 #include <QSvgRenderer>
 
-// Q_INIT_RESOURCE cannot be used inside a namespace.
+// Registers the icon files with Qt's resource system. This function is at global scope, because the
+// macro Q_INIT_RESOURCE cannot be used inside a namespace.
 static void initIconResource()
 {
     Q_INIT_RESOURCE(icons);
@@ -43,7 +44,8 @@ QPixmap renderIcon(const QString &name, const QColor &colour, const QColor &inne
     return needsRtlMirroring(name) ? pixmap.transformed(QTransform::fromScale(-1, 1)) : pixmap;
 }
 
-/// Reads the palette on each paint, so that an icon follows a change of the desktop's colours.
+/// An icon engine that takes the icon's colour from the application's palette each time it paints,
+/// so that icons adapt when the desktop switches between a light and a dark theme.
 class PaletteIconEngine : public QIconEngine {
 public:
     explicit PaletteIconEngine(QString name) : m_iconName(std::move(name)) {}

@@ -20,16 +20,18 @@ KeyPairRows::KeyPairRows(Form &form, const PlanPage &page)
       m_form(form),
       m_session(form.session()),
       m_clusterKeys(ClusterKeys::of(form.session())),
-      m_checkBox(new QCheckBox(tr("Give the cluster its own ke&y pair"))),
-      m_checkBoxRow(form.addRow())
+      m_ownKeyPairCheckBox(new QCheckBox(tr("Give the cluster its own ke&y pair"))),
+      m_ownKeyPairRow(form.addRow())
 {
-    m_checkBox->setObjectName(u"ownKeyPairCheck"_s);
-    setHelp(*m_checkBox, tr("Otherwise each node keeps the key that it has. Every product pack "
-                            "contains the same one."));
-    m_checkBoxRow->addField({}, m_checkBox, u"security/keyPair"_s, kNoWidthLimit,
-                            [this](const ClusterPlan & /*plan*/) { refresh(); });
-    connect(m_checkBox, &QCheckBox::clicked, this, &KeyPairRows::setKeyPairEnabled);
-    connect(&m_session, &PlanSession::planReplaced, this, [this] { m_removedKeystore.clear(); });
+    m_ownKeyPairCheckBox->setObjectName(u"ownKeyPairCheck"_s);
+    setHelp(*m_ownKeyPairCheckBox,
+            tr("Otherwise each node keeps the key that it has. Every product pack "
+               "contains the same one."));
+    m_ownKeyPairRow->addField({}, m_ownKeyPairCheckBox, u"security/keyPair"_s, kNoWidthLimit,
+                              [this](const ClusterPlan & /*plan*/) { refresh(); });
+    connect(m_ownKeyPairCheckBox, &QCheckBox::clicked, this, &KeyPairRows::setKeyPairEnabled);
+    connect(&m_session, &PlanSession::planReplaced, this,
+            [this] { m_keystorePathBeforeDisabling.clear(); });
     connect(&m_clusterKeys, &ClusterKeys::changed, this, &KeyPairRows::refresh);
     addKeystoreRow(page);
 }
@@ -47,8 +49,9 @@ void KeyPairRows::addKeystoreRow(const PlanPage &page)
                           },
                       .write =
                           [](ClusterPlan &plan, const QString &text) {
-                              // Prefix "./" if the typed path happens to equal
-                              // kKeystoreToBeCreated, the placeholder that requests a new keystore.
+                              // The special value kKeystoreToBeCreated means "create a new
+                              // keystore". If the user's file has that name, prefix "./" so that it
+                              // is read as a path.
                               plan.security.keystore =
                                   text == kKeystoreToBeCreated ? u"./"_s + text : text;
                           }});
@@ -88,7 +91,8 @@ void KeyPairRows::setKeystore(const QString &keystore)
 
 void KeyPairRows::setKeyPairEnabled(bool isKeyPairEnabled)
 {
-    const QString removed = std::exchange(m_removedKeystore, m_session.plan().security.keystore);
+    const QString removed =
+        std::exchange(m_keystorePathBeforeDisabling, m_session.plan().security.keystore);
     if (isKeyPairEnabled)
         setKeystore(removed.isEmpty() ? QString(kKeystoreToBeCreated) : removed);
     else
@@ -98,10 +102,10 @@ void KeyPairRows::setKeyPairEnabled(bool isKeyPairEnabled)
 void KeyPairRows::refresh()
 {
     const bool isKeyPairEnabled = !m_session.plan().security.keystore.isEmpty();
-    m_checkBox->setChecked(isKeyPairEnabled);
-    m_checkBox->setEnabled(isKeyPairEnabled || !m_removedKeystore.isEmpty() ||
-                           findKeytool().has_value());
-    m_checkBoxRow->setExplanation(keyPairExplanation());
+    m_ownKeyPairCheckBox->setChecked(isKeyPairEnabled);
+    m_ownKeyPairCheckBox->setEnabled(isKeyPairEnabled || !m_keystorePathBeforeDisabling.isEmpty() ||
+                                     findKeytool().has_value());
+    m_ownKeyPairRow->setExplanation(keyPairExplanation());
     const KeystoreInspectionResult survey =
         m_session.packs().keystore.value_or(KeystoreInspectionResult());
     m_certificateRow->setVisible(hasKeystoreFile(m_session.plan()) && survey.certificate &&

@@ -13,16 +13,19 @@ class FormRow;
 class PlanPage;
 class PlanSession;
 
-/// The rows of the Security tab that turn the cluster's key pair on, choose the user's own
-/// keystore, and renew and export the certificate.
+/// The form rows for the cluster's key pair, on the Security tab of the Nodes page. With them, the
+/// user replaces WSO2's default key, chooses a keystore file, and renews or exports the
+/// certificate.
 class KeyPairRows : public QObject {
     Q_OBJECT
 
 public:
-    /// Adds the check box and the field for the keystore to `form`, which owns this object.
+    /// Adds two rows to `form`: the check box "Give the cluster its own key pair", and the field
+    /// for the keystore's path. `form` takes ownership of this object.
     KeyPairRows(Form &form, const PlanPage &page);
 
-    /// Adds the row for the certificate, which follows the row for the keystore's password.
+    /// Adds the form row that describes the cluster's certificate. Call this function after adding
+    /// the row for the keystore password, so that the certificate appears below that row.
     void addCertificateRow();
 
 private:
@@ -36,13 +39,13 @@ private:
     Form &m_form;
     PlanSession &m_session;
     ClusterKeys &m_clusterKeys;
-    QCheckBox *m_checkBox;
-    FormRow *m_checkBoxRow;
+    QCheckBox *m_ownKeyPairCheckBox;
+    FormRow *m_ownKeyPairRow;
     FormRow *m_certificateRow = nullptr;
     QPushButton *m_exportButton = nullptr;
-    /// The keystore that was removed from the plan when the check box was cleared. Checking the box
-    /// restores it.
-    QString m_removedKeystore;
+    /// The keystore path that the plan had before the user unchecked "Give the cluster its own key
+    /// pair". It is put back into the plan if the user checks the box again.
+    QString m_keystorePathBeforeDisabling;
 };
 
 } // namespace das

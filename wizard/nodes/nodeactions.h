@@ -36,8 +36,8 @@ public:
     void updateActionsEnabled();
 
 signals:
-    /// Emitted when the pasted text has several cells or is invalid for the current cell. The plan
-    /// is still unchanged; NodesPage responds by showing a preview of `cells`.
+    /// Emitted when the user pastes several spreadsheet cells, or text that is invalid for the
+    /// current cell. The plan is not changed yet: NodesPage first shows a preview of `cells`.
     void rowsPasted(const QList<QStringList> &cells);
 
 private:

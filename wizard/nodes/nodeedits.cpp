@@ -23,16 +23,16 @@ void renameNode(ClusterPlan &plan, int row, const QString &id)
     node.id = id;
 }
 
-/// Gives the nodes in `rows` consecutive IDs, such as "das1", "das2", "das3" if `firstId` is
-/// "das1". `firstId` is always used; the generated IDs skip those of the nodes outside `rows`.
+/// Renames the nodes in `rows` to a numbered series that starts with `firstId`, such as "das1",
+/// "das2", "das3". After the first ID, the series skips IDs that other nodes already have.
 void renameNodesInSeries(ClusterPlan &plan, const QList<int> &rows, const QString &firstId)
 {
     QStringList unselectedNodeIds;
     for (int row = 0; row < plan.nodes.size(); ++row)
         if (!rows.contains(row))
             unselectedNodeIds.append(plan.nodes[row].id);
-    // Keep `firstId` as the user typed it. If it is a duplicate, the plan's validation reports
-    // that.
+    // The first node gets exactly the ID that the user typed, even if another node has that ID. The
+    // plan's validation then reports the duplicate.
     QStringList newNodeIds{firstId};
     for (int increment = 1; newNodeIds.size() < rows.size(); ++increment)
         if (const QString id = incrementedName(firstId, increment);
@@ -132,7 +132,8 @@ QList<int> duplicateRows(ClusterPlan &plan, const ProductProfile *profile, const
         fillNamesFromTemplate(plan, originalNode, copy);
         freePorts.assignPorts(copy);
         addedRows.append(rows.last() + 1 + static_cast<int>(addedRows.size()));
-        // Add this copy to the plan now, so that the next copy sees which names are taken.
+        // Insert the duplicated node into the plan right away, so that the next duplicate does not
+        // get the same name.
         plan.nodes.insert(addedRows.last(), copy);
     }
     return addedRows;
@@ -166,12 +167,13 @@ QStringList expandCellRange(NodeColumn column, const QString &text)
 void setCellsDownwards(ClusterPlan &plan, const ProductProfile *profile, int firstRow,
                        NodeColumn column, const QStringList &values)
 {
-    const qsizetype existingCount = std::min(values.size(), plan.nodes.size() - firstRow);
-    for (int i = 0; i < existingCount; ++i)
+    const qsizetype valueCountForExistingRows =
+        std::min(values.size(), plan.nodes.size() - firstRow);
+    for (int i = 0; i < valueCountForExistingRows; ++i)
         setCells(plan, {firstRow + i}, column, values[i]);
-    const ClusterPlan existingPlan = plan;
-    PortAllocator freePorts(existingPlan, profile);
-    for (const QString &value : values.sliced(existingCount)) {
+    const ClusterPlan planBeforeAddingNodes = plan;
+    PortAllocator freePorts(planBeforeAddingNodes, profile);
+    for (const QString &value : values.sliced(valueCountForExistingRows)) {
         NodePlan node = suggestedNode(plan, &plan.nodes.constLast());
         setCellText(node, column, value);
         freePorts.assignPorts(node);

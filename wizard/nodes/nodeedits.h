@@ -34,8 +34,8 @@ void moveRowsOneStep(ClusterPlan &plan, const QList<int> &rows, int direction);
 /// Returns the values of a range such as "192.0.2.[21-27]", or of a list of addresses. Returns an
 /// empty list if `text` is neither, or if the column does not accept ranges.
 QStringList expandCellRange(NodeColumn column, const QString &text);
-/// Sets `column` to one of `values` in each row from `firstRow` on. If the table has too few rows,
-/// nodes with the roles of the last one are added.
+/// Writes `values` into consecutive cells of `column`, from `firstRow` downwards. If there are more
+/// values than rows, new nodes are appended, which get the roles of the last node.
 void setCellsDownwards(ClusterPlan &plan, const ProductProfile *profile, int firstRow,
                        NodeColumn column, const QStringList &values);
 

@@ -237,8 +237,8 @@ private:
 
 /// Chooses unused ports for the pasted nodes that are new or have just received their first
 /// address. Ports that the user pasted are kept.
-void assignPortsToPasted(const ClusterPlan &plan, const ProductProfile *profile,
-                         const PastedTable &paste, QList<PastedNode> &pastedNodes)
+void assignFreePortsToPastedNodes(const ClusterPlan &plan, const ProductProfile *profile,
+                                  const PastedTable &paste, QList<PastedNode> &pastedNodes)
 {
     ClusterPlan planWithAssignedPorts = plan;
     QList<PastedNode *> nodesNeedingPorts;
@@ -317,12 +317,12 @@ QList<QStringList> parseClipboardCells(const QString &text)
 const QList<PasteTarget> &allPasteTargets()
 {
     static const QList<PasteTarget> targets = [] {
-        QList<PasteTarget> orderedTargets{{}, {NodeColumn::Id}, {.isRoleList = true}};
+        QList<PasteTarget> targetsInMenuOrder{{}, {NodeColumn::Id}, {.isRoleList = true}};
         for (int i = 1; i < kNodeColumnCount; ++i) {
             if (static_cast<NodeColumn>(i) != NodeColumn::HttpsPort)
-                orderedTargets.append({static_cast<NodeColumn>(i)});
+                targetsInMenuOrder.append({static_cast<NodeColumn>(i)});
         }
-        return orderedTargets;
+        return targetsInMenuOrder;
     }();
     return targets;
 }
@@ -375,7 +375,7 @@ QList<PastedNode> convertRowsToNodes(const ClusterPlan &plan, const ProductProfi
     QList<PastedNode> pastedNodes;
     for (const QStringList &row : paste.rows)
         pastedNodes.append(rowConverter.convertRow(row));
-    assignPortsToPasted(plan, profile, paste, pastedNodes);
+    assignFreePortsToPastedNodes(plan, profile, paste, pastedNodes);
     return pastedNodes;
 }
 

@@ -62,12 +62,13 @@ struct PastedNode {
     /// A message that explains why the row is skipped. Empty if the row is valid.
     QString skipReason = {};
 };
-/// Returns the node that each pasted row would produce, without changing the plan.
+/// Returns the node that each pasted row would produce, without changing the plan. Values that a
+/// new node lacks are generated.
 ///
-/// If `updatesExistingNodes` is set, a row that has a name overwrites the node with that name. Rows
-/// without a name overwrite nodes from top to bottom. They skip nodes whose roles differ from the
-/// pasted roles, and nodes that have an address unless all nodes have one. Values that a new node
-/// lacks are generated.
+/// If `updatesExistingNodes` is set, a row with a node name overwrites the node of that name. Rows
+/// without a name overwrite the existing nodes from top to bottom, with two exceptions. A node is
+/// passed over if its roles differ from the pasted roles. A node that has an address is passed over
+/// if the plan also has nodes without one.
 QList<PastedNode> convertRowsToNodes(const ClusterPlan &plan, const ProductProfile *profile,
                                      const PastedTable &paste);
 /// Updates or appends `nodes` in the plan, except for skipped rows. Returns the affected rows.

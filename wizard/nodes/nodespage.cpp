@@ -31,7 +31,7 @@ namespace {
 
 const QStringList kAdvancedTabSettingPaths{u"cluster"_s, u"spark"_s, u"eventProcessor"_s};
 const QStringList kSecurityTabSettingPaths{u"security"_s, u"admin"_s, u"keystore"_s};
-/// The indexes of the tabs with forms, which follow the two tabs of the node table.
+/// The position of the Security tab in the tab bar. Tabs 0 and 1 show the node table.
 constexpr int kSecurityTabIndex = 2;
 constexpr int kAdvancedTabIndex = 3;
 
@@ -70,7 +70,7 @@ NodesPage::NodesPage(PlanSession &session)
     tableLayout->addWidget(m_table, 1);
     body()->addLayout(tableLayout, 1);
     body()->addWidget(m_issueStrip);
-    buildEmptyState();
+    buildEmptyTablePlaceholder();
     connect(m_tabBar, &QTabBar::currentChanged, this, &NodesPage::showTab);
     connect(m_table, &NodeTable::columnSetChanged, this, [this](NodeColumnSet columnSet) {
         m_tabBar->setCurrentIndex(static_cast<int>(columnSet));
@@ -144,8 +144,8 @@ void NodesPage::load(const ClusterPlan &plan)
     // Some DAS versions cannot save the event processor's state in a high-availability cluster, so
     // hide that option for them (facts: event processing, state).
     const ProductProfile *profile = session().profile();
-    m_processorPersistenceRow->setVisible(profile != nullptr &&
-                                          profile->traits.supportsHaPersistence);
+    m_eventProcessorPersistenceRow->setVisible(profile != nullptr &&
+                                               profile->traits.supportsHaPersistence);
     const auto analyzerCount = static_cast<int>(plan.nodesWith(Role::Analyzer).size());
     m_analyzerCountLabel->setText(tr("of %n analyzers", nullptr, analyzerCount));
     updateTabIcons();
@@ -171,8 +171,9 @@ QWidget *NodesPage::buildToolRow()
     for (QAction *action : m_nodeActions->actionsOnSelectedRows())
         addToolButton(toolLayout, action, false);
     QToolButton *fillButton = addToolButton(toolLayout, m_nodeActions->fillSeriesAction(), false);
-    // Ctrl+click on the Fill button copies values without incrementing them. The button needs its
-    // own handler for this: the QAction would mistake its shortcut Ctrl+D for a Ctrl+click.
+    // Disconnect the Fill button from its QAction, so that the button can have its own click
+    // handler. That handler treats Ctrl+click as "copy without incrementing". The QAction cannot
+    // check for Ctrl itself, because its shortcut, Ctrl+D, also holds that key down.
     disconnect(fillButton, nullptr, m_nodeActions->fillSeriesAction(), nullptr);
     connect(fillButton, &QToolButton::clicked, this, [this] {
         m_nodeActions->fillDown(QApplication::keyboardModifiers().testFlag(Qt::ControlModifier));
@@ -183,7 +184,7 @@ QWidget *NodesPage::buildToolRow()
     return row;
 }
 
-void NodesPage::buildEmptyState()
+void NodesPage::buildEmptyTablePlaceholder()
 {
     m_emptyTablePlaceholder =
         new EmptyState(u"server"_s, tr("No nodes"),
@@ -227,9 +228,10 @@ void NodesPage::addAdvancedTabFields()
     row->addLineEdit({u"spark/symbolicLink"_s, u"sparkSymbolicLinkEdit"_s});
     row->setExplanation(tr("On every node, this link leads to the installation folder."));
 
-    m_processorPersistenceRow = m_advancedForm->addRow();
-    m_processorPersistenceRow->addCheckBox(u"eventProcessor/persistence"_s, u"persistenceCheck"_s);
-    m_processorPersistenceRow->setExplanation(
+    m_eventProcessorPersistenceRow = m_advancedForm->addRow();
+    m_eventProcessorPersistenceRow->addCheckBox(u"eventProcessor/persistence"_s,
+                                                u"persistenceCheck"_s);
+    m_eventProcessorPersistenceRow->setExplanation(
         tr("Receivers in HA mode resume their queries after a restart."));
 
     row = m_advancedForm->addRow();
@@ -238,7 +240,8 @@ void NodesPage::addAdvancedTabFields()
                            "keystore password."));
 }
 
-/// Switches to `tabIndex`. The last two tabs replace the table and its tool buttons with a form.
+/// Shows the tab at `tabIndex`. The Security and Advanced tabs show a form, so they hide the node
+/// table and its tool buttons.
 void NodesPage::showTab(int tabIndex)
 {
     const bool isTableTab = tabIndex < kSecurityTabIndex;
@@ -259,7 +262,7 @@ void NodesPage::updateTabIcons()
     const auto worstSeverityOfForm = [this](int tabIndex) {
         const QList<Issue> issues = session().issuesForSettings(
             tabIndex == kSecurityTabIndex ? kSecurityTabSettingPaths : kAdvancedTabSettingPaths);
-        // Issues are sorted with errors first.
+        // The first issue is the most severe one, because the list is sorted with errors first.
         return issues.isEmpty() ? Severity::Hint : issues.first().severity;
     };
     for (int tabIndex = 0; tabIndex < m_tabBar->count(); ++tabIndex) {

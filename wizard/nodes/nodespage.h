@@ -36,7 +36,7 @@ protected:
 
 private:
     QWidget *buildToolRow();
-    void buildEmptyState();
+    void buildEmptyTablePlaceholder();
     void addAdvancedTabFields();
     void showTab(int tabIndex);
     void updateTabIcons();
@@ -47,13 +47,14 @@ private:
     NodeActions *m_nodeActions;
     QTabBar *m_tabBar;
     IssueStrip *m_issueStrip;
-    PastePopover *m_pastePopover = nullptr; ///< Created on the first paste.
+    /// The popover that previews pasted spreadsheet rows. It is null until the first paste.
+    PastePopover *m_pastePopover = nullptr;
     EmptyState *m_emptyTablePlaceholder = nullptr;
     QToolButton *m_addNodeButton = nullptr;
     Form *m_securityForm = nullptr;
     Form *m_advancedForm = nullptr;
     QLabel *m_analyzerCountLabel = nullptr;
-    FormRow *m_processorPersistenceRow = nullptr;
+    FormRow *m_eventProcessorPersistenceRow = nullptr;
 };
 
 } // namespace das

@@ -18,7 +18,7 @@ namespace das {
 
 namespace {
 
-bool reservesIconSpace(NodeColumn column)
+bool needsSpaceForIssueIcon(NodeColumn column)
 {
     // Only the address and port columns are widened so that an issue icon fits beside the full
     // text. In other columns, an icon shortens the visible text.
@@ -219,10 +219,10 @@ void NodeTable::buildHeaders()
     rowHeader->setSectionsMovable(true);
     rowHeader->setSectionResizeMode(QHeaderView::Fixed);
     rowHeader->setToolTip(tr("Drag a number to move its row"));
-    connect(rowHeader, &QHeaderView::sectionMoved, this, &NodeTable::forwardRowDrag);
+    connect(rowHeader, &QHeaderView::sectionMoved, this, &NodeTable::onRowHeaderDragged);
 }
 
-void NodeTable::forwardRowDrag(int /*logicalIndex*/, int from, int to)
+void NodeTable::onRowHeaderDragged(int /*logicalIndex*/, int from, int to)
 {
     // Undo the move that QHeaderView has just made. rowDragged() reorders the nodes in the model,
     // so the row would otherwise move twice.
@@ -288,7 +288,7 @@ int NodeTable::preferredWidth(NodeColumn column) const
     const int textWidth =
         std::max(metrics.horizontalAdvance(columnTitle(column)),
                  metrics.horizontalAdvance(columnWidthSample(column)) +
-                     (reservesIconSpace(column) ? NodeDelegate::issueIconWidth(font()) : 0));
+                     (needsSpaceForIssueIcon(column) ? NodeDelegate::issueIconWidth(font()) : 0));
     const int paddedTextWidth = textWidth + Grid(font()).lines(2.0 / 3) + 4;
     // Columns of roles and ports have a fixed width. Columns of names and paths grow to fit their
     // content.

@@ -21,7 +21,8 @@ public:
     NodeDelegate *nodeDelegate() const { return m_delegate; }
     NodeColumnSet columnSet() const { return m_columnSet; }
     void setColumnSet(NodeColumnSet columnSet);
-    /// Hides `columns`, which do not apply to the current plan, and shows all other columns again.
+    /// Hides the table columns in `columns` and shows all others again. Use it for columns whose
+    /// settings do not apply to the current plan.
     void setInapplicableColumns(const QList<NodeColumn> &columns);
 
     /// Returns the rows that contain a selected cell, in ascending order.
@@ -62,7 +63,7 @@ private:
     void updateColumnVisibility();
     void updateColumnWidths();
     int preferredWidth(NodeColumn column) const;
-    void forwardRowDrag(int logicalIndex, int from, int to);
+    void onRowHeaderDragged(int logicalIndex, int from, int to);
 
     NodeTableModel &m_model;
     NodeDelegate *m_delegate;

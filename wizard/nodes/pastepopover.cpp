@@ -112,7 +112,8 @@ PastePopover::PastePopover(PlanSession &session, QWidget *coveredWidget)
 void PastePopover::openFor(const QList<QStringList> &cells, QWidget *anchor, int width)
 {
     m_pastedTable = detectPastedColumns(m_session.plan(), cells);
-    m_updateOrAppendGroup->button(m_pastedTable.updatesExistingNodes ? 1 : 0)->setChecked(true);
+    m_updateOrAppendButtonGroup->button(m_pastedTable.updatesExistingNodes ? 1 : 0)
+        ->setChecked(true);
     m_titleLabel->setText(
         tr("Paste %n rows", nullptr, static_cast<int>(m_pastedTable.rows.size())));
     m_explanationLabel->setText(
@@ -133,16 +134,16 @@ QLayout *PastePopover::buildUpdateOrAppendChoice()
     auto *updateOrAppendLayout = newLayout<QHBoxLayout>(m_updateOrAppendWidget);
     m_updateOrAppendLabel = new QLabel;
     updateOrAppendLayout->addWidget(m_updateOrAppendLabel);
-    m_updateOrAppendGroup = new QButtonGroup(this);
+    m_updateOrAppendButtonGroup = new QButtonGroup(this);
     const auto addRadioButton = [&](const QString &text, const QString &name, int id) {
         auto *button = new QRadioButton(text);
         button->setObjectName(name);
-        m_updateOrAppendGroup->addButton(button, id);
+        m_updateOrAppendButtonGroup->addButton(button, id);
         updateOrAppendLayout->addWidget(button);
     };
     addRadioButton(tr("Chan&ge the node"), u"pasteChangesRadio"_s, 1);
     addRadioButton(tr("Add it under a new na&me"), u"pasteAddsRadio"_s, 0);
-    connect(m_updateOrAppendGroup, &QButtonGroup::idClicked, this, [this](int id) {
+    connect(m_updateOrAppendButtonGroup, &QButtonGroup::idClicked, this, [this](int id) {
         m_pastedTable.updatesExistingNodes = id == 1;
         refresh();
     });
@@ -156,7 +157,7 @@ QLayout *PastePopover::buildFooter()
     auto *footer = newLayout<QHBoxLayout>();
     m_generatedValuesLabel = new SecondaryLabel(
         tr("Values in italics were generated from the name and the other nodes."));
-    // The large stretch factor gives the footer's spare width to the label, not to the spacer.
+    // Give the label a very large stretch factor, so that it takes all spare width in the footer.
     footer->addWidget(m_generatedValuesLabel, 1000);
     footer->addStretch(1);
     QPushButton *cancelButton = newButton(tr("Cancel"), u"pasteCancelButton"_s);

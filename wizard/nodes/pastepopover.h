@@ -49,7 +49,7 @@ private:
     PlanTable *m_table;
     QWidget *m_updateOrAppendWidget = nullptr;
     QLabel *m_updateOrAppendLabel = nullptr;
-    QButtonGroup *m_updateOrAppendGroup = nullptr;
+    QButtonGroup *m_updateOrAppendButtonGroup = nullptr;
     QLabel *m_generatedValuesLabel = nullptr;
     QPushButton *m_acceptButton = nullptr;
 };

@@ -52,7 +52,7 @@ Result<QStringList> expandNumberRange(QStringView numberRange, qsizetype offsetI
             offsetInInput);
     if (to - from >= kMaxRangeSize)
         return tooManyValuesError(offsetInInput);
-    // A leading zero pads all numbers to the width of the first number.
+    // If the range starts with a zero, as in "01-12", pad all its numbers to the same length.
     const int width = first.startsWith(u'0') ? static_cast<int>(first.size()) : 0;
     QStringList values;
     for (int number = from; number <= to; ++number)
@@ -73,8 +73,8 @@ Result<QStringList> expandBracket(QStringView bracketContent, qsizetype offsetIn
     return values;
 }
 
-/// Expands one pattern. `offsetInInput` is the pattern's offset in the input, used in error
-/// messages.
+/// Expands one pattern such as "das[1-3]" to "das1", "das2" and "das3". `offsetInInput` is the
+/// position of the pattern in the user's text, which error messages report.
 Result<QStringList> expandPattern(QStringView pattern, qsizetype offsetInInput)
 {
     QStringList values{QString()};

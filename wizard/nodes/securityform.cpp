@@ -44,12 +44,12 @@ FormRow *SecurityForm::addPasswordRow(const QString &label, const QString &name,
     connect(copyButton, &QPushButton::clicked, this,
             [field] { copyPasswordToClipboard(field->text()); });
     GeneratedPasswords &passwords = GeneratedPasswords::of(session());
-    const auto showState = [this, row, copyButton, name, &passwords] {
+    const auto updateCopyButtonAndExplanation = [this, row, copyButton, name, &passwords] {
         copyButton->setEnabled(session().secrets().contains(name));
         row->setExplanation(passwords.storageText(name));
     };
-    connect(&passwords, &GeneratedPasswords::changed, this, showState);
-    showState();
+    connect(&passwords, &GeneratedPasswords::changed, this, updateCopyButtonAndExplanation);
+    updateCopyButtonAndExplanation();
     return row;
 }
 

@@ -6,8 +6,8 @@ namespace das {
 
 class PlanPage;
 
-/// The Security tab of the Nodes page. It edits the credentials that replace those of the product
-/// pack.
+/// The Security tab of the Nodes page. Here the user replaces WSO2's default administrator password
+/// and key pair, which are the same in every download.
 class SecurityForm : public Form {
     Q_OBJECT
 
@@ -15,8 +15,9 @@ public:
     SecurityForm(PlanSession &session, PlanPage &page);
 
 private:
-    /// Adds a row for the password `name`, which is one of generatedPasswordNames(). The row is
-    /// visible while the plan needs that password. `objectName` starts the names of its widgets.
+    /// Adds a form row for the administrator password or the keystore password; `name` says which.
+    /// The row is visible only while the plan needs that password. `objectName` is the prefix for
+    /// the object names of the row's widgets.
     FormRow *addPasswordRow(const QString &label, const QString &name, const QString &objectName);
 };
 

@@ -13,7 +13,8 @@
 #include <QStandardPaths>
 #include <QTextBrowser>
 
-// Q_INIT_RESOURCE cannot be used inside a namespace.
+// Registers the files of the user's guide with Qt's resource system. This function is at global
+// scope, because the macro Q_INIT_RESOURCE cannot be used inside a namespace.
 static void initGuideResource()
 {
     Q_INIT_RESOURCE(guide);
@@ -70,9 +71,9 @@ QMessageBox *newMessageBox(QWidget *window, const QString &text, const QString &
     return box;
 }
 
-void openWithTwoButtons(QMessageBox *box, const QString &acceptText,
-                        QMessageBox::ButtonRole acceptRole, const QString &rejectText,
-                        const std::function<void(bool)> &reportIsAccepted)
+void openAcceptRejectMessageBox(QMessageBox *box, const QString &acceptText,
+                                QMessageBox::ButtonRole acceptRole, const QString &rejectText,
+                                const std::function<void(bool)> &reportIsAccepted)
 {
     QPushButton *acceptButton = box->addButton(acceptText, acceptRole);
     QPushButton *rejectButton = box->addButton(rejectText, QMessageBox::RejectRole);
@@ -143,15 +144,15 @@ void Dialogs::askToSave(const QString &planName, const std::function<void(SaveAn
 void Dialogs::ask(const QString &text, const QString &detail, const QString &acceptText,
                   const QString &rejectText, const std::function<void(bool)> &callback)
 {
-    openWithTwoButtons(newMessageBox(m_window, text, detail), acceptText, QMessageBox::AcceptRole,
-                       rejectText, callback);
+    openAcceptRejectMessageBox(newMessageBox(m_window, text, detail), acceptText,
+                               QMessageBox::AcceptRole, rejectText, callback);
 }
 
 void Dialogs::confirm(const QString &text, const QString &detail, const QString &acceptText,
                       const QString &rejectText, const std::function<void(bool)> &callback)
 {
-    openWithTwoButtons(newMessageBox(m_window, text, detail), acceptText,
-                       QMessageBox::DestructiveRole, rejectText, callback);
+    openAcceptRejectMessageBox(newMessageBox(m_window, text, detail), acceptText,
+                               QMessageBox::DestructiveRole, rejectText, callback);
 }
 
 void Dialogs::askForPassword(const QString &label, const std::function<void(QString)> &callback)

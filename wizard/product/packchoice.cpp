@@ -229,9 +229,9 @@ void PackChoice::showInspectionState()
     m_statusIconAction->setVisible(m_inspection.has_value());
     if (m_inspection) {
         const bool isRecognised = m_inspection->profile != nullptr;
-        const bool isPathNonexistent = !m_inspection->survey;
+        const bool isPackFileMissing = !m_inspection->survey;
         m_statusIconAction->setIcon(icon(isRecognised        ? u"ok"_s
-                                         : isPathNonexistent ? u"warning"_s
+                                         : isPackFileMissing ? u"warning"_s
                                                              : u"error"_s));
         m_statusIconAction->setText(isRecognised ? tr("Detected pack")
                                                  : m_inspection->problem.message);

@@ -43,7 +43,8 @@ private:
     void chooseFile();
     void chooseFolder();
     void onPathTyped(const QString &text);
-    /// Inspects the plan's pack if its path differs from the path of the latest inspection.
+    /// Starts detecting the version of the plan's product pack, unless the same path was inspected
+    /// last time.
     void inspectIfPathChanged();
     void startPackInspection();
     void onInspectionFinished(const PackInspection &inspection);
@@ -67,13 +68,14 @@ private:
     std::optional<PackInspection> m_inspection;
     /// Delivers the result of the most recent background inspection of the product pack.
     QFutureWatcher<PackInspection> m_inspectionWatcher;
-    /// The pack path and product ID that are on display. They are kept so that the view is not
-    /// rebuilt when nothing has changed.
+    /// The path of the product pack and the product ID that m_packView currently shows, joined by a
+    /// space. The view is rebuilt only when this text changes.
     QString m_displayedPathAndProduct;
     /// Whether the plan switches to the product version that is detected in the pack. This is true
     /// if the user has just chosen the pack, and false if the pack came with an opened plan.
     bool m_shouldUseDetectedProduct = false;
-    /// True while the pack path comes from a plan that is being opened, not from the user's input.
+    /// True while a plan is being opened. The product pack's path then comes from that plan and not
+    /// from the user, so inspecting the pack must not change the plan's product version.
     bool m_isOpeningPlan = true;
 };
 

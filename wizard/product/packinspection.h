@@ -20,8 +20,8 @@ struct PackInspection {
     /// reason.
     std::optional<PackInspectionResult> survey = {};
 
-    // The reason why the pack is not recognised. This member and the following ones are empty for a
-    // recognised pack.
+    // The reason why the product pack (the zip from WSO2) was not recognised as a supported product
+    // version. If the pack was recognised, this member and those below it are empty.
     Issue problem = {};
     StepStatus status = {};
     QString reasonNotReady = {};

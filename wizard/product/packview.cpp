@@ -51,7 +51,8 @@ void PackView::clear()
 {
     if (m_content != nullptr) {
         m_content->hide();
-        // The deletion is deferred, because a button in the content may be handling a click.
+        // Use deleteLater(), because this code may run in the click handler of a button that is
+        // inside m_content.
         m_content->deleteLater();
     }
     m_content = new QWidget;

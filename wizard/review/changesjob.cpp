@@ -12,8 +12,9 @@ namespace das {
 
 namespace {
 
-/// Returns a task that creates the diffs of a node and appends them to `preview`.
-NodeTask newDiffTask(ClusterPreview &preview, const ChangeReview &review)
+/// Returns the function that is run for each node to compute the diffs of the node's changed files.
+/// The results are appended to `preview`.
+NodeTask createNodeDiffTask(ClusterPreview &preview, const ChangeReview &review)
 {
     return [&preview, &review, maskedDiffs = NodeDiffCache(PasswordVisibility::Masked),
             unmaskedDiffs = NodeDiffCache(PasswordVisibility::Shown)](
@@ -23,9 +24,9 @@ NodeTask newDiffTask(ClusterPreview &preview, const ChangeReview &review)
             changes.nodeId, review.baseline(index), {}, changes.refusalReason, review.move(index)};
         for (const FileChange &file : changes.files) {
             const FileDiff masked = maskedDiffs.cachedUnifiedDiff(changes.nodeId, file);
-            const bool hasSecret = masked.unified.contains(kMaskedPassword);
+            const bool diffContainsPassword = masked.unified.contains(kMaskedPassword);
             node.files.append({file, masked,
-                               hasSecret
+                               diffContainsPassword
                                    ? unmaskedDiffs.cachedUnifiedDiff(changes.nodeId, file).unified
                                    : masked.unified});
         }
@@ -37,22 +38,22 @@ Result<ClusterPreview> computeClusterPreview(DeploymentInput work,
                                              const QStringList &replacedPasswords,
                                              const Progress &progress)
 {
-    const bool hasPack = QFileInfo::exists(work.source);
-    const auto newReview = [&] {
+    const bool productPackExists = QFileInfo::exists(work.source);
+    const auto createChangeReview = [&] {
         ChangeReview review(work, replacedPasswords);
-        if (!hasPack)
+        if (!productPackExists)
             review.selectNodesWithOwnFiles();
         return review;
     };
     ClusterPreview preview;
-    preview.passwords = choosePasswords(work, newReview().sources(), replacedPasswords);
-    preview.bundlePasswords =
-        hasPack ? choosePasswords(work, bundleSources(work), replacedPasswords) : preview.passwords;
+    preview.passwords = choosePasswords(work, createChangeReview().sources(), replacedPasswords);
+    preview.bundlePasswords = productPackExists
+                                  ? choosePasswords(work, bundleSources(work), replacedPasswords)
+                                  : preview.passwords;
     work.secrets = preview.passwords.secrets;
-    const ChangeReview review = newReview();
-    return review.run([&] { return newDiffTask(preview, review); }, progress).map([&preview] {
-        return preview;
-    });
+    const ChangeReview review = createChangeReview();
+    return review.run([&] { return createNodeDiffTask(preview, review); }, progress)
+        .map([&preview] { return preview; });
 }
 
 } // namespace

@@ -24,15 +24,15 @@ ChangeSummary::ChangeSummary(PlanPage &page, PlanSession &session)
       m_icon(new StateIcon),
       m_headline(newHeading({}, 1.2)),
       m_changedValuesLabel(new QLabel),
-      m_notes(new SecondaryLabel),
+      m_notesLabel(new SecondaryLabel),
       m_buttonLayout(newLayout<QHBoxLayout>()),
       m_goToErrorButton(newButton({}, u"goToCauseButton"_s)),
       m_passwordButton(newButton({}, u"changePasswordButton"_s))
 {
     m_headline->setObjectName(u"reviewHeadline"_s);
     m_changedValuesLabel->setObjectName(u"reviewValues"_s);
-    m_notes->setObjectName(u"reviewNotes"_s);
-    for (QLabel *label : {m_headline, m_changedValuesLabel, m_notes}) {
+    m_notesLabel->setObjectName(u"reviewNotes"_s);
+    for (QLabel *label : {m_headline, m_changedValuesLabel, m_notesLabel}) {
         label->setTextFormat(Qt::PlainText);
         label->setWordWrap(true);
     }
@@ -47,10 +47,10 @@ ChangeSummary::ChangeSummary(PlanPage &page, PlanSession &session)
     auto *layout = newLayout<QVBoxLayout>(this, 1.0 / 6);
     layout->addLayout(top);
     layout->addWidget(m_changedValuesLabel);
-    layout->addWidget(m_notes);
+    layout->addWidget(m_notesLabel);
     connect(m_goToErrorButton, &QPushButton::clicked, this,
             [this] { emit m_page.stepRequested(m_changes.stepToFix()); });
-    connect(m_passwordButton, &QPushButton::clicked, this, &ChangeSummary::changeOrKeepPasswords);
+    connect(m_passwordButton, &QPushButton::clicked, this, &ChangeSummary::onPasswordButtonClicked);
     connect(&m_changes, &PlannedChanges::changed, this, &ChangeSummary::refresh);
     m_passwordButton->hide();
     refresh();
@@ -102,8 +102,8 @@ void ChangeSummary::showText(const QString &iconName, const QString &headline,
     m_headline->setText(headline);
     m_changedValuesLabel->setText(values.join(u'\n'));
     m_changedValuesLabel->setVisible(!values.isEmpty());
-    m_notes->setText(notes.join(u' ').simplified());
-    m_notes->setVisible(!notes.isEmpty());
+    m_notesLabel->setText(notes.join(u' ').simplified());
+    m_notesLabel->setVisible(!notes.isEmpty());
     if (isVisible() && m_changes.state() == PlannedChanges::State::Ready)
         announce(*m_headline, headline);
 }
@@ -129,13 +129,13 @@ QStringList ChangeSummary::passwordSentences() const
     return sentences;
 }
 
-void ChangeSummary::changeOrKeepPasswords()
+void ChangeSummary::onPasswordButtonClicked()
 {
     if (!m_changes.replacedPasswords().isEmpty())
         return m_changes.keepPasswords();
-    if (m_passwordChange == nullptr)
-        m_passwordChange = new PasswordChange(m_session, &m_page);
-    m_passwordChange->open(m_passwordButton);
+    if (m_passwordChangePopover == nullptr)
+        m_passwordChangePopover = new PasswordChange(m_session, &m_page);
+    m_passwordChangePopover->open(m_passwordButton);
 }
 
 } // namespace das

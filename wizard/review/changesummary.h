@@ -21,7 +21,7 @@ class ChangeSummary : public Panel {
 public:
     ChangeSummary(PlanPage &page, PlanSession &session);
 
-    /// Adds a button beside the headline.
+    /// Adds `button` next to the summary's headline, such as "28 files on 7 nodes will change".
     void addButton(QPushButton *button);
 
 private:
@@ -29,7 +29,7 @@ private:
     void showText(const QString &iconName, const QString &headline, const QStringList &values,
                   const QStringList &notes);
     QStringList passwordSentences() const;
-    void changeOrKeepPasswords();
+    void onPasswordButtonClicked();
 
     PlanPage &m_page;
     PlanSession &m_session;
@@ -37,11 +37,12 @@ private:
     StateIcon *m_icon;
     QLabel *m_headline;
     QLabel *m_changedValuesLabel;
-    QLabel *m_notes;
+    QLabel *m_notesLabel;
     QHBoxLayout *m_buttonLayout;
     QPushButton *m_goToErrorButton;
     QPushButton *m_passwordButton;
-    PasswordChange *m_passwordChange = nullptr; ///< Created on first use.
+    /// The popover that asks for a new password. It is null until first used.
+    PasswordChange *m_passwordChangePopover = nullptr;
 };
 
 } // namespace das

@@ -43,19 +43,19 @@ ChangesView::ChangesView(PlannedChanges &changes)
     addWidget(createDiffPane());
     setStretchFactor(1, 1);
     setSizes({Grid(this).chars(kTreeWidthChars), Grid(this).chars(2 * kTreeWidthChars)});
-    connect(&m_changes, &PlannedChanges::changed, this, &ChangesView::fillTree);
+    connect(&m_changes, &PlannedChanges::changed, this, &ChangesView::populateChangeTree);
     auto *findShortcut = new QShortcut(QKeySequence::Find, this);
     connect(findShortcut, &QShortcut::activated, this, [this] {
         m_searchEdit->setFocus(Qt::ShortcutFocusReason);
         m_searchEdit->selectAll();
     });
-    fillTree();
+    populateChangeTree();
 }
 
 ChangesView::~ChangesView()
 {
-    // Child widgets emit signals during their destruction, when this object's members are already
-    // gone.
+    // Disconnect from the child widgets now. They emit signals while they are destroyed, which
+    // would call slots of this object after its members have been destroyed.
     m_tree->selectionModel()->disconnect(this);
     m_diffView->disconnect(this);
 }
@@ -63,9 +63,9 @@ ChangesView::~ChangesView()
 void ChangesView::goToNextChange(bool forward)
 {
     const int next = m_diffView->currentChange() + (forward ? 1 : -1);
-    if (m_fileIndex >= 0 && next >= 0 && next < m_diffView->changeCount())
+    if (m_selectedFileIndex >= 0 && next >= 0 && next < m_diffView->changeCount())
         return m_diffView->setCurrentChange(next);
-    if (m_tree->goToNeighbourFile(m_nodeIndex, m_fileIndex, forward) && !forward)
+    if (m_tree->goToNeighbourFile(m_selectedNodeIndex, m_selectedFileIndex, forward) && !forward)
         m_diffView->setCurrentChange(m_diffView->changeCount() - 1);
 }
 
@@ -93,8 +93,8 @@ bool ChangesView::eventFilter(QObject *watched, QEvent *event)
 
 QWidget *ChangesView::createTreePane()
 {
-    auto *side = new QWidget;
-    auto *layout = newLayout<QVBoxLayout>(side);
+    auto *pane = new QWidget;
+    auto *layout = newLayout<QVBoxLayout>(pane);
     m_searchEdit = new QLineEdit;
     m_searchEdit->setObjectName(u"changesSearchEdit"_s);
     m_searchEdit->setPlaceholderText(tr("Find node, file, or value"));
@@ -108,15 +108,15 @@ QWidget *ChangesView::createTreePane()
     connect(m_searchEdit, &QLineEdit::textChanged, m_tree, &ChangeTree::search);
     layout->addWidget(m_searchEdit);
     connect(m_tree->selectionModel(), &QItemSelectionModel::currentChanged, this,
-            &ChangesView::showCurrent);
+            &ChangesView::showDiffForTreeRow);
     layout->addWidget(m_tree, 1);
-    return side;
+    return pane;
 }
 
 QWidget *ChangesView::createDiffPane()
 {
-    auto *side = new QWidget;
-    auto *layout = newLayout<QVBoxLayout>(side, 1.0 / 3);
+    auto *pane = new QWidget;
+    auto *layout = newLayout<QVBoxLayout>(pane, 1.0 / 3);
     auto *optionsRow = new WrappingRow(1);
     auto *groupingRow = newLayout<QHBoxLayout>();
     m_groupingComboBox = new QComboBox;
@@ -124,13 +124,14 @@ QWidget *ChangesView::createDiffPane()
     m_groupingComboBox->setAccessibleName(tr("Group by"));
     setHelp(*m_groupingComboBox, tr("Groups the changes by node or by file."));
     m_groupingComboBox->addItems({tr("Group by node"), tr("Group by file")});
-    connect(m_groupingComboBox, &QComboBox::currentIndexChanged, this, &ChangesView::fillTree);
+    connect(m_groupingComboBox, &QComboBox::currentIndexChanged, this,
+            &ChangesView::populateChangeTree);
     m_lineCountLabel = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
     m_lineCountLabel->setObjectName(u"changesCounts"_s);
     m_showPasswordsCheckBox = new QCheckBox(tr("Show pass&words"));
     m_showPasswordsCheckBox->setObjectName(u"showPasswordsCheck"_s);
     setHelp(*m_showPasswordsCheckBox, tr("Passwords are hidden again when you leave the page."));
-    connect(m_showPasswordsCheckBox, &QCheckBox::toggled, this, &ChangesView::showFile);
+    connect(m_showPasswordsCheckBox, &QCheckBox::toggled, this, &ChangesView::showSelectedFileDiff);
     groupingRow->addWidget(m_groupingComboBox);
     groupingRow->addStretch();
     groupingRow->addWidget(m_lineCountLabel);
@@ -143,9 +144,9 @@ QWidget *ChangesView::createDiffPane()
     m_fileLabel->setObjectName(u"changesFileLabel"_s);
     m_nodeLabel = new SecondaryLabel;
     m_nodeLabel->setWordWrap(false);
-    m_positionLabel = new SecondaryLabel;
-    m_positionLabel->setObjectName(u"changesPositionLabel"_s);
-    m_positionLabel->setWordWrap(false);
+    m_changeNumberLabel = new SecondaryLabel;
+    m_changeNumberLabel->setObjectName(u"changesPositionLabel"_s);
+    m_changeNumberLabel->setWordWrap(false);
     QToolButton *previousButton =
         newToolButton(u"up"_s, tr("Previous change (Shift+F8)"), u"previousChangeButton"_s);
     QToolButton *nextButton =
@@ -159,7 +160,7 @@ QWidget *ChangesView::createDiffPane()
     fileRow->addWidget(m_nodeLabel);
     fileRow->addStretch();
     for (QWidget *widget :
-         {static_cast<QWidget *>(m_positionLabel), static_cast<QWidget *>(previousButton),
+         {static_cast<QWidget *>(m_changeNumberLabel), static_cast<QWidget *>(previousButton),
           static_cast<QWidget *>(nextButton), static_cast<QWidget *>(copyButton)})
         fileRow->addWidget(widget);
     layout->addLayout(fileRow);
@@ -167,26 +168,27 @@ QWidget *ChangesView::createDiffPane()
     m_diffView = new DiffView;
     m_diffView->setObjectName(u"changesDiff"_s);
     m_diffView->setAccessibleName(tr("Changes in the file"));
-    connect(m_diffView, &DiffView::currentChangeChanged, this, &ChangesView::updatePositionLabel);
+    connect(m_diffView, &DiffView::currentChangeChanged, this,
+            &ChangesView::updateChangeNumberLabel);
     layout->addWidget(m_diffView, 1);
-    return side;
+    return pane;
 }
 
-void ChangesView::fillTree()
+void ChangesView::populateChangeTree()
 {
     const ClusterPreview &preview = m_changes.preview();
     const bool isGroupedByNode = m_groupingComboBox->currentIndex() == 0;
-    m_nodeIndex = -1;
-    m_fileIndex = -1;
+    m_selectedNodeIndex = -1;
+    m_selectedFileIndex = -1;
     m_model->show(preview, isGroupedByNode ? ChangeTreeModel::Grouping::ByNode
                                            : ChangeTreeModel::Grouping::ByFile);
     m_lineCountLabel->setText(tr("%n lines", nullptr, preview.lineCount()));
     m_tree->goToFirstFile();
     if (!m_tree->currentIndex().isValid())
-        showFile();
+        showSelectedFileDiff();
 }
 
-void ChangesView::showCurrent(const QModelIndex &index)
+void ChangesView::showDiffForTreeRow(const QModelIndex &index)
 {
     if (!index.isValid())
         return;
@@ -194,26 +196,26 @@ void ChangesView::showCurrent(const QModelIndex &index)
     const int file = index.data(ChangeTreeModel::FileRole).toInt();
     if (file < 0)
         return;
-    if (node != m_nodeIndex || file != m_fileIndex) {
-        m_nodeIndex = node;
-        m_fileIndex = file;
-        showFile();
+    if (node != m_selectedNodeIndex || file != m_selectedFileIndex) {
+        m_selectedNodeIndex = node;
+        m_selectedFileIndex = file;
+        showSelectedFileDiff();
     }
     if (const int line = index.data(ChangeTreeModel::LineRole).toInt(); line > 0)
         m_diffView->goToLine(line);
 }
 
-void ChangesView::showFile()
+void ChangesView::showSelectedFileDiff()
 {
     const QList<NodePreview> &nodes = m_changes.preview().nodes;
-    if (m_nodeIndex < 0 || m_nodeIndex >= nodes.size()) {
+    if (m_selectedNodeIndex < 0 || m_selectedNodeIndex >= nodes.size()) {
         m_fileLabel->setText({});
         m_nodeLabel->clear();
         m_diffView->show({});
         return;
     }
-    const NodePreview &node = nodes[m_nodeIndex];
-    const FilePreview &file = node.files[m_fileIndex];
+    const NodePreview &node = nodes[m_selectedNodeIndex];
+    const FilePreview &file = node.files[m_selectedFileIndex];
     m_fileLabel->setText(file.change.path);
     m_nodeLabel->setText(tr("on %1").arg(node.nodeId));
     if (file.change.isBinary)
@@ -229,23 +231,24 @@ void ChangesView::showFile()
         m_diffView->setCurrentChange(change);
 }
 
-void ChangesView::updatePositionLabel()
+void ChangesView::updateChangeNumberLabel()
 {
-    m_positionLabel->setText(m_diffView->changeCount() == 0
-                                 ? QString()
-                                 : tr("Change %1 of %2")
-                                       .arg(m_diffView->currentChange() + 1)
-                                       .arg(m_diffView->changeCount()));
+    m_changeNumberLabel->setText(m_diffView->changeCount() == 0
+                                     ? QString()
+                                     : tr("Change %1 of %2")
+                                           .arg(m_diffView->currentChange() + 1)
+                                           .arg(m_diffView->changeCount()));
 }
 
 void ChangesView::copyDiff() const
 {
-    if (m_nodeIndex < 0 || m_fileIndex < 0)
+    if (m_selectedNodeIndex < 0 || m_selectedFileIndex < 0)
         return;
-    // Passwords are always masked, because other programs can read the clipboard.
+    // Copy the diff with masked passwords even if the view shows them, because other programs can
+    // read the clipboard.
     const ClusterPreview &preview = m_changes.preview();
     QGuiApplication::clipboard()->setText(
-        preview.nodes[m_nodeIndex].files[m_fileIndex].masked.unified);
+        preview.nodes[m_selectedNodeIndex].files[m_selectedFileIndex].masked.unified);
 }
 
 } // namespace das

@@ -34,10 +34,10 @@ protected:
 private:
     QWidget *createTreePane();
     QWidget *createDiffPane();
-    void fillTree();
-    void showCurrent(const QModelIndex &index);
-    void showFile();
-    void updatePositionLabel();
+    void populateChangeTree();
+    void showDiffForTreeRow(const QModelIndex &index);
+    void showSelectedFileDiff();
+    void updateChangeNumberLabel();
     void copyDiff() const;
 
     PlannedChanges &m_changes;
@@ -49,10 +49,10 @@ private:
     QCheckBox *m_showPasswordsCheckBox = nullptr;
     ElidedLabel *m_fileLabel = nullptr;
     QLabel *m_nodeLabel = nullptr;
-    QLabel *m_positionLabel = nullptr;
+    QLabel *m_changeNumberLabel = nullptr;
     DiffView *m_diffView = nullptr;
-    int m_nodeIndex = -1;
-    int m_fileIndex = -1;
+    int m_selectedNodeIndex = -1;
+    int m_selectedFileIndex = -1;
 };
 
 } // namespace das

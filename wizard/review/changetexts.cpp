@@ -10,9 +10,9 @@ namespace das {
 
 namespace {
 
-constexpr qsizetype kMaxValueLines = 3;
+constexpr qsizetype kMaxChangeSummaryLines = 3;
 
-QList<Change> allNodeEdits(const NodePreview &node)
+QList<Change> settingChangesInAllFiles(const NodePreview &node)
 {
     QList<Change> edits;
     for (const FilePreview &file : node.files)
@@ -20,9 +20,9 @@ QList<Change> allNodeEdits(const NodePreview &node)
     return edits;
 }
 
-bool isFirstConfiguration(const NodePreview &node)
+bool isConfiguredForFirstTime(const NodePreview &node)
 {
-    const QList<Change> edits = allNodeEdits(node);
+    const QList<Change> edits = settingChangesInAllFiles(node);
     return node.baseline == Baseline::OriginalFiles ||
            std::ranges::find(edits, u"clustering.enable"_s, &Change::editId) != edits.end();
 }
@@ -39,19 +39,20 @@ QString valueDifferenceText(const Change &edit)
     static const QRegularExpression urlDelimiterPattern(u"(?<=[/:?&;@])|(?=[/:?&;@])"_s);
     QStringList before = edit.before.split(urlDelimiterPattern, Qt::SkipEmptyParts);
     QStringList after = edit.after.split(urlDelimiterPattern, Qt::SkipEmptyParts);
-    const auto canShorten = [&] { return before.size() > 1 && after.size() > 1; };
-    while (canShorten() && before.first() == after.first()) {
+    const auto bothHaveSeveralParts = [&] { return before.size() > 1 && after.size() > 1; };
+    while (bothHaveSeveralParts() && before.first() == after.first()) {
         before.removeFirst();
         after.removeFirst();
     }
-    while (canShorten() && before.last() == after.last()) {
+    while (bothHaveSeveralParts() && before.last() == after.last()) {
         before.removeLast();
         after.removeLast();
     }
     return Text::tr("%1 → %2").arg(before.join(QString()), after.join(QString()));
 }
 
-/// Returns the descriptions of the changes of a node that is already configured.
+/// Returns a short text for each setting or file that will change on a node that was configured
+/// before, such as "JDBC URL: db1 → db2".
 QStringList describeChanges(const NodePreview &node)
 {
     QStringList texts;
@@ -72,24 +73,25 @@ QStringList describeChanges(const NodePreview &node)
     return texts;
 }
 
-/// Returns a line for each distinct move between installation folders, with the affected nodes.
-QStringList folderMoveTextLines(const ClusterPreview &preview)
+/// Returns lines of text about the nodes whose installation folder will change, such as "das1,
+/// das2: moves from /opt/a to /opt/b". Nodes with the same old and new folder share a line.
+QStringList describeInstallationFolderMoves(const ClusterPreview &preview)
 {
-    QMap<QString, QStringList> nodesByMove;
+    QMap<QString, QStringList> nodeIdsByMoveDescription;
     for (const NodePreview &node : preview.nodes) {
         if (node.move)
-            nodesByMove[node.move->description()].append(node.nodeId);
+            nodeIdsByMoveDescription[node.move->description()].append(node.nodeId);
     }
     QStringList lines;
-    for (const auto &[description, nodes] : nodesByMove.asKeyValueRange())
+    for (const auto &[description, nodes] : nodeIdsByMoveDescription.asKeyValueRange())
         lines.append(nodes.join(u", "_s) + u": "_s + description);
-    if (const qsizetype hiddenCount = lines.size() - kMaxValueLines + 1; hiddenCount > 1)
-        return lines.first(kMaxValueLines - 1)
+    if (const qsizetype hiddenCount = lines.size() - kMaxChangeSummaryLines + 1; hiddenCount > 1)
+        return lines.first(kMaxChangeSummaryLines - 1)
                << Text::tr("%n more changes", nullptr, int(hiddenCount));
     return lines;
 }
 
-QString baselineSentence(Baseline baseline)
+QString describeComparisonBaseline(Baseline baseline)
 {
     switch (baseline) {
     case Baseline::Folder:
@@ -133,28 +135,30 @@ QString pendingChangesHeadline(const ClusterPreview &preview)
 QStringList changedValueLines(const ClusterPreview &preview)
 {
     QStringList texts;
-    QHash<QString, QStringList> nodesByText;
+    QHash<QString, QStringList> nodeIdsByChangeDescription;
     for (const NodePreview &node : preview.nodes) {
         if (node.files.isEmpty())
             continue;
-        for (const QString &text : isFirstConfiguration(node)
+        for (const QString &text : isConfiguredForFirstTime(node)
                                        ? QStringList(Text::tr("Complete cluster configuration"))
                                        : describeChanges(node)) {
-            if (!nodesByText.contains(text))
+            if (!nodeIdsByChangeDescription.contains(text))
                 texts.append(text);
-            nodesByText[text].append(node.nodeId);
+            nodeIdsByChangeDescription[text].append(node.nodeId);
         }
     }
-    const qsizetype shownCount = texts.size() > kMaxValueLines ? kMaxValueLines - 1 : texts.size();
-    QStringList lines = folderMoveTextLines(preview);
-    for (const QString &text : texts.first(shownCount)) {
-        const QStringList &nodes = nodesByText[text];
+    const qsizetype shownDescriptionCount =
+        texts.size() > kMaxChangeSummaryLines ? kMaxChangeSummaryLines - 1 : texts.size();
+    QStringList lines = describeInstallationFolderMoves(preview);
+    for (const QString &text : texts.first(shownDescriptionCount)) {
+        const QStringList &nodes = nodeIdsByChangeDescription[text];
         lines.append(Text::tr("%1 (%2)").arg(
             text,
             nodes.size() == 1 ? nodes.first() : Text::tr("%n nodes", nullptr, int(nodes.size()))));
     }
-    if (shownCount < texts.size())
-        lines.append(Text::tr("%n more changes", nullptr, int(texts.size() - shownCount)));
+    if (shownDescriptionCount < texts.size())
+        lines.append(
+            Text::tr("%n more changes", nullptr, int(texts.size() - shownDescriptionCount)));
     return lines;
 }
 
@@ -163,7 +167,7 @@ QString restartSentence(const ClusterPreview &preview)
     QList<EditEffect> effects;
     for (const NodePreview &node : preview.nodes) {
         for (const FilePreview &file :
-             isFirstConfiguration(node) ? QList<FilePreview>() : node.files) {
+             isConfiguredForFirstTime(node) ? QList<FilePreview>() : node.files) {
             if (file.change.changes.isEmpty())
                 effects.append(EditEffect::NeedsRestart);
             for (const Change &edit : file.change.changes)
@@ -184,7 +188,7 @@ QStringList baselineSentences(const ClusterPreview &preview)
 {
     QStringList sentences;
     for (const NodePreview &node : preview.nodes)
-        sentences.append(baselineSentence(node.baseline));
+        sentences.append(describeComparisonBaseline(node.baseline));
     sentences.removeDuplicates();
     return sentences;
 }

@@ -1,7 +1,7 @@
 #pragma once
 
 /// \file
-/// Describes pending changes in plain words.
+/// Creates the texts with which the Review page summarizes what the next deployment will change.
 
 #include "review/changesjob.h"
 
@@ -18,8 +18,8 @@ QString pendingChangesHeadline(const ClusterPreview &preview);
 /// says how many were omitted.
 QStringList changedValueLines(const ClusterPreview &preview);
 
-/// Returns a sentence about what the changes mean for running servers. It is empty if no node that
-/// is already configured changes.
+/// Returns a sentence that tells the user whether running servers must restart for the pending
+/// changes to take effect. It is empty if only nodes that were never configured will change.
 QString restartSentence(const ClusterPreview &preview);
 
 /// Returns sentences that tell the user what the plan was compared with, such as "Compared with the

@@ -14,7 +14,7 @@ namespace {
 
 using Model = ChangeTreeModel;
 
-bool isChange(const QModelIndex &index)
+bool isSettingChangeRow(const QModelIndex &index)
 {
     return index.data(Model::KindRole).toInt() == int(Model::Kind::Change);
 }
@@ -86,7 +86,7 @@ public:
         const QColor secondaryColour = secondaryTextColour(item.palette, QPalette::Base);
         const QFont smallFont = scaledFont(item.font, 0.9);
         QRect line = item.rect.adjusted(grid.lines(1.0 / 6), 0, -grid.lines(1.0 / 3), 0);
-        if (isChange(index)) {
+        if (isSettingChangeRow(index)) {
             const int gap = grid.lines(1.0 / 8);
             QRect first(line.left(), line.top() + gap, line.width(), line.height() / 2 - gap);
             LinePainter title(*painter, item, first);
@@ -111,7 +111,7 @@ public:
     QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
         const Grid grid(option.font);
-        return {grid.chars(20), isChange(index) ? grid.lines(2.3) : grid.lines(1.5)};
+        return {grid.chars(20), isSettingChangeRow(index) ? grid.lines(2.3) : grid.lines(1.5)};
     }
 };
 
@@ -132,7 +132,8 @@ ChangeTree::ChangeTree(ChangeTreeModel &changes) : m_changes(changes)
 
 void ChangeTree::search(const QString &text)
 {
-    // Expand only this many search results, which is enough to fill the screen.
+    // After a search, expand at most this many rows of the tree, which is enough to fill the
+    // screen.
     constexpr int kMaxExpandedRows = 30;
     const int node = currentIndex().data(Model::NodeRole).toInt();
     const int file = currentIndex().data(Model::FileRole).toInt();
@@ -168,9 +169,10 @@ bool ChangeTree::goToNeighbourFile(int node, int file, bool forward)
             expand(index);
             index = m_changes.index(m_changes.rowCount(index) - 1, 0, index);
         }
-        const int foundFile = index.data(Model::FileRole).toInt();
-        const int foundNode = index.data(Model::NodeRole).toInt();
-        if (index.isValid() && foundFile >= 0 && (foundFile != file || foundNode != node)) {
+        const int rowFileIndex = index.data(Model::FileRole).toInt();
+        const int rowNodeIndex = index.data(Model::NodeRole).toInt();
+        if (index.isValid() && rowFileIndex >= 0 &&
+            (rowFileIndex != file || rowNodeIndex != node)) {
             setCurrentIndex(index);
             return true;
         }

@@ -19,8 +19,8 @@ public:
     void search(const QString &text);
     /// Selects the first file in the tree.
     void goToFirstFile();
-    /// Selects the next or previous row that belongs to a different file than the given one.
-    /// Returns false if there is no such row.
+    /// Selects the next row (or the previous one, if `forward` is false) that belongs to another
+    /// file than the one with the indexes `node` and `file`. Returns false if there is no such row.
     bool goToNeighbourFile(int node, int file, bool forward);
 
 private:

@@ -29,8 +29,9 @@ void ChangeTreeModel::show(const ClusterPreview &preview, Grouping grouping)
 {
     beginResetModel();
     m_preview = preview;
-    m_root.children = grouping == Grouping::ByNode ? rowsByNode() : rowsByFile();
-    linkChildren(m_root);
+    m_root.children =
+        grouping == Grouping::ByNode ? buildRowsGroupedByNode() : buildRowsGroupedByFile();
+    setParentPointersRecursively(m_root);
     applySearch();
     endResetModel();
 }
@@ -38,7 +39,7 @@ void ChangeTreeModel::show(const ClusterPreview &preview, Grouping grouping)
 void ChangeTreeModel::search(const QString &text)
 {
     beginResetModel();
-    m_search = text;
+    m_searchText = text;
     applySearch();
     endResetModel();
 }
@@ -61,21 +62,21 @@ QModelIndex ChangeTreeModel::indexOf(int node, int file) const
 void ChangeTreeModel::applySearch()
 {
     m_filteredRoot.children.clear();
-    if (!m_search.isEmpty())
+    if (!m_searchText.isEmpty())
         m_filteredRoot.children = filterRows(m_root.children);
-    linkChildren(m_filteredRoot);
+    setParentPointersRecursively(m_filteredRoot);
 }
 
-void ChangeTreeModel::linkChildren(Row &row)
+void ChangeTreeModel::setParentPointersRecursively(Row &row)
 {
     for (int siblingIndex = 0; Row & child : row.children) {
         child.parentRow = &row;
         child.siblingIndex = siblingIndex++;
-        linkChildren(child);
+        setParentPointersRecursively(child);
     }
 }
 
-std::vector<ChangeTreeModel::Row> ChangeTreeModel::rowsByNode() const
+std::vector<ChangeTreeModel::Row> ChangeTreeModel::buildRowsGroupedByNode() const
 {
     std::vector<Row> rows;
     for (int node = 0; const NodePreview &preview : m_preview.nodes) {
@@ -95,19 +96,19 @@ std::vector<ChangeTreeModel::Row> ChangeTreeModel::rowsByNode() const
     return rows;
 }
 
-std::vector<ChangeTreeModel::Row> ChangeTreeModel::rowsByFile() const
+std::vector<ChangeTreeModel::Row> ChangeTreeModel::buildRowsGroupedByFile() const
 {
     std::vector<Row> rows;
     QHash<QString, size_t> rowIndexByPath;
-    const auto addOrMerge = [this](std::vector<Row> &changes, const Row &row) {
-        const Change &change = changeOf(row);
-        const auto equalRow = std::ranges::find_if(changes, [&](const Row &existingRow) {
-            const Change &other = changeOf(existingRow);
+    const auto addOrMergeChangeRow = [this](std::vector<Row> &changes, const Row &row) {
+        const Change &change = settingChangeForRow(row);
+        const auto rowWithSameChange = std::ranges::find_if(changes, [&](const Row &existingRow) {
+            const Change &other = settingChangeForRow(existingRow);
             return other.editId == change.editId && other.after == change.after &&
                    other.before == change.before;
         });
-        (equalRow == changes.end() ? changes.emplace_back(row) : *equalRow)
-            .nodeIds.append(nodeOf(row).nodeId);
+        (rowWithSameChange == changes.end() ? changes.emplace_back(row) : *rowWithSameChange)
+            .nodeIds.append(nodePreviewForRow(row).nodeId);
     };
     for (int node = 0; const NodePreview &preview : m_preview.nodes) {
         for (int file = 0; const FilePreview &filePreview : preview.files) {
@@ -118,8 +119,9 @@ std::vector<ChangeTreeModel::Row> ChangeTreeModel::rowsByFile() const
             Row &row = rows[rowIndexByPath[filePreview.change.path]];
             row.nodeIds.append(preview.nodeId);
             for (int change = 0; change < int(filePreview.change.changes.size()); ++change)
-                addOrMerge(row.children,
-                           {.kind = Kind::Change, .node = node, .file = file, .change = change});
+                addOrMergeChangeRow(
+                    row.children,
+                    {.kind = Kind::Change, .node = node, .file = file, .change = change});
             ++file;
         }
         ++node;
@@ -145,18 +147,18 @@ std::vector<ChangeTreeModel::Row> ChangeTreeModel::filterRows(const std::vector<
 bool ChangeTreeModel::matchesSearch(const Row &row) const
 {
     const auto matches = [this](const QString &text) {
-        return text.contains(m_search, Qt::CaseInsensitive);
+        return text.contains(m_searchText, Qt::CaseInsensitive);
     };
     if (row.kind == Kind::Node)
-        return matches(nodeOf(row).nodeId);
+        return matches(nodePreviewForRow(row).nodeId);
     if (row.kind == Kind::File)
-        return matches(fileOf(row).change.path);
-    const Change &change = changeOf(row);
+        return matches(filePreviewForRow(row).change.path);
+    const Change &change = settingChangeForRow(row);
     return matches(change.after) || matches(change.before) || matches(change.reason) ||
            matches(titleText(row)) || std::ranges::any_of(row.nodeIds, matches);
 }
 
-const ChangeTreeModel::Row &ChangeTreeModel::rowOf(const QModelIndex &index)
+const ChangeTreeModel::Row &ChangeTreeModel::rowForIndex(const QModelIndex &index)
 {
     return *static_cast<const Row *>(index.constInternalPointer());
 }
@@ -165,13 +167,13 @@ QModelIndex ChangeTreeModel::index(int row, int column, const QModelIndex &paren
 {
     if (!hasIndex(row, column, parent))
         return {};
-    const Row &parentRow = parent.isValid() ? rowOf(parent) : visibleRoot();
+    const Row &parentRow = parent.isValid() ? rowForIndex(parent) : visibleRoot();
     return createIndex(row, column, &parentRow.children[size_t(row)]);
 }
 
 QModelIndex ChangeTreeModel::parent(const QModelIndex &index) const
 {
-    const Row *parentRow = index.isValid() ? rowOf(index).parentRow : nullptr;
+    const Row *parentRow = index.isValid() ? rowForIndex(index).parentRow : nullptr;
     return parentRow == nullptr || parentRow == &visibleRoot()
                ? QModelIndex()
                : createIndex(parentRow->siblingIndex, 0, parentRow);
@@ -179,7 +181,7 @@ QModelIndex ChangeTreeModel::parent(const QModelIndex &index) const
 
 int ChangeTreeModel::rowCount(const QModelIndex &parent) const
 {
-    return int((parent.isValid() ? rowOf(parent) : visibleRoot()).children.size());
+    return int((parent.isValid() ? rowForIndex(parent) : visibleRoot()).children.size());
 }
 
 int ChangeTreeModel::columnCount(const QModelIndex & /*parent*/) const
@@ -191,7 +193,7 @@ QVariant ChangeTreeModel::data(const QModelIndex &index, int role) const
 {
     if (!index.isValid())
         return {};
-    const Row &row = rowOf(index);
+    const Row &row = rowForIndex(index);
     switch (role) {
     case Qt::DisplayRole:
         return titleText(row);
@@ -213,7 +215,7 @@ QVariant ChangeTreeModel::data(const QModelIndex &index, int role) const
     case FileRole:
         return row.file;
     case LineRole:
-        return row.kind == Kind::Change ? changeOf(row).line : 0;
+        return row.kind == Kind::Change ? settingChangeForRow(row).line : 0;
     default:
         return {};
     }
@@ -222,10 +224,10 @@ QVariant ChangeTreeModel::data(const QModelIndex &index, int role) const
 QString ChangeTreeModel::titleText(const Row &row) const
 {
     if (row.kind == Kind::Node)
-        return nodeOf(row).nodeId;
+        return nodePreviewForRow(row).nodeId;
     if (row.kind == Kind::File)
-        return fileOf(row).change.path.section(u'/', -1);
-    const Change &change = changeOf(row);
+        return filePreviewForRow(row).change.path.section(u'/', -1);
+    const Change &change = settingChangeForRow(row);
     const QString name = editTitle(change.editId);
     const QString value = change.after.contains(u'\n') ? QString() : change.after;
     const bool canShowValue = !value.isEmpty() && !value.startsWith(u'<') && !change.secret;
@@ -237,8 +239,8 @@ QString ChangeTreeModel::detailText(const Row &row) const
     if (row.kind == Kind::Node)
         return {};
     if (row.kind == Kind::Change)
-        return changeOf(row).reason;
-    const QString folder = fileOf(row).change.path.section(u'/', 0, -2);
+        return settingChangeForRow(row).reason;
+    const QString folder = filePreviewForRow(row).change.path.section(u'/', 0, -2);
     return folder.startsWith("repository/"_L1) ? folder.mid(11) : folder;
 }
 
@@ -248,8 +250,8 @@ QString ChangeTreeModel::countText(const Row &row) const
         return row.nodeIds.size() == 1 ? row.nodeIds.first()
                                        : tr("%n nodes", nullptr, int(row.nodeIds.size()));
     if (row.kind == Kind::Node)
-        return tr("%n files", nullptr, int(nodeOf(row).files.size()));
-    return row.kind == Kind::File ? changedLineCountText(fileOf(row)) : QString();
+        return tr("%n files", nullptr, int(nodePreviewForRow(row).files.size()));
+    return row.kind == Kind::File ? changedLineCountText(filePreviewForRow(row)) : QString();
 }
 
 QString ChangeTreeModel::toolTipText(const Row &row) const
@@ -257,8 +259,8 @@ QString ChangeTreeModel::toolTipText(const Row &row) const
     if (row.kind == Kind::Node)
         return {};
     if (row.kind == Kind::File)
-        return fileOf(row).change.path;
-    const Change &change = changeOf(row);
+        return filePreviewForRow(row).change.path;
+    const Change &change = settingChangeForRow(row);
     if (!row.nodeIds.isEmpty())
         return row.nodeIds.join(u", "_s);
     return change.before.isEmpty() ? change.after

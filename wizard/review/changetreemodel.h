@@ -21,15 +21,17 @@ public:
         KindRole = Qt::UserRole,
         DetailRole, ///< The folder of a file, or the reason for a change.
         CountRole,  ///< The text at the right edge, such as "13 files" or "+7 −7".
-        NodeRole,   ///< The index of the node. A merged row gives its first node.
-        FileRole,   ///< The index of the file within its node, or -1 for a node row.
-        LineRole,   ///< The line number of a change in the new file, or 0.
+        /// The index of the row's node. If the row stands for several nodes, this is the first.
+        NodeRole,
+        FileRole, ///< The index of the file within its node, or -1 for a node row.
+        LineRole, ///< The line number of a change in the new file, or 0.
     };
 
     using QAbstractItemModel::QAbstractItemModel;
 
     void show(const ClusterPreview &preview, Grouping grouping);
-    /// Keeps only the rows that contain `text`, together with their ancestors and descendants.
+    /// Filters the tree, so that it shows only the rows that contain `text`, together with their
+    /// ancestors and descendants.
     void search(const QString &text);
     /// Returns the index of a file's row, or an invalid index if the file is not shown.
     QModelIndex indexOf(int node, int file) const;
@@ -43,28 +45,37 @@ public:
 private:
     struct Row {
         Kind kind = Kind::Node;
-        int node = 0; ///< The index of the node in the preview. A merged row has its first node.
+        /// The index into ClusterPreview::nodes. If the row stands for several nodes, this is the
+        /// first.
+        int node = 0;
         int file = -1;
         int change = -1;
-        /// The nodes that share this row when the tree is grouped by file.
+        /// The IDs of all nodes that this row stands for. When the tree is grouped by file, a
+        /// change that is identical on several nodes is shown as a single row.
         QStringList nodeIds = {};
         std::vector<Row> children = {};
         const Row *parentRow = nullptr;
         int siblingIndex = 0; ///< The position of the row among its siblings.
     };
 
-    std::vector<Row> rowsByNode() const;
-    std::vector<Row> rowsByFile() const;
+    std::vector<Row> buildRowsGroupedByNode() const;
+    std::vector<Row> buildRowsGroupedByFile() const;
     void applySearch();
-    const Row &visibleRoot() const { return m_search.isEmpty() ? m_root : m_filteredRoot; }
+    const Row &visibleRoot() const { return m_searchText.isEmpty() ? m_root : m_filteredRoot; }
     std::vector<Row> filterRows(const std::vector<Row> &rows) const;
     bool matchesSearch(const Row &row) const;
-    static void linkChildren(Row &row);
-    static const Row &rowOf(const QModelIndex &index);
+    static void setParentPointersRecursively(Row &row);
+    static const Row &rowForIndex(const QModelIndex &index);
 
-    const NodePreview &nodeOf(const Row &row) const { return m_preview.nodes[row.node]; }
-    const FilePreview &fileOf(const Row &row) const { return nodeOf(row).files[row.file]; }
-    const Change &changeOf(const Row &row) const { return fileOf(row).change.changes[row.change]; }
+    const NodePreview &nodePreviewForRow(const Row &row) const { return m_preview.nodes[row.node]; }
+    const FilePreview &filePreviewForRow(const Row &row) const
+    {
+        return nodePreviewForRow(row).files[row.file];
+    }
+    const Change &settingChangeForRow(const Row &row) const
+    {
+        return filePreviewForRow(row).change.changes[row.change];
+    }
     QString titleText(const Row &row) const;
     QString detailText(const Row &row) const;
     QString countText(const Row &row) const;
@@ -73,7 +84,7 @@ private:
     ClusterPreview m_preview;
     Row m_root;         ///< The invisible root of the complete tree.
     Row m_filteredRoot; ///< The invisible root of the tree that matches the search.
-    QString m_search;
+    QString m_searchText;
 };
 
 } // namespace das

@@ -52,7 +52,7 @@ void DiffView::show(const FileDiff &diff)
     for (const Row &row : std::as_const(m_rows))
         texts.append(row.text);
     setPlainText(texts.join(u'\n'));
-    placeGutter();
+    updateGutterGeometry();
     highlightChangedLines();
     m_currentChangeIndex = -1;
     setCurrentChange(m_changes.isEmpty() ? -1 : 0);
@@ -91,7 +91,7 @@ void DiffView::goToLine(int lineAfter)
 void DiffView::resizeEvent(QResizeEvent *event)
 {
     QPlainTextEdit::resizeEvent(event);
-    placeGutter();
+    updateGutterGeometry();
 }
 
 void DiffView::changeEvent(QEvent *event)
@@ -125,8 +125,8 @@ void DiffView::setRows(const FileDiff &diff)
     }
 }
 
-/// Adds the heading row for the "@@" line `hunkHeader`, and sets `next` to the hunk's first line
-/// numbers.
+/// Parses `hunkHeader`, the "@@ -1,3 +1,4 @@" line of a unified diff, and adds a heading row such
+/// as "Lines 1 to 4". Stores the hunk's first old and new line number in `next`.
 void DiffView::addHeading(QStringView hunkHeader, Row &next)
 {
     static const QRegularExpression hunkHeaderPattern(
@@ -134,14 +134,14 @@ void DiffView::addHeading(QStringView hunkHeader, Row &next)
     const QRegularExpressionMatch match = hunkHeaderPattern.match(hunkHeader);
     next.before = match.captured(1).toInt();
     next.after = match.captured(3).toInt();
-    // A deleted file has only old line numbers.
+    // The heading shows line numbers of the new file, or of the old file if the file is deleted.
     const int first = next.after > 0 ? next.after : next.before;
     const int lineCountCaptureGroup = next.after > 0 ? 4 : 2;
-    const int extraLineCount = match.hasCaptured(lineCountCaptureGroup)
-                                   ? match.captured(lineCountCaptureGroup).toInt() - 1
-                                   : 0;
-    m_rows.append(
-        {RowKind::Heading, 0, 0, tr("Lines %1 to %2").arg(first).arg(first + extraLineCount)});
+    const int lineCountAfterFirstLine = match.hasCaptured(lineCountCaptureGroup)
+                                            ? match.captured(lineCountCaptureGroup).toInt() - 1
+                                            : 0;
+    m_rows.append({RowKind::Heading, 0, 0,
+                   tr("Lines %1 to %2").arg(first).arg(first + lineCountAfterFirstLine)});
     m_changes.append({-1, -1});
 }
 
@@ -164,13 +164,13 @@ void DiffView::addLine(QStringView line, Row &next)
 
 void DiffView::highlightChangedLines()
 {
-    m_selections.clear();
+    m_highlightSelections.clear();
     for (int i = 0; i < m_rows.size();) {
         const Row &row = m_rows[i];
         if (row.kind == RowKind::Heading) {
             highlightRows(i, i, palette().color(QPalette::AlternateBase));
             highlightRange(i, 0, row.text.size(), palette().color(QPalette::AlternateBase));
-            m_selections.last().format.setForeground(
+            m_highlightSelections.last().format.setForeground(
                 secondaryTextColour(palette(), QPalette::Base));
         }
         if (!isChange(row.kind)) {
@@ -191,7 +191,7 @@ void DiffView::highlightChangedLines()
         highlightChangedWords(i, end);
         i = end;
     }
-    setExtraSelections(m_selections);
+    setExtraSelections(m_highlightSelections);
 }
 
 /// Highlights the changed words by pairing the nth removed line with the nth added line.
@@ -221,7 +221,7 @@ void DiffView::highlightRows(int first, int last, const QColor &colour)
                                  QTextCursor::KeepAnchor);
     selection.cursor.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
     selection.cursor.movePosition(QTextCursor::NextCharacter, QTextCursor::KeepAnchor);
-    m_selections.append(selection);
+    m_highlightSelections.append(selection);
 }
 
 void DiffView::highlightRange(int row, qsizetype start, qsizetype length, const QColor &colour)
@@ -234,13 +234,13 @@ void DiffView::highlightRange(int row, qsizetype start, qsizetype length, const 
     const int from = selection.cursor.position() + int(start);
     selection.cursor.setPosition(from);
     selection.cursor.setPosition(from + int(length), QTextCursor::KeepAnchor);
-    m_selections.append(selection);
+    m_highlightSelections.append(selection);
 }
 
 void DiffView::applyFont()
 {
     setFont(monospaceFont());
-    placeGutter();
+    updateGutterGeometry();
 }
 
 int DiffView::lineNumberWidth() const
@@ -257,7 +257,7 @@ int DiffView::gutterWidth() const
     return kCurrentChangeBarWidth + 2 * lineNumberWidth() + Grid(this).chars(2);
 }
 
-void DiffView::placeGutter()
+void DiffView::updateGutterGeometry()
 {
     setViewportMargins(gutterWidth(), 0, 0, 0);
     const QRect contents = contentsRect();

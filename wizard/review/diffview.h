@@ -22,8 +22,8 @@ public:
     /// Returns the zero-based index of the current change, or -1 if there is none.
     int currentChange() const { return m_currentChangeIndex; }
     void setCurrentChange(int change);
-    /// Goes to the change that contains line `lineAfter` of the new file, or else to the next
-    /// change.
+    /// Scrolls to the block of changed lines that contains line number `lineAfter` of the new file.
+    /// If that line is unchanged, scrolls to the next block of changed lines.
     void goToLine(int lineAfter);
 
 signals:
@@ -43,7 +43,7 @@ private:
         int after = 0;  ///< The line number in the new file, or 0 if there is none.
         QString text;
     };
-    /// The first and last changed row of a hunk.
+    /// The indexes of the first and last added or removed row in one hunk (section) of the diff.
     struct ChangedRowRange {
         int first = 0;
         int last = 0;
@@ -61,7 +61,7 @@ private:
     void highlightRows(int first, int last, const QColor &colour);
     void highlightRange(int row, qsizetype start, qsizetype length, const QColor &colour);
     void applyFont();
-    void placeGutter();
+    void updateGutterGeometry();
     int lineNumberWidth() const;
     int gutterWidth() const;
     void paintGutter(const QRect &dirty) const;
@@ -69,8 +69,9 @@ private:
 
     QList<Row> m_rows;
     QList<ChangedRowRange> m_changes;
-    QList<QTextEdit::ExtraSelection> m_selections;
-    QWidget *m_gutter; ///< The gutter, which lies in the left viewport margin.
+    QList<QTextEdit::ExtraSelection> m_highlightSelections;
+    /// The strip to the left of the text that shows the line numbers and the plus and minus signs.
+    QWidget *m_gutter;
     int m_currentChangeIndex = -1;
 };
 

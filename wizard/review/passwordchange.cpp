@@ -20,7 +20,7 @@ namespace das {
 
 namespace {
 
-constexpr qreal kPasswordChangeWidthChars = 64;
+constexpr qreal kPasswordPopoverWidthChars = 64;
 
 bool isSuccessfulSignIn(const ProbeReport &report)
 {
@@ -33,19 +33,19 @@ bool isSuccessfulSignIn(const ProbeReport &report)
 PasswordChange::PasswordChange(PlanSession &session, QWidget *coveredWidget)
     : Popover(coveredWidget),
       m_session(session),
-      m_serviceBox(new QComboBox),
+      m_serviceComboBox(new QComboBox),
       m_passwordField(new PasswordField(session, kDatabasePasswordName, u"newPasswordEdit"_s)),
       m_stateLabel(new SecondaryLabel),
       m_testButton(newButton(tr("Test and use"), u"useNewPasswordButton"_s))
 {
     setObjectName(u"passwordChange"_s);
-    m_serviceBox->setObjectName(u"newPasswordServiceBox"_s);
-    setHelp(*m_serviceBox, tr("The service whose password has changed."));
+    m_serviceComboBox->setObjectName(u"newPasswordServiceBox"_s);
+    setHelp(*m_serviceComboBox, tr("The service whose password has changed."));
     m_stateLabel->setObjectName(u"newPasswordState"_s);
     m_stateLabel->setAlignment(Qt::AlignTop);
     m_stateLabel->setMinimumHeight(Grid(this).lines(3));
     auto *fields = newLayout<QFormLayout>();
-    fields->addRow(tr("Service"), m_serviceBox);
+    fields->addRow(tr("Service"), m_serviceComboBox);
     fields->addRow(tr("New password"), m_passwordField);
     QPushButton *cancelButton = newButton(tr("Cancel"), u"cancelNewPasswordButton"_s);
     auto *buttons = newLayout<QHBoxLayout>();
@@ -56,7 +56,7 @@ PasswordChange::PasswordChange(PlanSession &session, QWidget *coveredWidget)
     layout->addLayout(fields);
     layout->addWidget(m_stateLabel, 1);
     layout->addLayout(buttons);
-    connect(m_serviceBox, &QComboBox::activated, this, [this] {
+    connect(m_serviceComboBox, &QComboBox::activated, this, [this] {
         m_passwordField->setPasswordName(passwordName());
         cancelTest();
     });
@@ -74,12 +74,12 @@ void PasswordChange::open(QWidget *anchor)
     QStringList names = databasePasswordNames(plan) + perDatabasePasswordNames(plan);
     if (plan.deploymentSync.kind == SyncKind::Svn)
         names.append(kSvnPasswordName);
-    m_serviceBox->clear();
+    m_serviceComboBox->clear();
     for (const QString &name : std::as_const(names))
-        m_serviceBox->addItem(serviceTitlesForPasswords(plan, {name}), name);
+        m_serviceComboBox->addItem(serviceTitlesForPasswords(plan, {name}), name);
     m_passwordField->setPasswordName(passwordName());
     cancelTest();
-    openAt(anchor, Grid(this).chars(kPasswordChangeWidthChars));
+    openAt(anchor, Grid(this).chars(kPasswordPopoverWidthChars));
     m_passwordField->setFocus();
     m_passwordField->selectAll();
 }
@@ -100,7 +100,7 @@ void PasswordChange::accept()
 
 QString PasswordChange::passwordName() const
 {
-    return m_serviceBox->currentData().toString();
+    return m_serviceComboBox->currentData().toString();
 }
 
 QStringList PasswordChange::probeNames() const

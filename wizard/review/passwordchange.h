@@ -32,7 +32,7 @@ private:
     void showState(const QString &text);
 
     PlanSession &m_session;
-    QComboBox *m_serviceBox;
+    QComboBox *m_serviceComboBox;
     PasswordField *m_passwordField;
     QLabel *m_stateLabel;
     QPushButton *m_testButton;

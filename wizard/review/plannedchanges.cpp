@@ -35,7 +35,8 @@ PlannedChanges::~PlannedChanges()
 
 void PlannedChanges::request()
 {
-    // The call is queued because it may change the plan, and an undo step may be running now.
+    // Create the cluster's key pair if it is still missing. The call is queued, because it may edit
+    // the plan, which must not happen in the middle of an undo or redo.
     QMetaObject::invokeMethod(&ClusterKeys::of(m_session), &ClusterKeys::createIfPending,
                               Qt::QueuedConnection);
     if (m_state != State::Outdated)
@@ -43,12 +44,12 @@ void PlannedChanges::request()
     m_planFile = m_session.filePath();
     const DeploymentInput input = sessionDeploymentInput(m_session);
     if (input.profile == nullptr)
-        return setNotPossible({tr("Choose a supported product")}, u"product"_s);
+        return setPreviewError({tr("Choose a supported product")}, u"product"_s);
     const auto hasExistingFiles = [](const NodeSource &source) { return !source.path.isEmpty(); };
     if (input.source.isEmpty() && std::ranges::none_of(currentNodeSources(input), hasExistingFiles))
-        return setNotPossible({tr("Choose a product pack")}, u"source"_s);
+        return setPreviewError({tr("Choose a product pack")}, u"source"_s);
     if (input.plan.nodes.isEmpty())
-        return setNotPossible({tr("Add nodes to the plan")}, u"nodes"_s);
+        return setPreviewError({tr("Add nodes to the plan")}, u"nodes"_s);
     m_state = State::Running;
     m_watcher.setFuture(computePreviewAsync(input, replacedPasswords()));
     emit changed();
@@ -91,13 +92,13 @@ void PlannedChanges::finish()
         return;
     const Result<ClusterPreview> result = m_watcher.result();
     if (!result)
-        return setNotPossible(result.error(), result.error().where);
+        return setPreviewError(result.error(), result.error().where);
     m_preview = *result;
     m_state = State::Ready;
     emit changed();
 }
 
-void PlannedChanges::setNotPossible(const Error &error, const QString &where)
+void PlannedChanges::setPreviewError(const Error &error, const QString &where)
 {
     m_error = error;
     const QString step = stepForPlanKey(where);

@@ -19,13 +19,15 @@ public:
     /// Returns the instance for `session`, creating it on first use. The session owns it.
     static PlannedChanges &of(PlanSession &session);
 
-    /// Starts computing the changes if they are outdated.
+    /// Starts computing which files the next deployment will change, unless an up-to-date result
+    /// exists or is being computed.
     void request();
-    /// Discards the changes. Call this when the files of the nodes may have changed.
+    /// Discards the computed list of file changes, so that request() computes it again. Call this
+    /// when the files of the nodes may have changed.
     void invalidate();
 
-    /// Schedules the password `name`, as the user entered it, to replace the current password on
-    /// the nodes. Editing the password again cancels the replacement.
+    /// Makes the next deployment overwrite the password called `name` on the nodes with the value
+    /// that the user has entered. This is cancelled if the user edits the password again.
     void replacePassword(const QString &name);
     /// Cancels all password replacements, so that the nodes keep their passwords.
     void keepPasswords();
@@ -39,7 +41,8 @@ public:
     DeploymentInput bundleInput() const;
     /// Returns why the changes cannot be computed. Valid if the state is NotPossible.
     const Error &error() const { return m_error; }
-    /// Returns the ID of the step on which the user can correct error(), such as "start".
+    /// Returns the ID of the wizard page, such as "start", on which the user can correct the
+    /// problem that error() reports.
     const QString &stepToFix() const { return m_stepToFix; }
 
 signals:
@@ -48,14 +51,18 @@ signals:
 private:
     explicit PlannedChanges(PlanSession &session);
     void finish();
-    void setNotPossible(const Error &error, const QString &where);
+    void setPreviewError(const Error &error, const QString &where);
 
     PlanSession &m_session;
-    QFutureWatcher<Result<ClusterPreview>> m_watcher; ///< Watches only the newest computation.
+    /// Delivers the result of the latest background computation of the file changes.
+    QFutureWatcher<Result<ClusterPreview>> m_watcher;
     State m_state = State::Outdated;
     ClusterPreview m_preview;
-    Secrets m_replacementPasswords; ///< The tested passwords that replace those of the nodes.
-    QString m_planFile; ///< The file against which the plan's relative paths were resolved.
+    /// The new passwords that the next deployment will write over those on the nodes.
+    Secrets m_replacementPasswords;
+    /// The path of the plan file when the changes were computed. If the plan is saved elsewhere,
+    /// its relative paths change their meaning, so the changes must be computed again.
+    QString m_planFile;
     Error m_error;
     QString m_stepToFix;
 };

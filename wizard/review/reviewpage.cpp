@@ -21,7 +21,7 @@ ReviewPage::ReviewPage(PlanSession &session)
       m_changesView(new ChangesView(m_changes)),
       m_diffButton(newButton({}, u"showChangesButton"_s))
 {
-    headerButtonLayout()->addWidget(createDriversRow(), 0, Qt::AlignBottom);
+    headerButtonLayout()->addWidget(createMissingDriversRow(), 0, Qt::AlignBottom);
     auto *summary = new ChangeSummary(*this, session);
     summary->addButton(m_diffButton);
     body()->addWidget(summary);
@@ -81,8 +81,8 @@ void ReviewPage::load(const ClusterPlan & /*plan*/)
 {
     m_drawing->reload();
     const auto missingJarCount = int(missingJarNames(session()).size());
-    m_driversLabel->setText(tr("Drivers: %n files are missing.", nullptr, missingJarCount));
-    m_driversLabel->setVisible(missingJarCount > 0);
+    m_missingDriversLabel->setText(tr("Drivers: %n files are missing.", nullptr, missingJarCount));
+    m_missingDriversLabel->setVisible(missingJarCount > 0);
     if (isVisible())
         m_changes.request();
 }
@@ -95,13 +95,13 @@ void ReviewPage::showEvent(QShowEvent *event)
     m_changes.request();
 }
 
-QWidget *ReviewPage::createDriversRow()
+QWidget *ReviewPage::createMissingDriversRow()
 {
     auto *row = new QWidget;
-    m_driversLabel = new QLabel;
-    m_driversLabel->setObjectName(u"missingDriversLabel"_s);
+    m_missingDriversLabel = new QLabel;
+    m_missingDriversLabel->setObjectName(u"missingDriversLabel"_s);
     auto *layout = newLayout<QHBoxLayout>(row);
-    layout->addWidget(m_driversLabel);
+    layout->addWidget(m_missingDriversLabel);
     layout->addWidget(new JarButton(*this, session()));
     return row;
 }

@@ -29,7 +29,7 @@ protected:
     void showEvent(QShowEvent *event) override;
 
 private:
-    QWidget *createDriversRow();
+    QWidget *createMissingDriversRow();
     void handlePendingChanges();
     void setDiffShown(bool isShown);
 
@@ -37,7 +37,7 @@ private:
     PlanDrawing *m_drawing;
     ChangesView *m_changesView;
     QPushButton *m_diffButton;
-    QLabel *m_driversLabel = nullptr;
+    QLabel *m_missingDriversLabel = nullptr;
 };
 
 } // namespace das

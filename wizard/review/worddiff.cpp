@@ -11,7 +11,7 @@ bool isWordCharacter(QChar c)
     return c.isLetterOrNumber() || c == u'_';
 }
 
-/// Returns true if the position `at` lies inside a word.
+/// Returns true if the character index `at` is in the middle of a word of `line`.
 bool isInsideWord(const QString &line, qsizetype at)
 {
     return at > 0 && at < line.size() && isWordCharacter(line[at - 1]) && isWordCharacter(line[at]);
@@ -38,10 +38,10 @@ LineHighlights findChangedWords(const QString &before, const QString &after)
     while (suffix < shorterLength - prefix &&
            before[before.size() - suffix - 1] == after[after.size() - suffix - 1])
         ++suffix;
-    const qsizetype commonLength =
+    const qsizetype unchangedCharacterCount =
         prefix + suffix - std::min(prefix, trimmedTextRange(before).start);
-    const qsizetype longerLength = std::max(before.trimmed().size(), after.trimmed().size());
-    if (commonLength * 3 < longerLength)
+    const qsizetype longerLineLength = std::max(before.trimmed().size(), after.trimmed().size());
+    if (unchangedCharacterCount * 3 < longerLineLength)
         return {trimmedTextRange(before), trimmedTextRange(after)};
     while (isInsideWord(before, prefix) || isInsideWord(after, prefix))
         --prefix;

@@ -36,7 +36,7 @@ ClusterKeys::ClusterKeys(PlanSession &session) : QObject(&session), m_session(se
     });
     connect(&session, &PlanSession::planReplaced, this, [this] {
         m_keytoolWatcher.setFuture({});
-        m_createdKeystore.clear();
+        m_createdKeystorePath.clear();
         m_errorText.clear();
         m_isBusy = false;
     });
@@ -52,16 +52,17 @@ void ClusterKeys::createIfPending()
         !m_errorText.isEmpty())
         return;
     const QList<Issue> issues = m_session.issues() + m_session.missingValueIssues();
-    const auto isErrorOfNode = [](const Issue &issue) {
+    const auto isNodeOrPublicNameError = [](const Issue &issue) {
         return issue.severity == Severity::Error &&
                matchesAnySettingPrefix(issue.where, {u"nodes"_s, u"cluster/publicName"_s});
     };
     const QString password = m_session.secrets().value(kKeystorePasswordName);
-    if (!m_createdKeystore.isEmpty() &&
-        hasJksPassword(readRegularFile(m_createdKeystore).value_or(QByteArray()), password))
+    if (!m_createdKeystorePath.isEmpty() &&
+        hasJksPassword(readRegularFile(m_createdKeystorePath).value_or(QByteArray()), password))
         // The keystore already exists, but the user has undone the edit that added it to the plan.
-        storeKeystoreInPlan(m_createdKeystore);
-    else if (!m_session.filePath().isEmpty() && std::ranges::none_of(issues, isErrorOfNode))
+        storeKeystoreInPlan(m_createdKeystorePath);
+    else if (!m_session.filePath().isEmpty() &&
+             std::ranges::none_of(issues, isNodeOrPublicNameError))
         provideKeystore(CertificateRenewal::Keep);
 }
 
@@ -71,7 +72,7 @@ void ClusterKeys::provideKeystore(CertificateRenewal renewal)
         return;
     m_isBusy = true;
     m_errorText.clear();
-    m_keystoreBeforeKeytool = m_session.plan().security.keystore;
+    m_keystorePathBeforeKeytoolRun = m_session.plan().security.keystore;
     GeneratedPasswords &passwords = GeneratedPasswords::of(m_session);
     if (!hasKeystoreFile(m_session.plan()) && !m_session.secrets().contains(kKeystorePasswordName))
         m_session.setSecret(kKeystorePasswordName, generatePassword());
@@ -98,7 +99,7 @@ QString ClusterKeys::reasonNotReady() const
                : tr("Complete the nodes, so that the key pair can be created");
 }
 
-ClusterPlan ClusterKeys::resolvedPlan() const
+ClusterPlan ClusterKeys::planWithAbsoluteKeystorePath() const
 {
     ClusterPlan plan = m_session.plan();
     if (hasKeystoreFile(plan))
@@ -106,10 +107,11 @@ ClusterPlan ClusterKeys::resolvedPlan() const
     return plan;
 }
 
-/// Schedules a new inspection if the keystore or its password has changed.
+/// Schedules a background check of the keystore file if its path or password has changed since the
+/// last check. The result is used to validate the plan.
 void ClusterKeys::scheduleInspectionIfChanged()
 {
-    const QString keystore = resolvedPlan().security.keystore;
+    const QString keystore = planWithAbsoluteKeystorePath().security.keystore;
     const QString password = m_session.secrets().value(kKeystorePasswordName);
     if (keystore == m_inspectedKeystorePath && password == m_inspectedKeystorePassword)
         return;
@@ -133,7 +135,7 @@ void ClusterKeys::startKeystoreInspection()
 void ClusterKeys::startKeytool(CertificateRenewal renewal)
 {
     m_keytoolWatcher.setFuture(
-        QtConcurrent::run(ensureKeyPairExists, resolvedPlan(), m_session.filePath(),
+        QtConcurrent::run(ensureKeyPairExists, planWithAbsoluteKeystorePath(), m_session.filePath(),
                           m_session.secrets().value(kKeystorePasswordName), renewal));
 }
 
@@ -142,25 +144,25 @@ void ClusterKeys::finish(const Result<KeyPair> &pair)
     m_isBusy = false;
     if (!pair) {
         m_errorText = pair.error().text();
-    } else if (m_session.plan().security.keystore == m_keystoreBeforeKeytool) {
-        if (m_keystoreBeforeKeytool == kKeystoreToBeCreated)
-            m_createdKeystore = pair->keystore;
+    } else if (m_session.plan().security.keystore == m_keystorePathBeforeKeytoolRun) {
+        if (m_keystorePathBeforeKeytoolRun == kKeystoreToBeCreated)
+            m_createdKeystorePath = pair->keystore;
         storeKeystoreInPlan(pair->keystore);
         startKeystoreInspection();
     }
     emit changed();
 }
 
-/// Stores the path `keystore` in the plan. Also saves the plan if it had no other changes, so that
-/// the plan file does not lose the keystore.
+/// Stores the path `keystore` in the plan. If the plan had no unsaved changes, it is also saved at
+/// once, so that the plan file refers to the new keystore.
 void ClusterKeys::storeKeystoreInPlan(const QString &keystore)
 {
-    if (keystore == resolvedPlan().security.keystore)
+    if (keystore == planWithAbsoluteKeystorePath().security.keystore)
         return;
-    const bool wasSaved = !m_session.isModified() && !m_session.hasFileChangedOnDisk();
+    const bool hadNoUnsavedChanges = !m_session.isModified() && !m_session.hasFileChangedOnDisk();
     m_session.update(tr("change of the keystore"),
                      [&keystore](ClusterPlan &plan) { plan.security.keystore = keystore; });
-    if (wasSaved) // If saving fails, the window shows that the plan has unsaved changes.
+    if (hadNoUnsavedChanges) // If saving fails, the window shows that the plan has unsaved changes.
         std::ignore = m_session.save(m_session.filePath());
 }
 

@@ -21,17 +21,20 @@ public:
     /// Returns the instance for `session`, creating it on first use. The session owns it.
     static ClusterKeys &of(PlanSession &session);
 
-    /// Calls provideKeystore() if the key pair has not been created yet and the nodes have no
-    /// errors.
+    /// Creates the cluster's key pair if the plan asks for one that does not exist yet. Waits until
+    /// the plan is saved and its nodes have no errors, because the certificate contains their
+    /// names.
     void createIfPending();
-    /// Saves the keystore password, runs ensureKeyPairExists() in a worker thread, and stores the
-    /// path of the resulting keystore in the plan.
+    /// Creates the cluster's keystore, or renews its certificate if `renewal` says so, by running
+    /// keytool in a worker thread. The keystore password is saved first, and the keystore's path is
+    /// stored in the plan afterwards.
     void provideKeystore(CertificateRenewal renewal);
 
     bool isBusy() const { return m_isBusy; }
     /// Returns why the last call of provideKeystore() has failed, or an empty string.
     const QString &errorText() const { return m_errorText; }
-    /// Returns why the plan cannot be deployed yet, or an empty string.
+    /// Returns a message if the cluster's key pair is not ready, which blocks a deployment. Returns
+    /// an empty string otherwise.
     QString reasonNotReady() const;
 
 signals:
@@ -39,8 +42,8 @@ signals:
 
 private:
     explicit ClusterKeys(PlanSession &session);
-    /// Returns the plan with the absolute path of its keystore.
-    ClusterPlan resolvedPlan() const;
+    /// Returns a copy of the plan in which the path of the keystore is absolute.
+    ClusterPlan planWithAbsoluteKeystorePath() const;
     void scheduleInspectionIfChanged();
     void startKeystoreInspection();
     void startKeytool(CertificateRenewal renewal);
@@ -48,11 +51,11 @@ private:
     void storeKeystoreInPlan(const QString &keystore);
 
     PlanSession &m_session;
-    QString m_createdKeystore; ///< The keystore that was created for the open plan, if any.
+    QString m_createdKeystorePath; ///< The keystore that was created for the open plan, if any.
     QString m_inspectedKeystorePath;
     QString m_inspectedKeystorePassword;
-    QString
-        m_keystoreBeforeKeytool; ///< The plan's keystore setting when provideKeystore() was called.
+    QString m_keystorePathBeforeKeytoolRun; ///< The plan's keystore setting when provideKeystore()
+                                            ///< was called.
     QString m_errorText;
     bool m_isBusy = false;
     QTimer m_inspectionDelayTimer;

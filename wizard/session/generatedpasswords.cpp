@@ -15,7 +15,7 @@ namespace {
 
 /// Returns true if the plan has a JKS keystore that `password` does not open. Such a password must
 /// not replace the saved one, which may be the only copy.
-bool isWrongForKeystore(const PlanSession &session, const QString &password)
+bool isWrongKeystorePassword(const PlanSession &session, const QString &password)
 {
     if (!hasKeystoreFile(session.plan()))
         return false;
@@ -36,7 +36,7 @@ GeneratedPasswords::GeneratedPasswords(PlanSession &session) : QObject(&session)
 {
     connect(&session, &PlanSession::planChanged, this, &GeneratedPasswords::loadRequiredPasswords);
     connect(&session, &PlanSession::fileStateChanged, this,
-            &GeneratedPasswords::saveAfterPlanSaved);
+            &GeneratedPasswords::savePasswordsIfPlanIsSaved);
     connect(&session, &PlanSession::secretsChanged, this, &GeneratedPasswords::changed);
     loadRequiredPasswords();
 }
@@ -56,7 +56,7 @@ void GeneratedPasswords::generate(const QString &name)
 
 void GeneratedPasswords::save()
 {
-    // The result is ignored here, because storageText() reports a failure.
+    // No error handling is needed here, because storageText() tells the user if saving has failed.
     saveThenCall([](const Result<> & /*result*/) {});
 }
 
@@ -82,20 +82,20 @@ void GeneratedPasswords::saveThenCall(const std::function<void(const Result<> &)
         else
             onDone(result);
     };
-    // The secrets file takes precedence over the keyring, so a password that the file contains must
-    // be updated there.
+    // Save to the secrets file if there is no keyring, or if the file already contains this
+    // password. The file is read before the keyring, so an old value in it would hide the new one.
     if (m_keyring == nullptr ||
         readSecretsFileOfPlan(m_planFile).value_or(Secrets()).contains(name))
         return finish({});
     m_keyring->write(generatedPasswordKey(m_planFile, name), password,
-                     guardedByCurrentPlan(finish));
+                     ignoreReplyIfPlanChanges(finish));
 }
 
 QString GeneratedPasswords::storageText(const QString &name) const
 {
     const bool hasPassword = m_session.secrets().contains(name);
     if (hasPassword && name == kKeystorePasswordName &&
-        isWrongForKeystore(m_session, m_session.secrets().value(name)))
+        isWrongKeystorePassword(m_session, m_session.secrets().value(name)))
         return tr("This password does not open the keystore, so it is not saved.");
     if (hasPassword && !unsavedPasswordNames().contains(name))
         return m_savedPasswords.value(name).isInKeyring
@@ -110,14 +110,16 @@ QString GeneratedPasswords::storageText(const QString &name) const
                             "has, or generate one for a new cluster.");
 }
 
-/// Loads the passwords that the plan newly requires. The administrator password is generated for a
-/// new plan, or when the user enables that option. It is not generated for an opened or imported
-/// plan, whose cluster may already have one.
+/// Loads the saved administrator or keystore password when the plan starts to need it.
+///
+/// If no administrator password is saved, one is generated for a new plan, or when the user has
+/// just asked for a custom password. None is generated on opening or importing a plan, because that
+/// cluster may already have a password.
 void GeneratedPasswords::loadRequiredPasswords()
 {
-    const bool hasOpenPlanChanged =
+    const bool isDifferentPlanOpen =
         std::exchange(m_planId, m_session.openPlanId()) != m_session.openPlanId();
-    if (hasOpenPlanChanged) {
+    if (isDifferentPlanOpen) {
         m_planFile = m_session.filePath();
         m_requiredPasswordNames.clear();
         m_savedPasswords.clear();
@@ -129,11 +131,11 @@ void GeneratedPasswords::loadRequiredPasswords()
         m_session.setSecret(kAdminPasswordName, std::nullopt);
     for (const QString &name : names) {
         if (!previousNames.contains(name))
-            load(name, name == kAdminPasswordName && (!hasOpenPlanChanged || m_session.isNew()));
+            load(name, name == kAdminPasswordName && (!isDifferentPlanOpen || m_session.isNew()));
     }
 }
 
-void GeneratedPasswords::saveAfterPlanSaved()
+void GeneratedPasswords::savePasswordsIfPlanIsSaved()
 {
     if (m_planId != m_session.openPlanId() || m_session.isModified())
         return;
@@ -161,7 +163,7 @@ void GeneratedPasswords::load(const QString &name, bool generatesIfAbsent)
     };
     if (m_keyring == nullptr || m_planFile.isEmpty())
         return finish({});
-    m_keyring->read(generatedPasswordKey(m_planFile, name), guardedByCurrentPlan(finish));
+    m_keyring->read(generatedPasswordKey(m_planFile, name), ignoreReplyIfPlanChanges(finish));
 }
 
 void GeneratedPasswords::applySavedPassword(const QString &name, const SavedPassword &saved)
@@ -178,13 +180,13 @@ QStringList GeneratedPasswords::unsavedPasswordNames() const
     names.removeIf([this](const QString &name) {
         const QString password = m_session.secrets().value(name);
         return password.isEmpty() || password == m_savedPasswords.value(name).password ||
-               (name == kKeystorePasswordName && isWrongForKeystore(m_session, password));
+               (name == kKeystorePasswordName && isWrongKeystorePassword(m_session, password));
     });
     return names;
 }
 
 Keyring::ReplyCallback
-GeneratedPasswords::guardedByCurrentPlan(const Keyring::ReplyCallback &onReply)
+GeneratedPasswords::ignoreReplyIfPlanChanges(const Keyring::ReplyCallback &onReply)
 {
     return [self = QPointer(this), planId = m_planId, planFile = m_planFile,
             onReply](const KeyringReply &reply) {

@@ -10,12 +10,11 @@ namespace das {
 
 class PlanSession;
 
-/// Generates, saves and loads the passwords that belong to the cluster itself, which are those of
-/// generatedPasswordNames().
+/// Generates, saves and loads the cluster's administrator password and keystore password.
 ///
-/// Nobody else has a copy of these passwords, so they are saved without asking whenever the plan
-/// is: in the keyring, or else in the secrets file beside the plan. A saved password is never
-/// deleted.
+/// Nobody else has a copy of these passwords, so they are saved automatically each time the plan is
+/// saved. They go into the desktop's keyring or, if that fails, into a secrets file next to the
+/// plan file. A saved password is never deleted.
 class GeneratedPasswords : public QObject {
     Q_OBJECT
 
@@ -25,7 +24,7 @@ public:
     /// Sets the keyring to use. The keyring is not owned and must outlive the session.
     void setKeyring(Keyring &keyring);
 
-    /// Gives the session a new random password called `name`, and starts saving it.
+    /// Generates a random password, stores it in the session under `name`, and starts saving it.
     void generate(const QString &name);
     /// Starts saving each password that has changed. Does nothing while the plan has no file.
     void save();
@@ -48,18 +47,20 @@ private:
 
     explicit GeneratedPasswords(PlanSession &session);
     void loadRequiredPasswords();
-    void saveAfterPlanSaved();
+    void savePasswordsIfPlanIsSaved();
     void load(const QString &name, bool generatesIfAbsent);
     void applySavedPassword(const QString &name, const SavedPassword &saved);
     QStringList unsavedPasswordNames() const;
     /// Wraps `onReply` so that a late keyring reply is dropped if another plan file has been
     /// opened.
-    Keyring::ReplyCallback guardedByCurrentPlan(const Keyring::ReplyCallback &onReply);
+    Keyring::ReplyCallback ignoreReplyIfPlanChanges(const Keyring::ReplyCallback &onReply);
 
     PlanSession &m_session;
     Keyring *m_keyring = nullptr;
-    QString m_planId;   ///< The ID of the open plan, to which the following members refer.
-    QString m_planFile; ///< The plan file for which the passwords in m_saved were saved.
+    /// The ID of the plan whose passwords are loaded, used to detect that another plan was opened.
+    QString m_planId;
+    /// The path of the plan file to which m_savedPasswords belong.
+    QString m_planFile;
     QStringList m_requiredPasswordNames; ///< The names of the passwords that the plan needs.
     QMap<QString, SavedPassword> m_savedPasswords;
     /// The reason why the secrets file could not be read or written. Empty if there is no error.

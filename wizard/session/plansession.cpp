@@ -41,9 +41,9 @@ bool matchesSettingPrefix(QStringView settingPath, QStringView prefix)
     return true;
 }
 
-/// Returns `secrets` with the database passwords renamed to match the order of the connections in
-/// `after`. The first connection's password is always called kDatabasePasswordName, so the names
-/// change when another connection becomes the first.
+/// Returns `secrets` with the keys of the database passwords updated for the edited plan `after`.
+/// The password of the first database connection is always stored under kDatabasePasswordName, so
+/// the keys change when another connection becomes the first.
 Secrets updateDatabasePasswordKeys(Secrets secrets, const ClusterPlan &before,
                                    const ClusterPlan &after)
 {
@@ -59,9 +59,9 @@ Secrets updateDatabasePasswordKeys(Secrets secrets, const ClusterPlan &before,
     return secrets;
 }
 
-/// Returns a cluster domain that is derived from `clusterName`. Clusters in the same network need
-/// different domains.
-QString domainForName(const QString &clusterName)
+/// Returns the Hazelcast clustering domain for a cluster name: "Sales" yields "sales.das.domain".
+/// The name is included because clusters in the same network need different domains.
+QString clusteringDomainForName(const QString &clusterName)
 {
     static const QRegularExpression invalidCharacters(u"[^a-z0-9.]+"_s);
     static const QRegularExpression leadingOrTrailingPunctuation(u"\\A[-.]+|[-.]+\\z"_s);
@@ -82,8 +82,9 @@ qsizetype indexOfNodeWithFile(const ClusterPlan &plan, const QString &file)
     return node == plan.nodes.end() ? -1 : node - plan.nodes.begin();
 }
 
-/// Replaces a fix that tells the user to run a command with the equivalent action in the window.
-Fix fixForWindow(const Fix &fix)
+/// Adapts the advice for correcting an issue to the graphical wizard. Advice to run a command, such
+/// as "das-setup keys --renew", is replaced with advice on which button to click.
+Fix fixWithGuiInstructions(const Fix &fix)
 {
     if (fix.label.contains("--fetch-jars"_L1))
         return {PlanSession::tr("Click Download on the Review page"), fix.apply};
@@ -157,7 +158,7 @@ void PlanSession::update(const QString &undoText, const PlanEdit &change, const 
     const QStringList previouslyEmptyJarKeys = emptyJarSettingKeys(m_plan);
     for (const QString &key : emptyJarSettingKeys(changed)) {
         if (!previouslyEmptyJarKeys.contains(key))
-            m_clearedJarKeys.insert(key);
+            m_jarSettingsClearedByUser.insert(key);
     }
     m_undoStack.push(new PlanCommand(*this, undoText, changed, mergeKey, m_undoMergeGroupId));
 }
@@ -170,12 +171,12 @@ void PlanSession::endUndoMerging()
 const QList<Issue> &PlanSession::issues() const
 {
     if (!m_isIssueCacheValid && !m_isValidationDeferred) {
-        m_issues = validate(m_plan, profile(), m_packSurveys);
+        m_issues = validate(m_plan, profile(), m_packInspectionResults);
         // Hide the issue that the keystore does not exist yet, because ClusterKeys creates it
         // automatically.
         m_issues.removeIf([](const Issue &issue) { return issue.id == "keystore.pending"_L1; });
         for (Issue &issue : m_issues)
-            issue.fix = fixForWindow(issue.fix);
+            issue.fix = fixWithGuiInstructions(issue.fix);
         const auto missing =
             std::stable_partition(m_issues.begin(), m_issues.end(), [this](const Issue &issue) {
                 return !isMissingValueIssue(issue);
@@ -189,7 +190,7 @@ const QList<Issue> &PlanSession::issues() const
 
 QList<Issue> PlanSession::allIssues() const
 {
-    QList<Issue> combinedIssues = issues() + importIssues() + m_testIssues;
+    QList<Issue> combinedIssues = issues() + importIssues() + m_connectionTestIssues;
     std::stable_sort(combinedIssues.begin(), combinedIssues.end(),
                      [](const Issue &a, const Issue &b) { return a.severity > b.severity; });
     return combinedIssues;
@@ -204,8 +205,8 @@ QList<Issue> PlanSession::importIssues() const
     for (Issue issue : m_importIssues) {
         if (affectedSettingValue(m_plan, issue) != affectedSettingValue(m_importedPlan, issue))
             continue;
-        // Attach the issue to the node in whose file it was found, even if the setting is
-        // cluster-wide.
+        // If the issue was found in a configuration file of one node, show it in that node's table
+        // row, even if it concerns a cluster-wide setting.
         if (const qsizetype index = indexOfNodeWithFile(m_importedPlan, issue.place.file);
             index >= 0) {
             const NodePlan *node = m_plan.node(m_importedPlan.nodes[index].id);
@@ -242,7 +243,7 @@ const QList<Issue> &PlanSession::missingValueIssues() const
 
 void PlanSession::revealMissingValueIssues()
 {
-    if (std::exchange(m_areMissingValuesReported, true) || m_areAllStepsVisited)
+    if (std::exchange(m_shouldReportEmptyRequiredFields, true) || m_areAllStepsVisited)
         return;
     m_isIssueCacheValid = false;
     emit issuesChanged();
@@ -281,18 +282,21 @@ const ProductProfile *PlanSession::profile() const
 
 void PlanSession::setProductPackSurvey(const std::optional<PackInspectionResult> &survey)
 {
-    setPackSurveys({survey, m_packSurveys.homes, m_packSurveys.jars, m_packSurveys.keystore});
+    setPackInspectionResults({survey, m_packInspectionResults.homes, m_packInspectionResults.jars,
+                              m_packInspectionResults.keystore});
 }
 
 void PlanSession::setHomeAndJarSurveys(
     const QHash<QString, PackInspectionResult> &surveysByHomePath, const JarInventory &jars)
 {
-    setPackSurveys({m_packSurveys.source, surveysByHomePath, jars, m_packSurveys.keystore});
+    setPackInspectionResults({m_packInspectionResults.source, surveysByHomePath, jars,
+                              m_packInspectionResults.keystore});
 }
 
 void PlanSession::setKeystoreSurvey(const std::optional<KeystoreInspectionResult> &survey)
 {
-    setPackSurveys({m_packSurveys.source, m_packSurveys.homes, m_packSurveys.jars, survey});
+    setPackInspectionResults({m_packInspectionResults.source, m_packInspectionResults.homes,
+                              m_packInspectionResults.jars, survey});
 }
 
 void PlanSession::setSecrets(const Secrets &secrets)
@@ -322,10 +326,10 @@ QString PlanSession::name() const
 
 void PlanSession::rename(const QString &clusterName)
 {
-    const auto change = [&, derivesDomain = canDeriveDomain()](ClusterPlan &plan) {
+    const auto change = [&, derivesDomain = shouldRenameUpdateDomain()](ClusterPlan &plan) {
         plan.name = clusterName;
         if (derivesDomain)
-            plan.cluster.domain = domainForName(clusterName);
+            plan.cluster.domain = clusteringDomainForName(clusterName);
     };
     update(tr("change of the cluster name"), change, u"name"_s);
 }
@@ -368,10 +372,10 @@ void PlanSession::start(const ClusterPlan &plan, bool hasUnsavedChanges, const Q
     m_savedAt = {};
     m_visitedStepIds.clear();
     m_settingsEverFilledIn.clear();
-    m_clearedJarKeys.clear();
-    m_testIssues.clear();
+    m_jarSettingsClearedByUser.clear();
+    m_connectionTestIssues.clear();
     m_importIssues.clear();
-    m_areMissingValuesReported = false;
+    m_shouldReportEmptyRequiredFields = false;
     m_areAllStepsVisited = !filePath.isEmpty() || hasUnsavedChanges;
     m_isAutoDeriveEnabled =
         !m_areAllStepsVisited || wasCreatedInWizard(filePath, m_savedFileContent);
@@ -390,7 +394,8 @@ Result<> PlanSession::open(const QString &path)
     Result<ClusterPlan> plan = planFromJson(*bytes, path);
     if (!plan)
         return tl::unexpected(plan.error());
-    // The plan file may store these paths relative to itself, but the model needs absolute paths.
+    // Make each node's paths on this computer absolute, because the plan file may store them
+    // relative to its own folder.
     for (NodePlan &node : plan->nodes) {
         for (QString *nodePath : {&node.snapshot, &node.localFolder}) {
             if (!nodePath->isEmpty())
@@ -406,9 +411,9 @@ Result<> PlanSession::open(const QString &path)
 Result<> PlanSession::save(const QString &path)
 {
     const QString absolutePath = QFileInfo(path).absoluteFilePath();
-    if (m_filePath.isEmpty() && m_plan.name.isEmpty() && canDeriveDomain())
+    if (m_filePath.isEmpty() && m_plan.name.isEmpty() && shouldRenameUpdateDomain())
         update(tr("domain named after the plan"), [&path](ClusterPlan &plan) {
-            plan.cluster.domain = domainForName(QFileInfo(path).completeBaseName());
+            plan.cluster.domain = clusteringDomainForName(QFileInfo(path).completeBaseName());
         });
     Result<ClusterPlan> savedPlan = withSnapshotsCopiedNextToPlan(absolutePath, m_plan);
     if (!savedPlan)
@@ -434,11 +439,12 @@ Result<> PlanSession::save(const QString &path)
     return {};
 }
 
-/// Returns true if the cluster domain may still be derived from the name. This is false once the
-/// user has edited the domain, or has visited the Deploy page and so may have deployed it.
-bool PlanSession::canDeriveDomain() const
+/// Returns whether renaming the cluster should also change its Hazelcast clustering domain. It
+/// should not if the user has edited the domain by hand, or has visited the Deploy page, because
+/// the nodes may then already use the current domain.
+bool PlanSession::shouldRenameUpdateDomain() const
 {
-    return !isVisited(u"write"_s) && m_plan.cluster.domain == domainForName(m_plan.name);
+    return !isVisited(u"write"_s) && m_plan.cluster.domain == clusteringDomainForName(m_plan.name);
 }
 
 bool PlanSession::hasFileChangedOnDisk() const
@@ -471,7 +477,7 @@ bool PlanSession::isMissingValueIssue(const Issue &issue) const
 {
     // A "missing value" is an empty text field of a new plan that the user has never filled in.
     // Issues about the contents of the product pack never count as missing values.
-    if (m_areAllStepsVisited || m_areMissingValuesReported ||
+    if (m_areAllStepsVisited || m_shouldReportEmptyRequiredFields ||
         m_settingsEverFilledIn.contains(issue.where) || isPackContentRule(issue.id))
         return false;
     const std::optional<PlanValue> found = valueAt(m_plan, issue.where);
@@ -493,13 +499,13 @@ void PlanSession::setPlan(const ClusterPlan &plan)
 /// Fills in the empty jar settings of a new plan with matching jars found on this computer.
 void PlanSession::fillInDiscoveredJars()
 {
-    if (!isNew() || m_packSurveys.jars.discoveredJars.isEmpty())
+    if (!isNew() || m_packInspectionResults.jars.discoveredJars.isEmpty())
         return;
     const QStringList previouslyEmptyJarKeys = emptyJarSettingKeys(m_plan);
     const QList<Issue> currentIssues = issues() + missingValueIssues();
     for (const Issue &issue : currentIssues) {
         if (!issue.fix.apply || !previouslyEmptyJarKeys.contains(issue.where) ||
-            m_clearedJarKeys.contains(issue.where))
+            m_jarSettingsClearedByUser.contains(issue.where))
             continue;
         issue.fix.apply(m_plan);
         m_isIssueCacheValid = false;
@@ -512,11 +518,11 @@ void PlanSession::translateIssues()
     emit issuesChanged();
 }
 
-void PlanSession::setPackSurveys(const PackInspectionResults &packs)
+void PlanSession::setPackInspectionResults(const PackInspectionResults &packs)
 {
-    if (packs == m_packSurveys)
+    if (packs == m_packInspectionResults)
         return;
-    m_packSurveys = packs;
+    m_packInspectionResults = packs;
     m_isIssueCacheValid = false;
     const ClusterPlan before = m_plan;
     fillInDiscoveredJars();

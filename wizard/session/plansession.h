@@ -38,7 +38,7 @@ public:
     QUndoStack &undoStack() { return m_undoStack; }
 
     /// Returns the latest results of inspecting the product pack, installation folders and jars.
-    const PackInspectionResults &packs() const { return m_packSurveys; }
+    const PackInspectionResults &packs() const { return m_packInspectionResults; }
     void setProductPackSurvey(const std::optional<PackInspectionResult> &survey);
     /// Stores the results of inspecting the installation folders (keyed by path) and the jars.
     void setHomeAndJarSurveys(const QHash<QString, PackInspectionResult> &surveysByHomePath,
@@ -53,19 +53,20 @@ public:
     /// connection tests, with errors first. Only errors in issues() block a deployment, because the
     /// others are not faults of the plan itself.
     QList<Issue> allIssues() const;
-    /// Returns the issues that the import has found in the files of the nodes, except for those
-    /// whose setting has been edited since.
+    /// Returns the issues that were found in the nodes' configuration files when the cluster was
+    /// imported. An issue is left out once the user has edited the setting that it concerns.
     QList<Issue> importIssues() const;
     /// Stores the issues that were found while importing a cluster. Only issues whose ID starts
     /// with "import." are kept. Pass an empty list to clear them after a deployment.
     void setImportIssues(const QList<Issue> &issues);
     /// Stores the failures and warnings of the connection tests. No signal is emitted;
     /// ConnectionTests::changed() reports the change.
-    void setTestIssues(const QList<Issue> &issues) { m_testIssues = issues; }
+    void setTestIssues(const QList<Issue> &issues) { m_connectionTestIssues = issues; }
     /// Returns the issues about required fields of a new plan that are still empty. They are kept
     /// apart from the other issues, so that a new plan does not start out full of errors.
     const QList<Issue> &missingValueIssues() const;
-    /// Makes issues() include the empty required fields, which a new plan leaves out at first.
+    /// Makes issues() report the required fields that are still empty. A new plan hides these
+    /// errors at first, because the user has not had a chance to fill in the fields.
     void revealMissingValueIssues();
     /// Returns the issues about the settings at or below the paths in `settingPrefixes`. The prefix
     /// "cluster" matches "cluster" and "cluster/domain", but not "clusters".
@@ -99,9 +100,10 @@ public:
     QString openPlanId() const { return m_openPlanId; }
     /// Returns the name of the cluster, or else that of the plan file, or else "New plan".
     QString name() const;
-    /// Sets the name of the cluster. In a new plan, the cluster domain follows the name.
+    /// Sets the name of the cluster. In a new plan, this also updates the Hazelcast clustering
+    /// domain, whose default is based on the name.
     void rename(const QString &clusterName);
-    /// Returns the folder for the plan file and its bundles, unless the user chooses other places.
+    /// Returns the default folder for saving the plan file and the node bundles: ~/das-setup/NAME.
     QString defaultFolder() const;
     /// Returns whether the user started the plan from scratch, as opposed to opening, importing or
     /// recovering it.
@@ -157,12 +159,12 @@ private:
     void setPlan(const ClusterPlan &plan);
     void recordNonEmptySettings();
     void fillInDiscoveredJars();
-    bool canDeriveDomain() const;
+    bool shouldRenameUpdateDomain() const;
     bool isMissingValueIssue(const Issue &issue) const;
-    void setPackSurveys(const PackInspectionResults &packs);
+    void setPackInspectionResults(const PackInspectionResults &packs);
 
     ClusterPlan m_plan;
-    PackInspectionResults m_packSurveys;
+    PackInspectionResults m_packInspectionResults;
     Secrets m_secrets;
     QUndoStack m_undoStack;
     QString m_filePath;
@@ -179,11 +181,13 @@ private:
     QSet<QString> m_settingsEverFilledIn;
     /// The jar path settings that the user has cleared, such as "connections/main/driverJar". They
     /// are remembered so that the automatic search for jars does not fill them in again.
-    QSet<QString> m_clearedJarKeys;
-    bool m_areMissingValuesReported = false;
-    QList<Issue> m_testIssues;
+    QSet<QString> m_jarSettingsClearedByUser;
+    bool m_shouldReportEmptyRequiredFields = false;
+    QList<Issue> m_connectionTestIssues;
     QList<Issue> m_importIssues;
-    ClusterPlan m_importedPlan; ///< The plan to which the paths in m_importIssues refer.
+    /// The plan as it was right after the cluster import, used to detect settings edited since
+    /// then.
+    ClusterPlan m_importedPlan;
     mutable QList<Issue> m_issues;
     mutable QList<Issue> m_missingValueIssues;
     mutable bool m_isIssueCacheValid = false;

@@ -94,7 +94,7 @@ void SandboxRun::runInThread(QPromise<void> &promise, int runNumber, const QStri
 void SandboxRun::setState(State state, const QString &message)
 {
     m_state = state;
-    m_message = message;
+    m_statusMessage = message;
     emit changed();
 }
 

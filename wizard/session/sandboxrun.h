@@ -33,17 +33,19 @@ public:
     void start(const QString &folder, const QString &pack = {});
     /// Opens the plan and passwords of the running trial cluster in the wizard.
     void openPlan();
-    /// Stops the sandbox without waiting for it.
+    /// Asks the local trial cluster to stop, and returns without waiting for its servers to exit.
     void stop();
 
     State state() const { return m_state; }
-    /// Returns the current step while the sandbox starts, or the reason why it has failed.
-    QString message() const { return m_message; }
+    /// Returns a progress message while the trial cluster is starting, or an error message if it
+    /// has failed to start.
+    QString message() const { return m_statusMessage; }
     bool packContainsServer() const { return m_packContainsServer; }
 
 signals:
     void changed();
-    /// Emitted when the state becomes Ready. The window then calls openPlan().
+    /// Emitted when the trial cluster's servers are running. The window then opens the cluster's
+    /// plan by calling openPlan().
     void ready();
 
 private:
@@ -54,14 +56,16 @@ private:
 
     PlanSession &m_session;
     State m_state = State::Stopped;
-    QString m_message;
+    QString m_statusMessage;
     QString m_planFile;
     Secrets m_secrets;
     bool m_packContainsServer = false;
-    /// The number of the current run. Each stop increments it, so that late reports can be ignored.
+    /// Identifies the current start of the trial cluster. Each stop increments it, so that late
+    /// progress reports from a stopped worker thread can be recognized and ignored.
     int m_runNumber = 0;
     QFuture<void> m_run;
-    /// The pool has one thread, so a start waits until the previous run has stopped.
+    /// Runs the trial cluster. The pool has only one thread, so that a new trial cluster cannot
+    /// start before the previous one has stopped.
     QThreadPool m_threadPool;
 };
 

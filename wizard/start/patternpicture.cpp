@@ -18,7 +18,7 @@ struct NodeBox {
     Roles roles;
 };
 
-QList<NodeBox> patternBoxes(Pattern pattern)
+QList<NodeBox> nodeBoxesForPattern(Pattern pattern)
 {
     const Roles everyRole = Role::Receiver | Role::Indexer | Role::Analyzer | Role::Dashboard;
     switch (pattern) {
@@ -34,28 +34,29 @@ QList<NodeBox> patternBoxes(Pattern pattern)
     return {{0, 0, {}}, {1, 0, {}}, {1, 1, {}}, {2, 0, {}}};
 }
 
-// The following sizes are in text lines; see Grid::lines().
-constexpr qreal kBoxWidth = 2.15;
-constexpr qreal kColumnPitch = 2.74;
-constexpr qreal kTopGap = 0.4;
-constexpr qreal kBoxRadius = 1.0 / 6;
+// The dimensions of the boxes that represent nodes, as multiples of the font's line height.
+constexpr qreal kNodeBoxWidth = 2.15;
+constexpr qreal kNodeBoxColumnDistance = 2.74;
+constexpr qreal kPictureTopMargin = 0.4;
+constexpr qreal kNodeBoxCornerRadius = 1.0 / 6;
 
 QRectF patternBoxRect(const NodeBox &box, const Grid &grid)
 {
-    const QPointF corner(box.column * grid.lines(kColumnPitch) + 0.5,
-                         grid.lines(kTopGap) + box.row * grid.lines(1.52) + 0.5);
-    return {corner, QSizeF(grid.lines(kBoxWidth), grid.lines(1.1))};
+    const QPointF corner(box.column * grid.lines(kNodeBoxColumnDistance) + 0.5,
+                         grid.lines(kPictureTopMargin) + box.row * grid.lines(1.52) + 0.5);
+    return {corner, QSizeF(grid.lines(kNodeBoxWidth), grid.lines(1.1))};
 }
 
-/// Paints the stripe of a node's box, with one coloured band for each role.
-void paintStripe(QPainter &painter, const QRectF &box, const Grid &grid, Roles roles,
-                 const QPalette &palette)
+/// Paints a coloured stripe on the box that represents a node. The stripe has one colour for each
+/// of the node's roles, such as receiver or indexer.
+void paintRoleColourStripe(QPainter &painter, const QRectF &box, const Grid &grid, Roles roles,
+                           const QPalette &palette)
 {
     const QList<Role> stripeRoles = rolesAsList(roles);
     if (stripeRoles.isEmpty())
         return;
     QPainterPath outline;
-    outline.addRoundedRect(box, grid.lines(kBoxRadius), grid.lines(kBoxRadius));
+    outline.addRoundedRect(box, grid.lines(kNodeBoxCornerRadius), grid.lines(kNodeBoxCornerRadius));
     painter.save();
     painter.setClipPath(outline);
     const qreal height = box.height() / static_cast<qreal>(stripeRoles.size());
@@ -78,8 +79,8 @@ PatternPicture::PatternPicture(Pattern pattern, QWidget *parent)
 QSize PatternPicture::sizeHint() const
 {
     const Grid grid(this);
-    return {3 * grid.lines(kColumnPitch) + grid.lines(kBoxWidth) + 1,
-            grid.lines(4.6) + grid.lines(kTopGap)};
+    return {3 * grid.lines(kNodeBoxColumnDistance) + grid.lines(kNodeBoxWidth) + 1,
+            grid.lines(4.6) + grid.lines(kPictureTopMargin)};
 }
 
 void PatternPicture::paintEvent(QPaintEvent * /*event*/)
@@ -87,7 +88,7 @@ void PatternPicture::paintEvent(QPaintEvent * /*event*/)
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     const Grid grid(this);
-    const QList<NodeBox> boxes = patternBoxes(m_pattern);
+    const QList<NodeBox> boxes = nodeBoxesForPattern(m_pattern);
     const QColor line = mixColours(palette().color(QPalette::Active, QPalette::Base),
                                    palette().color(QPalette::Active, QPalette::Text), 0.27);
     painter.setPen(line);
@@ -101,7 +102,7 @@ void PatternPicture::paintEvent(QPaintEvent * /*event*/)
         last = std::max(last, x);
     }
     painter.drawLine(QPointF(first, networkLineY), QPointF(last, networkLineY));
-    const qreal radius = grid.lines(kBoxRadius);
+    const qreal radius = grid.lines(kNodeBoxCornerRadius);
     QPen edge(checkBoxBorderColour(palette()));
     if (m_pattern == Pattern::Custom)
         edge.setStyle(Qt::DashLine);
@@ -110,7 +111,7 @@ void PatternPicture::paintEvent(QPaintEvent * /*event*/)
         painter.setPen(Qt::NoPen);
         painter.setBrush(palette().color(QPalette::Active, QPalette::Base));
         painter.drawRoundedRect(rect, radius, radius);
-        paintStripe(painter, rect, grid, box.roles, palette());
+        paintRoleColourStripe(painter, rect, grid, box.roles, palette());
         painter.setPen(edge);
         painter.setBrush(Qt::NoBrush);
         painter.drawRoundedRect(rect, radius, radius);

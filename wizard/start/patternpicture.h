@@ -6,7 +6,7 @@
 
 namespace das {
 
-/// A miniature of the cluster drawing for a deployment pattern.
+/// A small diagram that illustrates a deployment pattern, with one box for each node.
 class PatternPicture : public QWidget {
     Q_OBJECT
 

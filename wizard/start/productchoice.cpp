@@ -52,8 +52,9 @@ QStringList profileIdsWithPrefix(const QString &idPrefix)
     return ids;
 }
 
-/// Indents the products below their headings in the combo box.
-class FamilyDelegate : public QStyledItemDelegate {
+/// An item delegate that indents the product names in the combo box, so that they stand out from
+/// the group headings.
+class IndentedProductDelegate : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
 
@@ -69,7 +70,7 @@ protected:
     }
 };
 
-QStandardItemModel *newFamilyModel(QObject *parent)
+QStandardItemModel *createProductListModel(QObject *parent)
 {
     auto *model = new QStandardItemModel(parent);
     const char *heading = nullptr;
@@ -110,15 +111,15 @@ ProductChoice::ProductChoice(PlanSession &session)
     };
     addComboBox(tr("Pro&duct"), m_productCombo, u"productCombo"_s, 40);
     addComboBox(tr("&Version"), m_versionCombo, u"versionCombo"_s, 16);
-    m_productCombo->setModel(newFamilyModel(m_productCombo));
-    m_productCombo->setItemDelegate(new FamilyDelegate(m_productCombo));
+    m_productCombo->setModel(createProductListModel(m_productCombo));
+    m_productCombo->setItemDelegate(new IndentedProductDelegate(m_productCombo));
     m_productCombo->setMaxVisibleItems(m_productCombo->count());
     setHelp(*m_productCombo,
             tr("The product on the nodes. It determines which files change and which "
                "deployment patterns are available."));
     setHelp(*m_versionCombo, tr("The version that is installed on the nodes."));
     row->addStretch();
-    connect(m_productCombo, &QComboBox::activated, this, &ProductChoice::chooseFamily);
+    connect(m_productCombo, &QComboBox::activated, this, &ProductChoice::onProductSelected);
     connect(m_versionCombo, &QComboBox::activated, this,
             [this](int index) { choose(m_versionCombo->itemData(index).toString()); });
 }
@@ -138,7 +139,7 @@ void ProductChoice::load(const ClusterPlan &plan)
     m_versionCombo->setCurrentIndex(m_versionCombo->findData(plan.product));
 }
 
-void ProductChoice::chooseFamily(int index)
+void ProductChoice::onProductSelected(int index)
 {
     const QString idPrefix = m_productCombo->itemData(index).toString();
     if (!m_session.plan().product.startsWith(idPrefix))

@@ -20,7 +20,7 @@ public:
     void load(const ClusterPlan &plan);
 
 private:
-    void chooseFamily(int index);
+    void onProductSelected(int index);
     void choose(const QString &productId);
 
     PlanSession &m_session;

@@ -21,7 +21,8 @@ namespace das {
 namespace {
 
 constexpr qreal kImportPopoverWidthChars = 84; // The width is in average characters.
-/// The cluster in WSO2's guide has seven nodes. A longer list scrolls.
+/// The list of installation folders scrolls if it has more rows than this. Seven rows fit the
+/// example cluster in WSO2's clustering guide.
 constexpr int kMaxVisibleFolderRows = 7;
 
 Result<ImportedCluster> importFromFolders(const QStringList &homes)
@@ -34,10 +35,10 @@ Result<ImportedCluster> importFromFolders(const QStringList &homes)
 
 ReadClusterPopover::ReadClusterPopover(QWidget *host)
     : Popover(host),
-      m_homes(new PathList(u"home"_s, kMaxVisibleFolderRows,
-                           {.accessibleName = tr("Installation folders"),
-                            .addButtonText = tr("&Add folder..."),
-                            .iconName = u"folder"_s}))
+      m_installationFolderList(new PathList(u"home"_s, kMaxVisibleFolderRows,
+                                            {.accessibleName = tr("Installation folders"),
+                                             .addButtonText = tr("&Add folder..."),
+                                             .iconName = u"folder"_s}))
 {
     setObjectName(u"readClusterPopover"_s);
     setAcceptDrops(true);
@@ -45,14 +46,16 @@ ReadClusterPopover::ReadClusterPopover(QWidget *host)
     layout->addWidget(new SecondaryLabel(
         tr("DAS Setup changes nothing on the nodes and does not import passwords.")));
     layout->addLayout(createAddressRow());
-    m_foldersHint =
+    m_foldersHintLabel =
         new SecondaryLabel(tr("Or add the installation folder of each node. You can also "
                               "drop folders or snapshots here."));
-    layout->addWidget(m_foldersHint);
-    layout->addWidget(m_homes);
+    layout->addWidget(m_foldersHintLabel);
+    layout->addWidget(m_installationFolderList);
     layout->addLayout(buildFooter(), 1);
-    connect(m_homes, &PathList::addPathRequested, this, &ReadClusterPopover::addFolderRequested);
-    connect(m_homes, &PathList::pathsRemoved, this, &ReadClusterPopover::resetImport);
+    connect(m_installationFolderList, &PathList::addPathRequested, this,
+            &ReadClusterPopover::addFolderRequested);
+    connect(m_installationFolderList, &PathList::pathsRemoved, this,
+            &ReadClusterPopover::resetImport);
     connect(&m_watcher, &QFutureWatcherBase::finished, this, &ReadClusterPopover::finishImport);
     connect(this, &Popover::closed, this, &ReadClusterPopover::resetImport);
     resetImport();
@@ -69,18 +72,18 @@ void ReadClusterPopover::openWith(const QStringList &homes, QWidget *anchor)
     if (isHidden())
         openAt(anchor, Grid(this).chars(kImportPopoverWidthChars));
     if (!homes.isEmpty())
-        m_homes->setFocus();
+        m_installationFolderList->setFocus();
 }
 
 void ReadClusterPopover::addInstallationFolders(const QStringList &homes)
 {
     if (homes.isEmpty())
         return;
-    QStringList paths = m_homes->paths();
+    QStringList paths = m_installationFolderList->paths();
     for (const QString &home : homes)
         paths += installationFoldersIn(QDir::cleanPath(QFileInfo(home).absoluteFilePath()));
     paths.removeDuplicates();
-    m_homes->setPaths(paths);
+    m_installationFolderList->setPaths(paths);
     resetImport();
 }
 
@@ -108,7 +111,7 @@ QLayout *ReadClusterPopover::createAddressRow()
     m_password = new QLineEdit;
     m_password->setObjectName(u"readSudoEdit"_s);
     m_password->setEchoMode(QLineEdit::Password);
-    describePasswordField();
+    updatePasswordFieldTexts();
     connect(m_password, &QLineEdit::textChanged, this, &ReadClusterPopover::refresh);
     auto *label = new QLabel(tr("One &node, over SSH"));
     label->setBuddy(m_address);
@@ -119,7 +122,7 @@ QLayout *ReadClusterPopover::createAddressRow()
     return row;
 }
 
-void ReadClusterPopover::describePasswordField()
+void ReadClusterPopover::updatePasswordFieldTexts()
 {
     const bool isForSsh = m_remoteImport.question() == RemoteImport::Question::SshPassword;
     m_password->setPlaceholderText(isForSsh ? tr("SSH password") : tr("Password for sudo"));
@@ -177,9 +180,9 @@ void ReadClusterPopover::accept()
 
 void ReadClusterPopover::runImport(const RemoteImport &remote)
 {
-    m_watcher.setFuture(
-        QtConcurrent::run([remote, isRemote = !addresses().isEmpty(),
-                           paths = m_homes->paths()](QPromise<ImportAttempt> &promise) {
+    m_watcher.setFuture(QtConcurrent::run(
+        [remote, isRemote = !addresses().isEmpty(),
+         paths = m_installationFolderList->paths()](QPromise<ImportAttempt> &promise) {
             ImportAttempt attempt{remote, {}};
             if (!isRemote)
                 attempt.cluster = importFromFolders(paths);
@@ -204,7 +207,7 @@ void ReadClusterPopover::finishImport()
     resetImport();
     if (!attempt.cluster) {
         m_remoteImport = attempt.remote;
-        showQuestion();
+        askForPasswordOrHostKeyTrust();
     } else if (!*attempt.cluster) {
         showStatus(u"error"_s, attempt.cluster->error().text());
     } else {
@@ -213,17 +216,18 @@ void ReadClusterPopover::finishImport()
     }
 }
 
-void ReadClusterPopover::showQuestion()
+void ReadClusterPopover::askForPasswordOrHostKeyTrust()
 {
     const QStringList &hosts = m_remoteImport.hostsInQuestion();
     const auto count = static_cast<int>(hosts.size());
     const bool needsPassword = m_remoteImport.asksForPassword();
-    const QString passwordRequest = m_remoteImport.question() == RemoteImport::Question::SshPassword
-                                        ? tr("Enter the SSH password for %1.")
-                                        : tr("Enter the password for sudo on %1.");
-    describePasswordField();
+    const QString passwordPromptText =
+        m_remoteImport.question() == RemoteImport::Question::SshPassword
+            ? tr("Enter the SSH password for %1.")
+            : tr("Enter the password for sudo on %1.");
+    updatePasswordFieldTexts();
     refresh();
-    showStatus(u"hint"_s, needsPassword ? passwordRequest.arg(hosts.first())
+    showStatus(u"hint"_s, needsPassword ? passwordPromptText.arg(hosts.first())
                           : m_remoteImport.question() == RemoteImport::Question::HostKeys
                               ? tr("%n unknown host keys. Trust them?", nullptr, count) + u'\n' +
                                     hosts.join(u'\n')
@@ -241,7 +245,8 @@ void ReadClusterPopover::resetImport()
     m_password->clear();
     const bool areAddressesValid = std::ranges::all_of(addresses(), isSshAddress);
     showStatus({},
-               !areAddressesValid || (addresses().isEmpty() && m_homes->paths().isEmpty())
+               !areAddressesValid ||
+                       (addresses().isEmpty() && m_installationFolderList->paths().isEmpty())
                    ? tr("Enter USER@HOST, or add one installation folder per node.")
                    : tr("The plan takes the value that most nodes have. Differences are listed for "
                         "review."));
@@ -252,7 +257,7 @@ void ReadClusterPopover::refresh()
 {
     using enum RemoteImport::Question;
     const RemoteImport::Question question = m_remoteImport.question();
-    const auto count = static_cast<int>(m_homes->paths().size());
+    const auto count = static_cast<int>(m_installationFolderList->paths().size());
     const bool isRemote = !addresses().isEmpty();
     m_importButton->setText(question == HostKeys     ? tr("Trust")
                             : question != None       ? tr("Sign in")
@@ -263,8 +268,8 @@ void ReadClusterPopover::refresh()
         !m_watcher.isRunning() &&
         (!m_remoteImport.asksForPassword() || !m_password->text().isEmpty()));
     // Hide the folder list to make room while the import waits for an answer, such as a password.
-    m_foldersHint->setVisible(question == None);
-    m_homes->setVisible(question == None);
+    m_foldersHintLabel->setVisible(question == None);
+    m_installationFolderList->setVisible(question == None);
     m_skipButton->setVisible(question != None);
     m_password->setVisible(m_remoteImport.asksForPassword());
 }

@@ -47,10 +47,10 @@ private:
 
     QLayout *createAddressRow();
     QLayout *buildFooter();
-    void describePasswordField();
+    void updatePasswordFieldTexts();
     QStringList addresses() const;
     void runImport(const RemoteImport &remote);
-    void showQuestion();
+    void askForPasswordOrHostKeyTrust();
     void finishImport();
     void resetImport();
     void refresh();
@@ -58,8 +58,8 @@ private:
 
     QLineEdit *m_address = nullptr;
     QLineEdit *m_password = nullptr;
-    QLabel *m_foldersHint = nullptr;
-    PathList *m_homes;
+    QLabel *m_foldersHintLabel = nullptr;
+    PathList *m_installationFolderList;
     StateIcon *m_stateIcon = nullptr;
     QLabel *m_statusLabel = nullptr;
     QPushButton *m_importButton = nullptr;

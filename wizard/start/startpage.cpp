@@ -40,13 +40,14 @@ namespace das {
 
 namespace {
 
-/// The cluster name is limited because it becomes a file name, which has at most 255 bytes.
+/// The length of the cluster name is limited, because the name is also used as a file name, which
+/// can have at most 255 bytes.
 constexpr int kMaxClusterNameLength = 60;
 constexpr qreal kClusterNameWidthChars = 36;
 
 /// Returns the path of a single dragged file. Returns an empty string for a plan file, which the
 /// window opens itself.
-QString draggedZip(const QMimeData &data)
+QString draggedProductPackPath(const QMimeData &data)
 {
     const QString path =
         data.urls().size() == 1 ? data.urls().constFirst().toLocalFile() : QString();
@@ -63,7 +64,7 @@ StartPage::StartPage(PlanSession &session)
     body()->addSpacing(
         grid.lines(6.4)); // addDeferredWidgets() replaces this space with the fields.
     body()->addSpacing(grid.lines(1.0 / 2));
-    addCards();
+    addDeploymentPatternCards();
     body()->addStretch(1);
     connect(&session, &PlanSession::issuesChanged, this, &StartPage::addDeferredWidgets);
     addDeferredWidgets();
@@ -89,7 +90,8 @@ bool StartPage::focusField(const QString &where)
         return false;
     // Focus the cluster name in a new, blank plan, and otherwise the path of the product pack.
     const bool isBlank = plan().name.isEmpty() && plan().source.isEmpty() && session().isNew();
-    (isBlank ? m_name : m_pack->findChild<QLineEdit *>())->setFocus(Qt::OtherFocusReason);
+    (isBlank ? m_clusterNameEdit : m_pack->findChild<QLineEdit *>())
+        ->setFocus(Qt::OtherFocusReason);
     return true;
 }
 
@@ -113,13 +115,14 @@ QString StartPage::helpText() const
 void StartPage::load(const ClusterPlan &plan)
 {
     if (m_pack != nullptr) {
-        if (m_name->text().trimmed() != plan.name)
-            m_name->setText(plan.name);
+        if (m_clusterNameEdit->text().trimmed() != plan.name)
+            m_clusterNameEdit->setText(plan.name);
         m_pack->load(plan);
-        m_product->load(plan);
+        m_productChoice->load(plan);
     }
-    if (m_recentList == nullptr && m_pack != nullptr)
-        // The list of recent plans needs the product profiles, which are loaded by now.
+    if (m_recentPlansTable == nullptr && m_pack != nullptr)
+        // Filling the list of recent plans needs the product profiles. They are already loaded if
+        // m_pack exists, so this call does not delay the start of the program.
         loadRecentPlans();
     const ProductProfile *profile =
         session().isValidationDeferred() ? nullptr : session().profile();
@@ -142,7 +145,8 @@ void StartPage::showEvent(QShowEvent *event)
 
 void StartPage::dragEnterEvent(QDragEnterEvent *event)
 {
-    if (!draggedFolders(*event->mimeData()).isEmpty() || !draggedZip(*event->mimeData()).isEmpty())
+    if (!draggedFolders(*event->mimeData()).isEmpty() ||
+        !draggedProductPackPath(*event->mimeData()).isEmpty())
         event->acceptProposedAction();
     else
         event->ignore(); // The main window handles dropped plan files.
@@ -150,7 +154,7 @@ void StartPage::dragEnterEvent(QDragEnterEvent *event)
 
 void StartPage::dropEvent(QDropEvent *event)
 {
-    if (const QString zip = draggedZip(*event->mimeData()); !zip.isEmpty()) {
+    if (const QString zip = draggedProductPackPath(*event->mimeData()); !zip.isEmpty()) {
         event->acceptProposedAction();
         return m_pack->choosePack(zip);
     }
@@ -163,11 +167,12 @@ void StartPage::dropEvent(QDropEvent *event)
     openImportPopover(folders);
 }
 
-/// Adds all widgets except the pattern cards. This is deferred until the window is visible, because
-/// the product profiles take long to load.
+/// Adds the rest of the Start page; the constructor creates only the cards for the deployment
+/// patterns. These widgets need the product profiles, which load slowly, so they are not created
+/// until the window is visible.
 void StartPage::addDeferredWidgets()
 {
-    if (m_product != nullptr || session().isValidationDeferred())
+    if (m_productChoice != nullptr || session().isValidationDeferred())
         return;
     delete body()->takeAt(body()->count() - 1);
     body()->addWidget(newIssueStrip({u"product"_s, u"pattern"_s}, u"startFindings"_s));
@@ -183,11 +188,11 @@ void StartPage::addDeferredWidgets()
     });
     updateImportPanel();
     const QList<QWidget *> existingTabStops = tabStops();
-    QWidget *nameRow = createNameRow();
-    m_product = new ProductChoice(session());
+    QWidget *nameRow = createClusterNameRow();
+    m_productChoice = new ProductChoice(session());
     m_pack = new PackChoice(*this, session());
     delete body()->takeAt(0);
-    const QList<QWidget *> rows{nameRow, m_pack, m_product};
+    const QList<QWidget *> rows{nameRow, m_pack, m_productChoice};
     int labelWidth = 0;
     for (QWidget *row : rows) {
         body()->insertWidget(int(rows.indexOf(row)), row);
@@ -209,28 +214,28 @@ void StartPage::addDeferredWidgets()
     focusInitialField();
 }
 
-QWidget *StartPage::createNameRow()
+QWidget *StartPage::createClusterNameRow()
 {
     const Setting &setting = *settingForPlanKey(u"name"_s);
     auto *row = new QWidget;
     auto *label = new QLabel(Text::tr(setting.label), row);
-    m_name = new QLineEdit(plan().name, row);
-    m_name->setObjectName(u"clusterNameEdit"_s);
-    m_name->setPlaceholderText(tr("such as Orders"));
-    m_name->setMaxLength(kMaxClusterNameLength);
-    m_name->setMaximumWidth(Grid(this).chars(kClusterNameWidthChars));
-    setHelp(*m_name, Text::tr(setting.help));
-    label->setBuddy(m_name);
-    connect(m_name, &QLineEdit::textEdited, this,
+    m_clusterNameEdit = new QLineEdit(plan().name, row);
+    m_clusterNameEdit->setObjectName(u"clusterNameEdit"_s);
+    m_clusterNameEdit->setPlaceholderText(tr("such as Orders"));
+    m_clusterNameEdit->setMaxLength(kMaxClusterNameLength);
+    m_clusterNameEdit->setMaximumWidth(Grid(this).chars(kClusterNameWidthChars));
+    setHelp(*m_clusterNameEdit, Text::tr(setting.help));
+    label->setBuddy(m_clusterNameEdit);
+    connect(m_clusterNameEdit, &QLineEdit::textEdited, this,
             [this](const QString &text) { session().rename(text.trimmed()); });
     auto *layout = newLayout<QHBoxLayout>(row, 2.0 / 3);
     layout->addWidget(label);
-    layout->addWidget(m_name, 1);
+    layout->addWidget(m_clusterNameEdit, 1);
     layout->addStretch();
     return row;
 }
 
-void StartPage::addCards()
+void StartPage::addDeploymentPatternCards()
 {
     const auto addCard = [this](Pattern pattern, const QString &title, const QString &explanation) {
         auto *card = new ChoiceCard(title, explanation, patternName(pattern) + u"Radio"_s,
@@ -388,8 +393,8 @@ void StartPage::showIssues()
     m_issuesPopover->openFor(*m_importedCluster, m_issuesButton);
 }
 
-/// Applies the current fix for an import issue. The issue is looked up again because the plan may
-/// have changed since the import.
+/// Applies the automatic correction for an issue that was found while importing a cluster. The
+/// issue is first looked up in the session, because the plan may have changed since the import.
 void StartPage::applyImportFix(const Issue &issue)
 {
     const auto isSame = [&issue](const Issue &other) {
@@ -411,7 +416,7 @@ void StartPage::loadRecentPlans()
     QList<RecentPlan> plans;
     for (const QString &path : recentPlanPaths().mid(0, kMaxShownRecentPlans))
         plans.append(describeRecentPlan(path, QDateTime::currentDateTime()));
-    if (m_recentList == nullptr) {
+    if (m_recentPlansTable == nullptr) {
         if (plans.isEmpty())
             return;
         const auto recentPlanName = [](const RecentPlan &plan) {
@@ -423,18 +428,18 @@ void StartPage::loadRecentPlans()
              {tr("Nodes"), &RecentPlan::nodes},
              {tr("Saved"), &RecentPlan::saved}},
             this);
-        m_recentList =
+        m_recentPlansTable =
             newReadOnlyTable(m_recentPlansModel, u"recentPlansList"_s, tr("Recent plans"), {}, 0);
-        m_recentList->setSelectionMode(QAbstractItemView::SingleSelection);
-        connect(m_recentList, &PlanTable::activated, this, [this](const QModelIndex &index) {
+        m_recentPlansTable->setSelectionMode(QAbstractItemView::SingleSelection);
+        connect(m_recentPlansTable, &PlanTable::activated, this, [this](const QModelIndex &index) {
             emit openPlanRequested(QString(m_recentPlansModel->rows()[index.row()].path));
         });
-        // Insert the list before the final stretch.
-        body()->insertWidget(body()->count() - 1, m_recentList);
+        // Insert the table of recent plans above the spacer that ends the page's layout.
+        body()->insertWidget(body()->count() - 1, m_recentPlansTable);
     }
     m_recentPlansModel->setRows(plans);
-    m_recentList->setVisibleRowRange(1, kMaxShownRecentPlans);
-    m_recentList->setVisible(!plans.isEmpty());
+    m_recentPlansTable->setVisibleRowRange(1, kMaxShownRecentPlans);
+    m_recentPlansTable->setVisible(!plans.isEmpty());
 }
 
 } // namespace das

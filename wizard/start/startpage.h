@@ -44,8 +44,8 @@ protected:
 
 private:
     void addDeferredWidgets();
-    QWidget *createNameRow();
-    void addCards();
+    QWidget *createClusterNameRow();
+    void addDeploymentPatternCards();
     void addSandboxAndExampleButtons();
     void addButtonRow(const QString &title, const QList<QPushButton *> &buttons);
     void addImportPanel();
@@ -60,23 +60,26 @@ private:
     void showIssues();
     void applyImportFix(const Issue &issue);
 
-    QLineEdit *m_name = nullptr;
+    QLineEdit *m_clusterNameEdit = nullptr;
     PackChoice *m_pack = nullptr;
-    ProductChoice *m_product = nullptr;
+    ProductChoice *m_productChoice = nullptr;
     QMap<Pattern, ChoiceCard *> m_cards;
     QPushButton *m_importButton = nullptr;
-    ReadClusterPopover *m_importPopover = nullptr; ///< The import popover is created on first use.
-    /// The popover with the import issues is created on first use.
+    /// The "Import existing cluster" popover. It is null until first used.
+    ReadClusterPopover *m_importPopover = nullptr;
+    /// The popover that lists the issues found while importing a cluster. It is null until first
+    /// used.
     ImportIssues *m_issuesPopover = nullptr;
     /// The imported cluster, if the plan comes from an import.
     std::optional<ImportedCluster> m_importedCluster;
-    /// The panel that says from how many folders the plan was imported.
+    /// The panel that appears after a cluster import and shows how many installation folders were
+    /// read.
     QWidget *m_importPanel = nullptr;
     SecondaryLabel *m_importLabel = nullptr;
     QPushButton *m_issuesButton = nullptr;
     RowsModel<RecentPlan> *m_recentPlansModel = nullptr;
-    /// The table is created once there is a recent plan to show.
-    PlanTable *m_recentList = nullptr;
+    /// The table of recently used plans. It is null until there is a plan to list.
+    PlanTable *m_recentPlansTable = nullptr;
 };
 
 } // namespace das

@@ -14,7 +14,8 @@ namespace {
 struct StepInfo {
     QLatin1StringView id;
     const char *title;
-    /// The top-level keys of the plan that the step's page edits, separated by spaces.
+    /// The sections of the plan file that this wizard page edits, separated by spaces, such as
+    /// "connections databases registry".
     QLatin1StringView keys = {};
 };
 constexpr std::array kStepInfos{
@@ -71,11 +72,11 @@ QString stepForPlanKey(const QString &where)
 
 QString replaceCommandsWithPageNames(QString text, QString *step)
 {
-    static const QList<std::pair<QString, QString>> commandStepPairs{
+    static const QList<std::pair<QString, QString>> commandsAndEquivalentStepIds{
         {u"das-setup diff"_s, u"review"_s},
         {u"das-setup deploy --local"_s, u"write"_s},
         {u"das-setup databases"_s, u"databases"_s}};
-    for (const auto &[verb, id] : commandStepPairs) {
+    for (const auto &[verb, id] : commandsAndEquivalentStepIds) {
         if (!text.contains(verb))
             continue;
         const QString page =

@@ -4,7 +4,8 @@
 
 namespace das {
 
-/// The purpose of a step: to enter the plan, to review it, or to run the cluster.
+/// The group to which a wizard page belongs: pages for entering the plan, for reviewing it, or for
+/// deploying and running the cluster.
 enum class StepSection : quint8 { Plan, Review, Deliver };
 
 /// Returns the IDs of all steps, in their order.
@@ -19,9 +20,9 @@ QStringList stepKeys(const QString &id);
 /// "cluster/domain". Returns an empty string if there is none.
 QString stepForPlanKey(const QString &where);
 
-/// Replaces command names in a message from the model, such as "das-setup diff", with the names of
-/// the equivalent pages. If `step` is not null, it receives the ID of the page that the text then
-/// names.
+/// Adapts a message that was written for the command line to the wizard: a command such as
+/// "das-setup diff" is replaced with the name of the equivalent page. If `step` is not null, it
+/// receives the ID of that page.
 QString replaceCommandsWithPageNames(QString text, QString *step = nullptr);
 
 } // namespace das

@@ -39,10 +39,10 @@ QString countsText(const IssueCounts &counts)
 StepStatus combineStatusWithIssues(const StepStatus &pageStatus, bool visited,
                                    const QList<Issue> &issues)
 {
-    const bool ignoresIssues = pageStatus.state == StepState::Running ||
-                               pageStatus.state == StepState::Locked ||
-                               pageStatus.state == StepState::NotNeeded;
-    if (ignoresIssues)
+    const bool shouldHideIssueCounts = pageStatus.state == StepState::Running ||
+                                       pageStatus.state == StepState::Locked ||
+                                       pageStatus.state == StepState::NotNeeded;
+    if (shouldHideIssueCounts)
         return pageStatus;
     if (!visited)
         return {.summary = {}, .state = StepState::NotVisited};

@@ -7,7 +7,7 @@
 
 namespace das {
 
-/// The state of a step, which determines its icon.
+/// The state of a wizard step, which determines the step's icon in the side panel.
 enum class StepState : quint8 { NotVisited, Complete, Warning, Error, Running, Locked, NotNeeded };
 
 /// The state and summary of a wizard step in the side panel. The page provides them, and
@@ -21,7 +21,8 @@ struct StepStatus {
     bool operator==(const StepStatus &) const = default;
 };
 
-/// A state in a table cell: the name of an icon in resources/icons, and its text.
+/// The icon and the text with which a table cell shows a status. `icon` is the name of a file in
+/// resources/icons.
 struct StateText {
     QString icon;
     QString words;
@@ -31,7 +32,8 @@ struct StateText {
 
 /// Appends a full stop to `text` unless it is empty or has one.
 QString withFullStop(const QString &text);
-/// Returns `sentence`. If `fix` cannot be applied automatically, its instructions are appended.
+/// Returns `sentence`, which describes an issue, followed by the instructions in `fix` on how to
+/// correct the issue by hand. If the fix is automatic, only `sentence` is returned.
 QString withAdvice(const QString &sentence, const Fix &fix);
 
 struct IssueCounts {
@@ -43,13 +45,14 @@ IssueCounts countIssues(const QList<Issue> &issues);
 /// Returns a text such as "1 error, 2 warnings". Hints are not counted.
 QString countsText(const IssueCounts &counts);
 
-/// Combines the status that a page reports with the issues of its settings.
+/// Returns the status that the side panel shows for a wizard page: the page's own `pageStatus`,
+/// extended with the number of errors and warnings in `issues`.
 StepStatus combineStatusWithIssues(const StepStatus &pageStatus, bool visited,
                                    const QList<Issue> &issues);
 
 /// Returns the name of the state's icon in resources/icons.
 QString stepIconName(StepState state);
-/// Returns a word for screen readers, such as "error".
+/// Returns the word that screen readers announce for the state of a wizard step, such as "error".
 QString stepStateName(StepState state);
 
 } // namespace das

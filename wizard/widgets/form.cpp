@@ -51,14 +51,15 @@ QWidget *Form::addAdvancedSection()
     m_advancedButton->setObjectName(u"advancedButton"_s);
     m_advancedButton->setText(tr("Advanced"));
     m_advancedButton->setCheckable(true);
-    m_advancedRows = new QWidget;
-    newLayout<QVBoxLayout>(m_advancedRows, 2.0 / 5);
+    m_advancedRowsContainer = new QWidget;
+    newLayout<QVBoxLayout>(m_advancedRowsContainer, 2.0 / 5);
     auto *section = new QWidget;
     auto *layout = newLayout<QVBoxLayout>(section, 2.0 / 5);
     layout->addWidget(m_advancedButton, 0, Qt::AlignLeading);
-    layout->addWidget(m_advancedRows);
-    m_advancedRows->hide();
-    connect(m_advancedButton, &QAbstractButton::toggled, m_advancedRows, &QWidget::setVisible);
+    layout->addWidget(m_advancedRowsContainer);
+    m_advancedRowsContainer->hide();
+    connect(m_advancedButton, &QAbstractButton::toggled, m_advancedRowsContainer,
+            &QWidget::setVisible);
     addWidget(section);
     return section;
 }
@@ -67,7 +68,7 @@ FormRow *Form::addAdvancedRow()
 {
     auto *row = new FormRow(*this);
     m_rows.append(row);
-    m_advancedRows->layout()->addWidget(row);
+    m_advancedRowsContainer->layout()->addWidget(row);
     return row;
 }
 
@@ -75,8 +76,8 @@ FormRow *Form::addAdvancedRow()
 /// open.
 bool Form::isInAdvancedSection(const QWidget *field) const
 {
-    return m_advancedRows != nullptr && m_advancedRows->isAncestorOf(field) &&
-           field->isVisibleTo(m_advancedRows) && m_advancedButton->isVisibleTo(this);
+    return m_advancedRowsContainer != nullptr && m_advancedRowsContainer->isAncestorOf(field) &&
+           field->isVisibleTo(m_advancedRowsContainer) && m_advancedButton->isVisibleTo(this);
 }
 
 /// Opens the Advanced section if it would hide an error or a warning.
@@ -165,11 +166,11 @@ bool Form::focusField(const QString &planKey)
 
 QString Form::toPlanKey(const QString &fieldKey) const
 {
-    const QString anyConnectionKeyPrefix = connectionPlanKey({});
-    return m_connectionName.isEmpty() || !fieldKey.startsWith(anyConnectionKeyPrefix)
+    const QString wildcardConnectionPrefix = connectionPlanKey({});
+    return m_connectionName.isEmpty() || !fieldKey.startsWith(wildcardConnectionPrefix)
                ? fieldKey
                : u"connections/%1/"_s.arg(m_connectionName) +
-                     fieldKey.sliced(anyConnectionKeyPrefix.size());
+                     fieldKey.sliced(wildcardConnectionPrefix.size());
 }
 
 QString Form::toWildcardKey(const QString &planKey) const

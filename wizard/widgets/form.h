@@ -83,7 +83,7 @@ private:
     QVBoxLayout *m_rowsLayout;
     QList<FormRow *> m_rows;
     QAbstractButton *m_advancedButton = nullptr;
-    QWidget *m_advancedRows = nullptr;
+    QWidget *m_advancedRowsContainer = nullptr;
     QTimer m_showIssuesTimer;
     int m_widestLabelWidth = 0;
     std::function<bool(const Issue &)> m_isIssueExcluded;

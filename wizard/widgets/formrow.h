@@ -25,13 +25,13 @@ class FieldIssue;
 class Form;
 struct Issue;
 
-/// The maximum widths, in characters, of fields for a port number, a user name, another name and a
-/// host name. The width shows how long the input is expected to be.
+/// The maximum widths, in characters, of the different kinds of input field. A field's width gives
+/// the user a hint of how long the value is expected to be.
 inline constexpr qreal kPortFieldChars = 11;
 inline constexpr qreal kUserNameFieldChars = 32;
 inline constexpr qreal kNameFieldChars = 36;
 inline constexpr qreal kHostFieldChars = 45;
-/// The width of a field that may grow without limit, such as a path or a URL.
+/// Pass this value as a field's maximum width to let the field grow freely, as for a path or a URL.
 inline constexpr qreal kNoWidthLimit = 0;
 
 // Each field edits one plan setting, identified by a path such as "cluster/domain". The field's

@@ -66,7 +66,8 @@ void IssuePanel::buildSingleLineContent(const Issue &issue, const QString &detai
     row->addWidget(title, 0, Qt::AlignVCenter);
     auto *detailLabel = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
     detailLabel->setText(detail);
-    // Elide the details before the title when space is short.
+    // If the row is too narrow, shorten the issue's detail text first, so that its title stays
+    // readable.
     detailLabel->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     row->addWidget(detailLabel, 1, Qt::AlignVCenter);
 }

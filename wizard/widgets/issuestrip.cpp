@@ -123,8 +123,8 @@ int IssueStrip::expandedHeight(int width) const
                                            : row->sizeHint().height();
     }
     if (m_showsAllIssues)
-        // Clicking the "4 more" button removes it. Keep the space that it took, so that the list
-        // does not change size.
+        // Add the height of the "4 more" button, which disappears when the user clicks it to see
+        // all issues. The issue list then keeps its size after the click.
         height += Grid(this).lines(2);
     return height;
 }
@@ -302,9 +302,9 @@ IssuePanel *IssueStrip::newIssueRow(const Issue &issue, IssuePanel::Shape shape)
         row->fixButton(), &QPushButton::clicked, this,
         [this, issue] {
             m_session.applyFix(issue);
-            const bool isAnotherFixFocused =
+            const bool isAnotherFixButtonFocused =
                 focusedRowIndex() >= 0 && qobject_cast<QPushButton *>(QApplication::focusWidget());
-            if (!isAnotherFixFocused)
+            if (!isAnotherFixButtonFocused)
                 emit fixApplied(issue.where);
         },
         Qt::QueuedConnection);

@@ -37,7 +37,8 @@ void copyPasswordToClipboard(const QString &password)
 {
     auto *data = new QMimeData;
     data->setText(password);
-    // This hint keeps the password out of clipboard histories.
+    // Mark the clipboard content as a secret, so that clipboard managers do not store the password
+    // in their history.
     data->setData(u"x-kde-passwordManagerHint"_s, "secret");
     QGuiApplication::clipboard()->setMimeData(data);
 }
@@ -91,8 +92,8 @@ void PasswordField::hideEvent(QHideEvent *event)
     setRevealed(false);
 }
 
-/// Adds a button that generates the password. Only an empty field has it, so that one click cannot
-/// overwrite the only copy of a password that is in use.
+/// Adds a button that generates a random password. The button is visible only while the field is
+/// empty, so that a click cannot overwrite the only copy of a password that is in use.
 void PasswordField::addGenerateAction()
 {
     QAction *action = addAction(icon(u"add"_s), TrailingPosition);
@@ -103,11 +104,11 @@ void PasswordField::addGenerateAction()
     setPlaceholderText(tr("Enter it, or click + to generate one"));
     connect(action, &QAction::triggered, this,
             [this] { GeneratedPasswords::of(m_session).generate(m_passwordName); });
-    const auto showIfEmpty = [this, action] {
+    const auto showActionIfPasswordIsEmpty = [this, action] {
         action->setVisible(!m_session.secrets().contains(m_passwordName));
     };
-    connect(&m_session, &PlanSession::secretsChanged, this, showIfEmpty);
-    showIfEmpty();
+    connect(&m_session, &PlanSession::secretsChanged, this, showActionIfPasswordIsEmpty);
+    showActionIfPasswordIsEmpty();
 }
 
 void PasswordField::load()

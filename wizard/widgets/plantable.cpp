@@ -15,7 +15,8 @@ void distributeColumnWidths(QTableView &table, const std::function<int(int)> &pr
 {
     QHeaderView *header = table.horizontalHeader();
     header->setSectionResizeMode(QHeaderView::Fixed);
-    QList<std::pair<int, int>> columns; // Each pair holds a width and a column index.
+    // The width in pixels that each visible column needs, paired with the column's index.
+    QList<std::pair<int, int>> columns;
     int spareWidth = table.viewport()->width();
     for (int column = 0; column < header->count(); ++column) {
         if (header->isSectionHidden(column))

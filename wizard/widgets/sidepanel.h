@@ -53,7 +53,7 @@ private:
     SecondaryLabel *m_saveStateLabel = nullptr;
     StepList *m_stepList;
     QList<QWidget *> m_issueCountIcons;
-    /// The error, warning and hint counts, in this order.
+    /// The three labels that show the number of errors, warnings and hints, in this order.
     QList<SecondaryLabel *> m_issueCountLabels;
     QWidget *m_footer = nullptr;
     int m_stepListWidth = 0; ///< The width in pixels that the longest step title needs.

@@ -18,8 +18,9 @@ QString planFileDialogFilter()
     return PlanFiles::tr("Plans (*.dasplan)");
 }
 
-/// Returns an unused path of the form FOLDER/NAME.dasplan, where NAME is the folder's name. If the
-/// folder exists, it belongs to another cluster, so a number is appended to both names.
+/// Returns the path for a new plan file in a new folder, such as "Sales/Sales.dasplan" for the
+/// `folder` "Sales". If that folder exists, it belongs to another cluster, so a number is added:
+/// "Sales 2/Sales 2.dasplan".
 QString unusedPlanPath(const QString &folder)
 {
     QString unusedFolder = folder;

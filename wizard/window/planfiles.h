@@ -26,9 +26,9 @@ public:
     void startUnsavedPlan(const ClusterPlan &plan, const std::function<void()> &onStarted);
     void save();
     void saveAs();
-    /// Saves a named plan without asking, unless the user keeps its file outside the default
-    /// folder. It never overwrites another plan or external changes to the file. If saving fails,
-    /// the plan stays modified, and offerToSave() asks about it later.
+    /// Saves the plan without asking the user. Does nothing if the cluster has no name yet, if the
+    /// plan file is outside the default folder, or if another program has changed the file. If
+    /// saving fails, the plan stays modified, and offerToSave() asks about it later.
     void saveAutomatically();
     /// Offers to save unsaved changes, if there are any, and then calls `onDone`. Does not call
     /// `onDone` if the user cancels or saving fails.

@@ -68,7 +68,7 @@ void SandboxBanner::onButtonClicked()
 
 void SandboxBanner::refresh()
 {
-    const auto setTexts = [this](const QString &text, const QString &buttonText) {
+    const auto setMessageAndButtonText = [this](const QString &text, const QString &buttonText) {
         m_text->setText(text);
         m_button->setText(buttonText);
         m_button->setAccessibleDescription(text);
@@ -79,21 +79,22 @@ void SandboxBanner::refresh()
     case SandboxRun::State::Stopped:
         return;
     case SandboxRun::State::Starting:
-        setTexts(m_sandbox.message(), tr("Cancel"));
+        setMessageAndButtonText(m_sandbox.message(), tr("Cancel"));
         return;
     case SandboxRun::State::Failed:
-        setTexts(m_sandbox.message(), tr("Close"));
+        setMessageAndButtonText(m_sandbox.message(), tr("Close"));
         break;
     case SandboxRun::State::Ready:
-        setTexts(tr("The sandbox is ready."), tr("Open the sandbox"));
+        setMessageAndButtonText(tr("The sandbox is ready."), tr("Open the sandbox"));
         break;
     case SandboxRun::State::Open:
-        setTexts(m_sandbox.packContainsServer()
-                     ? tr("This sandbox runs on this computer. Deploy the plan, then start the "
-                          "nodes on the last page.")
-                     : tr("This sandbox runs MariaDB and Subversion on this computer. Its sample "
-                          "pack contains no server, so the nodes need no jars and cannot start."),
-                 tr("Set up my own cluster"));
+        setMessageAndButtonText(
+            m_sandbox.packContainsServer()
+                ? tr("This sandbox runs on this computer. Deploy the plan, then start the "
+                     "nodes on the last page.")
+                : tr("This sandbox runs MariaDB and Subversion on this computer. Its sample "
+                     "pack contains no server, so the nodes need no jars and cannot start."),
+            tr("Set up my own cluster"));
         break;
     }
     QAccessibleEvent alert(this, QAccessible::Alert);

@@ -61,8 +61,8 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
 
 SetupWizard::~SetupWizard()
 {
-    // Hide before the members are destroyed, because a field that loses the focus still notifies
-    // its page and this window.
+    // Hide the window while its members still exist. Hiding takes the focus from the current field,
+    // which then calls back into its page and this window.
     hide();
 }
 
@@ -142,7 +142,8 @@ void SetupWizard::offerRecovery()
     RolloutMarker::reportInterruptedDeployment(*m_dialogs, [this](const QString &planFile) {
         if (m_session.filePath() != planFile)
             m_planFiles->open(planFile);
-        // `planFile` is not open yet if open() first asks the user to save the current plan.
+        // Go to the Deploy page only if the interrupted plan is open now. It is not open yet if
+        // open() is still asking the user whether to save the current plan.
         if (m_session.filePath() == planFile)
             goToStep(u"write"_s);
     });
@@ -166,10 +167,11 @@ void SetupWizard::keyPressEvent(QKeyEvent *event)
         return event->accept();
     }
     const QWidget *focusedWidget = QApplication::focusWidget();
-    const bool acceptsEnter = qobject_cast<const QLineEdit *>(focusedWidget) != nullptr ||
-                              qobject_cast<const QAbstractSpinBox *>(focusedWidget) != nullptr ||
-                              qobject_cast<const QAbstractButton *>(focusedWidget) != nullptr;
-    if (isEnter && !acceptsEnter)
+    const bool focusedWidgetAcceptsEnter =
+        qobject_cast<const QLineEdit *>(focusedWidget) != nullptr ||
+        qobject_cast<const QAbstractSpinBox *>(focusedWidget) != nullptr ||
+        qobject_cast<const QAbstractButton *>(focusedWidget) != nullptr;
+    if (isEnter && !focusedWidgetAcceptsEnter)
         return event->accept();
     QWizard::keyPressEvent(event);
 }
@@ -268,7 +270,7 @@ void SetupWizard::connectSession()
 
 void SetupWizard::onPageEntered(int id)
 {
-    // QWizard::restart() briefly sets the current page ID to -1.
+    // Ignore the page ID -1, which QWizard::restart() reports briefly before it shows a page.
     if (id < 0)
         return;
     m_session.endUndoMerging();
@@ -348,7 +350,8 @@ int SetupWizard::nextId() const
 
 bool SetupWizard::validateCurrentPage()
 {
-    // Save here too, because Next may start a deployment without leaving the page.
+    // Save the plan on every click of Next, and not only when the page changes, because Next may
+    // start a deployment while staying on the same page.
     m_planFiles->saveAutomatically();
     for (int id = currentId() + 1; id < m_pages->skipToReviewPageId(currentId()); ++id)
         m_session.markVisited(stepIds()[id]);

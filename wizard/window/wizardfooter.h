@@ -25,7 +25,8 @@ public:
     /// Returns the footer button that should get the focus. In order of preference, this is Next if
     /// it is usable, the button that shows the page's issue if it is visible, or Back.
     QWidget *buttonToFocus() const;
-    /// Updates the buttons for `page` and its `issues`.
+    /// Updates the footer's buttons to match the wizard's current `page` and that page's validation
+    /// `issues`.
     void showPage(const PlanPage &page, const QList<Issue> &issues, bool hasPreviousPage);
     /// Sets whether the Next button is labelled "Review plan".
     void setNextOpensReview(bool nextOpensReview);

@@ -14,7 +14,7 @@ namespace das {
 namespace {
 
 constexpr int kSeparatorHeight = 2;
-const QString kGeometryKey = u"window/geometry"_s;
+const QString kWindowGeometrySettingsKey = u"window/geometry"_s;
 
 void removeMargins(const QWidget *widget)
 {
@@ -58,7 +58,8 @@ void removeWizardDecorations(QWizard &wizard)
 {
     if (const QWidget *sidePanel = wizard.sideWidget()) {
         removeMargins(sidePanel->parentWidget());
-        // Discard the parent's cached width, which still includes the removed margins.
+        // Make Qt recompute the width of the side panel's container. The cached width still
+        // includes the margins that were just removed.
         sidePanel->parentWidget()->updateGeometry();
     }
     const QWizardPage *page = wizard.currentPage();
@@ -95,7 +96,7 @@ void restoreWizardGeometry(QWizard &wizard)
         wizard.move(availableArea.topLeft() +
                     QPoint(freeScreenSpace.width() / 2, std::max(0, freeScreenSpace.height() / 3)));
     }
-    wizard.restoreGeometry(QSettings().value(kGeometryKey).toByteArray());
+    wizard.restoreGeometry(QSettings().value(kWindowGeometrySettingsKey).toByteArray());
     // Resize QWizard's inner widget now. Otherwise, the first page would be laid out for Qt's
     // default widget size of 100 x 30 pixels.
     const QWizardPage *page = wizard.page(wizard.pageIds().first());
@@ -104,7 +105,7 @@ void restoreWizardGeometry(QWizard &wizard)
 
 void saveWizardGeometry(const QWizard &wizard)
 {
-    QSettings().setValue(kGeometryKey, wizard.saveGeometry());
+    QSettings().setValue(kWindowGeometrySettingsKey, wizard.saveGeometry());
 }
 
 } // namespace das

@@ -31,12 +31,13 @@ public:
     /// Returns all pages in order, creating those that do not exist yet.
     QList<PlanPage *> ensureAllPages();
 
-    /// Returns whether the page applies to the current plan. Next and Back skip other pages.
+    /// Returns whether the page applies to the current plan. The Next and Back buttons skip pages
+    /// that do not apply.
     bool isPageNeeded(int id) { return ensurePage(id)->status().state != StepState::NotNeeded; }
     /// Returns the title and status of every step, for the step list in the side panel.
     QList<Step> steps();
-    /// Returns the issues that count towards the status of page `id`: those of its settings, or all
-    /// issues for the Review page.
+    /// Returns the issues that the side panel counts for page `id`. These are the issues of the
+    /// settings that the page edits, except that the Review page counts all issues of the plan.
     QList<Issue> issuesForStep(int id);
     /// Returns the ID of the page for the setting `settingPath`, such as "cluster/domain", or -1 if
     /// no page edits that setting.

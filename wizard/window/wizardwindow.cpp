@@ -12,13 +12,13 @@ namespace das {
 
 namespace {
 
-const QString kLanguageKey = u"window/language"_s;
+const QString kLanguageSettingsKey = u"window/language"_s;
 
 } // namespace
 
 QString savedLanguageCode()
 {
-    return QSettings().value(kLanguageKey).toString();
+    return QSettings().value(kLanguageSettingsKey).toString();
 }
 
 void applySavedLanguage()
@@ -49,7 +49,7 @@ void WizardWindow::setLanguage(const QString &code)
 {
     if (m_wizard->isNavigationBlocked())
         return;
-    QSettings().setValue(kLanguageKey, code);
+    QSettings().setValue(kLanguageSettingsKey, code);
     applySavedLanguage();
     m_session.translateIssues();
     const QString step = m_wizard->currentStepId();
