@@ -17,8 +17,8 @@ public:
 
     /// Starts the D-Bus daemon. Returns false if the daemon does not start.
     bool start();
-    /// Starts gnome-keyring. Returns whether the default keyring is then unlocked or, if
-    /// `shouldUnlock` is false, locked.
+    /// Starts gnome-keyring and, if `shouldUnlock` is true, unlocks its default keyring. Returns
+    /// false if the daemon does not start or the keyring does not reach the requested lock state.
     bool startKeyring(bool shouldUnlock = true);
     void stopKeyring();
 

@@ -11,7 +11,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QString kStandInNamePrefix = u"stand-in "_s; ///< The prefix of the name of a StandInPack.
+/// Test pack names with this prefix select a generated imitation of a WSO2 product (StandInPack)
+/// instead of the real product files.
+const QString kStandInNamePrefix = u"stand-in "_s;
 
 } // namespace
 

@@ -20,8 +20,9 @@ namespace {
 constexpr int kPermissionBits = 07777;
 constexpr int kGroupAndOtherBits = 0077;
 
-/// Returns the three substrings that reveal `passwordMarker` in Base64 data. There are three
-/// because Base64 encodes groups of three bytes, and the marker can start at any byte of a group.
+/// Returns the strings to search for in order to find a leaked test password in Base64 data.
+/// `passwordMarker` is the unique part of that password. Base64 encodes groups of three bytes, so
+/// there is one string for each byte of a group at which the marker can start.
 QList<QByteArray> base64Encodings(const QByteArray &passwordMarker)
 {
     QList<QByteArray> encodedPasswords;

@@ -14,8 +14,9 @@
 
 namespace das::test {
 
-/// A plan for two nodes, with a product pack and both installation folders in a temporary folder.
-/// WSO2's original files are used if they are available.
+/// A test fixture for a two-node cluster on this computer. It creates the cluster plan, and a
+/// temporary folder with the product pack and one installation folder for each node. It uses WSO2's
+/// original files if they are available, and small imitations otherwise.
 struct LocalPair {
     explicit LocalPair(const QString &product = u"wso2das-3.1.0"_s)
         : plan(samplePlan(Pattern::MinimumHa, product)),
@@ -27,7 +28,7 @@ struct LocalPair {
             node.home = unpack(node.id);
     }
 
-    /// Creates the folder `name` with the original files, and returns its path.
+    /// Copies an unmodified WSO2 product into the temporary subfolder `name`, and returns its path.
     QString unpack(const QString &name) const
     {
         const QString original = unpackedPacksFolder() + u'/' + plan.product;
@@ -58,7 +59,7 @@ struct LocalPair {
                 qFatal("%s cannot be edited at %s.", qPrintable(name), qPrintable(pattern));
         }
     }
-    /// Saves the plan as pair.dasplan, and runs `command` on it.
+    /// Saves the plan to a file, and runs the das-setup subcommand `command` with that file.
     CliRun run(const QString &command, const QStringList &options = {}) const
     {
         if (!writeFile(path(u"pair.dasplan"_s), planToJson(plan), kPublicFileMode))

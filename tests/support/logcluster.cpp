@@ -12,15 +12,15 @@ namespace {
 
 const QString kHazelcastLogger =
     QStringLiteral("org.wso2.carbon.core.clustering.hazelcast.HazelcastClusteringAgent");
-const QString kMembershipLogger =
+const QString kMembershipLoggerName =
     QStringLiteral("org.wso2.carbon.core.clustering.hazelcast.wka.WKABasedMembershipScheme");
-const QString kClusterManagerLogger = QStringLiteral(
+const QString kClusterManagerLoggerName = QStringLiteral(
     "org.wso2.carbon.analytics.dataservice.core.clustering.AnalyticsClusterManagerImpl");
-const QString kIndexLogger =
+const QString kIndexLoggerName =
     QStringLiteral("org.wso2.carbon.analytics.dataservice.core.indexing.IndexNodeCoordinator");
-const QString kSparkLogger =
+const QString kSparkLoggerName =
     QStringLiteral("org.wso2.carbon.analytics.spark.core.internal.SparkAnalyticsExecutor");
-const QString kStartupFinalizerLogger =
+const QString kStartupFinalizerLoggerName =
     QStringLiteral("org.wso2.carbon.core.internal.StartupFinalizerServiceComponent");
 
 QString withHostInBrackets(const QString &address)
@@ -66,14 +66,14 @@ void LogCluster::start(const QString &name)
         electCoordinator(name);
     add(name, u"INFO"_s, kHazelcastLogger, u"Cluster initialization completed"_s);
     const QString leader = reachableNodes.isEmpty() ? name : reachableNodes.first();
-    add(name, u"INFO"_s, kClusterManagerLogger,
+    add(name, u"INFO"_s, kClusterManagerLoggerName,
         u"Checking for leader of the Group : __ANALYTICS_DATASERVICE_GROUP__. This member = Member "
         "%1 this , current leader = Member %2"_s.arg(withHostInBrackets(addressOf(name)),
                                                      withHostInBrackets(addressOf(leader))));
     add(name, u"INFO"_s, u"org.wso2.carbon.analytics.dataservice.core.AnalyticsDataServiceImpl"_s,
         u"Current Node Data Purging: Yes"_s);
     logRoleStartup(node);
-    add(name, u"INFO"_s, kStartupFinalizerLogger, u"WSO2 Carbon started in 42 sec"_s);
+    add(name, u"INFO"_s, kStartupFinalizerLoggerName, u"WSO2 Carbon started in 42 sec"_s);
 }
 
 void LogCluster::startAll()
@@ -149,7 +149,7 @@ void LogCluster::logShardMapping(const QStringList &droppedIndexers)
     const QString time = nextTimestamp();
     for (const QString &node : std::as_const(m_runningNodes))
         m_logByNodeId[node] +=
-            logLine(time, u"INFO"_s, kIndexLogger,
+            logLine(time, u"INFO"_s, kIndexLoggerName,
                     u"Indexing node left, current shard mapping: {0={%1}, 1={%1}}"_s.arg(
                         owners.join(u", "_s)));
 }
@@ -187,7 +187,7 @@ QString LogCluster::nextTimestamp()
 void LogCluster::logMembershipChange(const QString &loggingNode, const QString &node,
                                      const QString &event)
 {
-    add(loggingNode, u"INFO"_s, kMembershipLogger,
+    add(loggingNode, u"INFO"_s, kMembershipLoggerName,
         u"Member %1 [%2]: /%3"_s.arg(event, m_memberIdByNodeId[node], addressOf(node)));
 }
 
@@ -201,14 +201,14 @@ void LogCluster::electCoordinator(const QString &node)
 void LogCluster::logRoleStartup(const NodePlan &node)
 {
     const bool isIndexer = node.roles.testFlag(Role::Indexer);
-    add(node.id, u"INFO"_s, kIndexLogger, u"My Analytics Node ID: index-"_s + node.id);
-    add(node.id, u"INFO"_s, kIndexLogger,
+    add(node.id, u"INFO"_s, kIndexLoggerName, u"My Analytics Node ID: index-"_s + node.id);
+    add(node.id, u"INFO"_s, kIndexLoggerName,
         u"Indexing Initialized: CLUSTERED {} | Current Node Indexing: "_s +
             (isIndexer ? u"Yes"_s : u"No"_s));
     if (node.roles.testFlag(Role::Analyzer)) {
-        add(node.id, u"INFO"_s, kSparkLogger,
+        add(node.id, u"INFO"_s, kSparkLoggerName,
             u"Started SPARK MASTER in spark://%1:7077 with webUI port : 8081"_s.arg(node.ip));
-        add(node.id, u"INFO"_s, kSparkLogger,
+        add(node.id, u"INFO"_s, kSparkLoggerName,
             u"Started Spark CLIENT in the cluster pointing to MASTERS spark://%1:7077 with the "
             "application name : CarbonAnalytics and UI port : 4040"_s.arg(node.ip));
     }

@@ -35,11 +35,12 @@ public:
     /// Appends a line to the log of `node`.
     void add(const QString &node, const QString &level, const QString &logger,
              const QString &message);
-    /// Makes all running nodes log which indexers own the two shards of the search index. Every
-    /// indexer owns both shards. Stopped indexers and `droppedIndexers` are logged as "null"
-    /// instead of as cluster members.
+    /// Writes a line to the log of every running node that lists the owners of the search index's
+    /// two shards. Every indexer node owns both shards. Stopped indexers and `droppedIndexers`
+    /// appear as "null", which means that they are not cluster members.
     void logShardMapping(const QStringList &droppedIndexers = {});
-    /// Lets the clock of all nodes advance. Each line also advances it by a second.
+    /// Advances the simulated time that appears in the log timestamps. Writing a log line also
+    /// advances it by one second.
     void wait(std::chrono::seconds duration) { m_elapsedSeconds += int(duration.count()); }
     void replaceInLog(const QString &node, const QByteArray &oldText, const QByteArray &newText);
     void removeLog(const QString &node) { m_logByNodeId.remove(node); }

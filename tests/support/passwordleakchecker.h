@@ -30,8 +30,8 @@ public:
 
     static const TestPasswords kOldPasswords;
     static const TestPasswords kNewPasswords;
-    /// The passwords for checking that error messages do not leak. A test provokes the error by
-    /// appending a character that the configuration files cannot hold.
+    /// Passwords for verifying that error messages do not reveal a password. A test provokes such
+    /// an error by appending a character that cannot be written to the configuration files.
     static const TestPasswords kUnencodablePasswords;
 
     /// Returns the path of `name` in the output folder, which is searched for leaked passwords.

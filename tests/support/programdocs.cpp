@@ -49,7 +49,8 @@ QString manSection(const QString &source, const QString &title)
     const qsizetype start = source.indexOf(title);
     if (start < 0)
         return {};
-    const QString roffHeadingMacro = title.left(4); // The heading macro, ".SH " or ".SS ".
+    // `title` starts with ".SH " for a man page section, or with ".SS " for a subsection.
+    const QString roffHeadingMacro = title.left(4);
     const qsizetype end = source.indexOf(
         QRegularExpression(roffHeadingMacro == u".SS "_s ? u"\n\\.S[SH] "_s : u"\n\\.SH "_s),
         start + title.size());

@@ -23,8 +23,8 @@ private:
     QRandomGenerator &m_random;
 };
 
-/// Returns a random JDBC URL in an unusual form, such as a MySQL load-balancing URL. There are no
-/// such samples for PostgreSQL, so its result is an empty string.
+/// Returns a random JDBC URL in an unusual form, such as a MySQL load-balancing URL. Returns an
+/// empty string for PostgreSQL, for which no unusual URLs are listed here.
 QString randomCustomUrl(const DatabaseType &type, RandomChooser &chooser)
 {
     if (type.name == "mysql"_L1)
@@ -199,8 +199,8 @@ void randomizeNodeHosts(ClusterPlan &plan, RandomChooser &chooser)
     }
 }
 
-/// Sometimes makes the nodes of one random role Hazelcast's well-known members, which other nodes
-/// contact to join the cluster. Otherwise leaves the plan unchanged.
+/// Randomly either leaves the plan unchanged, or chooses the nodes of one role as Hazelcast's
+/// well-known members. A starting node contacts these members to join the cluster.
 void randomizeWellKnownMembers(ClusterPlan &plan, RandomChooser &chooser)
 {
     const QList<NodePlan> wellKnownNodes =

@@ -10,7 +10,8 @@
 
 namespace das::test {
 
-/// A TCP server on 127.0.0.1 that runs a script for each connection, one connection at a time.
+/// A fake TCP server on 127.0.0.1. It accepts one connection at a time, and passes each to a
+/// callback (the script) in which the test reads requests and writes replies.
 class ScriptedServer {
 public:
     using Script = std::function<void(ScriptedServer &, QTcpSocket &)>;

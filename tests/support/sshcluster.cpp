@@ -43,8 +43,9 @@ void SshCluster::start(const QStringList &nodes)
 {
     plan = samplePlanWithHomes(m_folder.path());
     plan.source = u"sample/wso2das-3.0.0-sample.zip"_s;
-    // Make the second analyzer (Spark) node an indexer node. Two analyzers cannot run on one
-    // computer, because both would create a symbolic link at the same path.
+    // Turn the second analyzer (Spark) node into an indexer node. Spark needs a symbolic link to
+    // the installation folder at the same path on every analyzer, so two analyzers cannot share
+    // this computer.
     plan.nodes[3].roles = Role::Indexer;
     plan.spark.masterCount = 1;
     plan.spark.symbolicLink = path(u"links/das"_s);

@@ -39,8 +39,8 @@ public:
     /// NetworkSandbox::enter() first.
     void enablePreDeploymentChecks();
 
-    /// Returns the Ansible variables (settings.yml) for the simulated hosts. They do not include
-    /// the SSH redirection that writeAnsibleAndSshSettings() adds.
+    /// Returns the contents of settings.yml, the file of Ansible variables for the simulated hosts.
+    /// writeAnsibleAndSshSettings() later adds the options that redirect SSH to those hosts.
     QByteArray settings() const;
     /// Writes the Ansible settings and an SSH configuration that redirects each node's address to
     /// the node's local SSH server.

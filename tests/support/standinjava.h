@@ -35,7 +35,8 @@ public:
     /// - "refused": The server logs an error and hangs if its database password starts with
     ///   "refused".
     ///
-    /// Two more faults apply to as many starts as a file in the installation folder states:
+    /// To inject two other faults, create a file with one of these names in the installation
+    /// folder. The number in the file says how many server starts are affected:
     /// - "dropouts": The indexer starts, but is not a member of its group.
     /// - "leaderless-starts": The start waits forever for the leader of a group.
     void setFault(const QString &faultName, const QString &home) const;

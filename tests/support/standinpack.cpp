@@ -46,8 +46,8 @@ bool hasDas320EventProcessorFormat(const QString &productId)
         .contains(productId);
 }
 
-/// Removes the block that contains `containedText`. The block starts with `begin` and ends with
-/// `end`.
+/// Finds `containedText` in `bytes`, and removes everything from the preceding `begin` string to
+/// the following `end` string, for example a whole XML element.
 void removeEnclosingBlock(QByteArray &bytes, const QByteArray &begin,
                           const QByteArray &containedText, const QByteArray &end)
 {
@@ -182,16 +182,17 @@ void StandInPack::copySamplePack()
     replace(file(u"carbon.xml"_s), "<Name>WSO2 Data Analytics Server", "<Name>" + name);
     if (!m_productId.startsWith("wso2das-"_L1))
         replace(file(u"carbon.xml"_s), "<Offset>0</Offset>", "<Offset>1</Offset>");
-    const bool isDasAfter30x =
+    const bool isDas310OrLater =
         m_productId == u"wso2das-3.1.0"_s || m_productId == u"wso2das-3.2.0"_s;
-    if (m_productId == u"wso2das-3.0.1"_s || isDasAfter30x)
+    if (m_productId == u"wso2das-3.0.1"_s || isDas310OrLater)
         file(u"carbon.xml"_s).chop(1); // In these versions, the file has no final line break.
     const bool isApiManager = m_productId.startsWith("wso2am-"_L1);
     if (isApiManager)
         file(u"datasources/stats-datasources.xml"_s) = datasourceFileXml("WSO2AM_STATS_DB");
     if (isApiManager || m_productId.startsWith("wso2is-"_L1))
         file(u"datasources/geolocation-datasources.xml"_s) = datasourceFileXml("GEO_LOCATION_DATA");
-    if (m_isEnterpriseIntegrator || isDasAfter30x || m_productId == u"wso2esb-analytics-5.0.0"_s) {
+    if (m_isEnterpriseIntegrator || isDas310OrLater ||
+        m_productId == u"wso2esb-analytics-5.0.0"_s) {
         const QByteArray tasksConfigXml = "<!-- Stand-in, not a product file. -->\n"
                                           "<tasks-configuration>\n"
                                           "    <taskServerMode>AUTO</taskServerMode>\n"
@@ -201,8 +202,9 @@ void StandInPack::copySamplePack()
     }
 }
 
-/// Adapts the sample's storage configuration to the product. DAS 3.0.1 and later have no storage
-/// for search indexes. DAS 3.1.0 and later also have the record store EVENT_STORE_WO.
+/// Edits the analytics storage configuration, which was copied from DAS 3.0.0, to match the
+/// imitated product version. DAS 3.0.1 and later have no storage for search indexes. DAS 3.1.0 and
+/// later have an additional record store, EVENT_STORE_WO.
 void StandInPack::adaptRecordStores()
 {
     if (m_productId == u"wso2das-3.0.0"_s)

@@ -16,7 +16,7 @@ namespace {
 const QByteArray kSessionId = "7f0b6a3e-51a4-4c0e-9d55-0c5f3b1e8a27";
 
 /// Returns a JKS keystore with one key entry. DAS Setup reads only its certificate.
-QByteArray keystoreWith(const QByteArray &certificate)
+QByteArray keystoreWithCertificate(const QByteArray &certificate)
 {
     QByteArray keystore;
     QDataStream out(&keystore, QIODevice::WriteOnly);
@@ -42,7 +42,7 @@ void installKeystore(const QString &home, const QSslCertificate &certificate)
     settings.replace("</Server>", "<Security><KeyStore><Location>" + path.toUtf8() +
                                       "</Location><KeyAlias>wso2carbon</KeyAlias></KeyStore>"
                                       "</Security></Server>");
-    if (!writeFile(path, keystoreWith(certificate.toDer()), kPublicFileMode) ||
+    if (!writeFile(path, keystoreWithCertificate(certificate.toDer()), kPublicFileMode) ||
         !writeFile(settingsPath, settings, kPublicFileMode))
         qFatal("cannot write the keystore of %s", qPrintable(home));
 }
@@ -102,34 +102,38 @@ StandInReceiver::StandInReceiver(const NodePlan &node, const QSslConfiguration &
 
 void StandInReceiver::deployArtifactsFrom(const QString &home)
 {
-    const QByteArray streamLogger = "event.stream.core.EventStreamDeployer";
-    const QByteArray receiverLogger = "event.receiver.core.EventReceiverDeployer";
-    const QByteArray sinkLogger = "analytics.eventsink.AnalyticsEventStoreDeployer";
+    const QByteArray streamLoggerName = "event.stream.core.EventStreamDeployer";
+    const QByteArray receiverLoggerName = "event.receiver.core.EventReceiverDeployer";
+    const QByteArray eventSinkLoggerName = "analytics.eventsink.AnalyticsEventStoreDeployer";
     const Result<QByteArray> receiverFile =
         readFile(home + u"/repository/deployment/server/eventreceivers/DAS_SETUP_TEST.xml"_s);
     const qsizetype fileCount = deployedFiles(home).size();
     if (m_hasStream && fileCount == 0) {
-        log("INFO", sinkLogger, "Undeploying analytics event store: eventsink/DAS_SETUP_TEST.xml");
-        log("INFO", streamLogger,
+        log("INFO", eventSinkLoggerName,
+            "Undeploying analytics event store: eventsink/DAS_SETUP_TEST.xml");
+        log("INFO", streamLoggerName,
             "Stream Definition was undeployed successfully : DAS_SETUP_TEST_1.0.0.json");
         if (m_hasEventReceiver)
-            log("ERROR", receiverLogger, "DAS_SETUP_TEST.xml cannot be found");
+            log("ERROR", receiverLoggerName, "DAS_SETUP_TEST.xml cannot be found");
         m_hasStream = false;
     }
     if (!receiverFile && std::exchange(m_hasEventReceiver, false))
-        log("INFO", receiverLogger, "Event Receiver undeployed successfully: DAS_SETUP_TEST.xml");
+        log("INFO", receiverLoggerName,
+            "Event Receiver undeployed successfully: DAS_SETUP_TEST.xml");
     if (m_hasStream || fileCount != 3)
         return;
     m_hasStream = m_hasEventReceiver = true;
     m_deployedReceiverFileContents.append(*receiverFile);
-    log("INFO", sinkLogger, "Deployed successfully analytics event store: DAS_SETUP_TEST.xml");
-    log("INFO", receiverLogger,
+    log("INFO", eventSinkLoggerName,
+        "Deployed successfully analytics event store: DAS_SETUP_TEST.xml");
+    log("INFO", receiverLoggerName,
         "Event receiver deployment held back and in inactive state: DAS_SETUP_TEST.xml, Stream "
         "validation exception: Stream DAS_SETUP_TEST:1.0.0 does not exist");
-    log("INFO", receiverLogger, "Event Receiver undeployed successfully: DAS_SETUP_TEST.xml");
-    log("INFO", receiverLogger,
+    log("INFO", receiverLoggerName, "Event Receiver undeployed successfully: DAS_SETUP_TEST.xml");
+    log("INFO", receiverLoggerName,
         "Event Receiver configuration successfully deployed and in active state: DAS_SETUP_TEST_1");
-    log("INFO", streamLogger, "Stream definition is deployed successfully  : DAS_SETUP_TEST:1.0.0");
+    log("INFO", streamLoggerName,
+        "Stream definition is deployed successfully  : DAS_SETUP_TEST:1.0.0");
 }
 
 void StandInReceiver::log(const QByteArray &level, const QByteArray &source,
@@ -211,7 +215,7 @@ QByteArray StandInReceiver::respondToBinaryProtocol(const QByteArray &request)
     const bool isReceiving = m_hasEventReceiver && m_deployedReceiverFileContents.count(
                                                        m_deployedReceiverFileContents.last()) == 1;
     if (isReceiving && m_backend.storesEvents && count == 1 && stream == "DAS_SETUP_TEST:1.0.0")
-        m_backend.tokensByReceiver.insert(receiver, token);
+        m_backend.eventTokenByReceiverName.insert(receiver, token);
     return {1, '\0'};
 }
 
@@ -228,7 +232,7 @@ QByteArray StandInReceiver::respondToHttp(const QByteArray &request)
         return httpResponse("500", {});
     QJsonArray records;
     int matchCount = 0;
-    for (const auto &[receiver, token] : m_backend.tokensByReceiver.asKeyValueRange()) {
+    for (const auto &[receiver, token] : m_backend.eventTokenByReceiverName.asKeyValueRange()) {
         const QJsonObject values{{u"receiver"_s, QString::fromUtf8(receiver)},
                                  {u"token"_s, QString::fromUtf8(token)}};
         records.append(QJsonObject{{u"tableName"_s, u"DAS_SETUP_TEST"_s}, {u"values"_s, values}});

@@ -23,8 +23,9 @@ struct StandInBackend {
     QMap<QByteArray, QByteArray> httpResponses = {};
     QByteArray signInException = {}; ///< If set, every sign-in fails with this message.
 
-    /// The stored test events: the token of each event, keyed by the receiver that it names.
-    QMap<QByteArray, QByteArray> tokensByReceiver = {};
+    /// The test events that the simulated cluster has stored. Maps the name of the receiver node in
+    /// each event to the token that identifies the event.
+    QMap<QByteArray, QByteArray> eventTokenByReceiverName = {};
     int signInCount = 0;
     int openSessionCount = 0;
     QByteArray receivedBytes = {};    ///< Everything that clients have sent, after decryption.
@@ -38,8 +39,9 @@ class StandInReceiver {
 public:
     StandInReceiver(const NodePlan &node, const QSslConfiguration &tls, StandInBackend &backend);
 
-    /// Deploys and undeploys the files of the test stream that are in the installation folder
-    /// `home`, and logs the lines of a real server.
+    /// Imitates the hot deployment of a real server: detects whether the files that define DAS
+    /// Setup's test event stream were added to or removed from the installation folder `home`, and
+    /// logs the same messages as a real server.
     void deployArtifactsFrom(const QString &home);
     void log(const QByteArray &level, const QByteArray &source, const QByteArray &message) const;
 

@@ -13,8 +13,8 @@ namespace das::test {
 /// wso2carbon.pid (facts: launcher, process id).
 class StandInServer {
 public:
-    /// The process inherits the descriptor `socket`, if given, and so appears to own that socket's
-    /// port.
+    /// Starts the dummy process for the installation folder `home`. If the descriptor `socket` is
+    /// given, the process inherits it, and so appears to be listening on that socket's port.
     explicit StandInServer(const QString &home, qintptr socket = -1,
                            const QStringList &options = {})
     {

@@ -27,7 +27,7 @@ sockaddr_in loopbackAddress(int port)
 
 TruncatingProxy::TruncatingProxy(int serverPort, int byteLimit, bool closesAtLimit)
     : m_bytesUntilLimit(byteLimit),
-      m_closesAtLimit(closesAtLimit)
+      m_shouldCloseAtByteLimit(closesAtLimit)
 {
     sockaddr_in address = loopbackAddress(0);
     socklen_t size = sizeof address;
@@ -91,7 +91,7 @@ void TruncatingProxy::forward(int client, int server)
             ::send(client, buffer, size_t(count), MSG_NOSIGNAL);
             m_bytesUntilLimit -= int(count);
         }
-        if (m_closesAtLimit && m_bytesUntilLimit <= 0)
+        if (m_shouldCloseAtByteLimit && m_bytesUntilLimit <= 0)
             return;
     }
 }

@@ -23,7 +23,7 @@ private:
     void forward(int client, int server);
 
     std::atomic<int> m_bytesUntilLimit;
-    bool m_closesAtLimit;
+    bool m_shouldCloseAtByteLimit;
     int m_listeningSocket = -1;
     int m_port = 0;
     std::atomic<bool> m_isStopping = false;

@@ -165,9 +165,9 @@ Result<QByteArray> runShell(const QStringList &arguments, const QProcessEnvironm
     return shell.readAllStandardOutput();
 }
 
-/// Returns the arguments and environment variables that the launcher passes to java. The launcher
-/// is run with a fake java that prints them.
-Result<QStringList> javaArguments(const QByteArray &launcherScript)
+/// Returns the arguments and environment variables with which the server's start script
+/// (wso2server.sh) starts Java. To find them, the script is run with a fake java that prints them.
+Result<QStringList> javaArgumentsFromStartScript(const QByteArray &launcherScript)
 {
     const QTemporaryDir home;
     const QString script = home.filePath(u"bin/wso2server.sh"_s);
@@ -184,7 +184,7 @@ Result<QStringList> javaArguments(const QByteArray &launcherScript)
 
 Result<QStringList> launcherOptionValues(const QByteArray &launcherScript, const QString &option)
 {
-    const Result<QStringList> arguments = javaArguments(launcherScript);
+    const Result<QStringList> arguments = javaArgumentsFromStartScript(launcherScript);
     if (!arguments)
         return tl::unexpected(arguments.error());
     QStringList values;

@@ -13,8 +13,8 @@ namespace das::test {
 /// table in tests/data/values.
 struct ExpectedValue {
     QStringList nodes; ///< The node IDs; "*" selects all nodes.
-    /// The path of the configuration file, relative to the installation folder. If `place` is
-    /// kChangedFilesKeyword, this is the path of a folder.
+    /// The path of the configuration file to check, relative to the installation folder. In a
+    /// "(changed files)" row, it is the path of the folder whose files are expected to change.
     QString file;
     /// The XML path, property key or Java option to look up. If this is kChangedFilesKeyword,
     /// `values` lists the names of the files that must change.

@@ -147,8 +147,8 @@ void WizardDriver::saveScreenshot(const QString &name)
 {
     const QString folder = u"screenshots"_s;
     QDir().mkpath(folder);
-    // Without this, a widget whose text has just changed would still have its previous size. Each
-    // pass updates one level of nested layouts.
+    // Apply pending layout changes before the screenshot, so that widgets whose text has just
+    // changed have their new size. Each pass updates one level of nested layouts.
     for (int pass = 0; pass < 5; ++pass)
         QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
     m_wizard.grab().save(folder + u'/' + name + u".png"_s);

@@ -12,15 +12,16 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-void ignoreEvent(zhandle_t *, int, int, const char *, void *) {}
-void ignoreLog(const char *) {}
+void ignoreZooKeeperEvent(zhandle_t *, int, int, const char *, void *) {}
+void ignoreZooKeeperLogMessage(const char *) {}
 
 /// A client session with the ZooKeeper server on 127.0.0.1. The destructor closes the session.
 class ZooKeeperSession {
 public:
     explicit ZooKeeperSession(int port)
         : m_handle(zookeeper_init2(("127.0.0.1:" + QByteArray::number(port)).constData(),
-                                   ignoreEvent, 10'000, nullptr, nullptr, 0, ignoreLog))
+                                   ignoreZooKeeperEvent, 10'000, nullptr, nullptr, 0,
+                                   ignoreZooKeeperLogMessage))
     {
         if (!QTest::qWaitFor([this] { return zoo_state(m_handle) == ZOO_CONNECTED_STATE; }, 20'000))
             qWarning("ZooKeeper gives no session");

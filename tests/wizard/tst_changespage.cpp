@@ -202,7 +202,8 @@ private slots:
         const auto *notes = fixture.driver.find<QLabel>(u"reviewNotes"_s);
         QVERIFY(notes->text().contains(u"Deploy asks for 2 passwords"_s));
         QVERIFY(fixture.driver.isNextEnabled());
-        // These secrets already contain the generated administrator password.
+        // Add to the session's passwords instead of replacing them, because they already include
+        // the generated administrator password.
         auto secrets = fixture.driver.session().secrets();
         secrets.insert({{kDatabasePasswordName, u"a"_s}, {kSvnPasswordName, u"b"_s}});
         fixture.driver.session().setSecrets(secrets);

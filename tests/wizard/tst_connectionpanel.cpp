@@ -72,8 +72,8 @@ ProbeTask zookeeperTask(const QString &host, const QList<FakeCheckResult> &check
 }
 
 /// Shows the wizard page `step`, and replaces the connection tests of the plan with `tasks`.
-struct PanelFixture {
-    explicit PanelFixture(const QString &step, const QList<ProbeTask> &tasks)
+struct ConnectionPanelFixture {
+    explicit ConnectionPanelFixture(const QString &step, const QList<ProbeTask> &tasks)
         : driver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s))
     {
         ConnectionTests::of(driver.session()).setTaskFactory([tasks](const ProbeInput &) {
@@ -82,10 +82,10 @@ struct PanelFixture {
         driver.session().setSecrets(
             {{kDatabasePasswordName, u"s3cret"_s}, {kSvnPasswordName, u"s3cret"_s}});
         driver.wizard().resize(1180, 800);
-        goTo(step);
+        goToPage(step);
     }
 
-    void goTo(const QString &step)
+    void goToPage(const QString &step)
     {
         driver.session().markVisited(step);
         driver.wizard().goToStep(step);
@@ -136,7 +136,8 @@ private slots:
     void each_state_has_its_button_and_status_text()
     {
         const ResultSemaphore resultSemaphore = std::make_shared<QSemaphore>();
-        PanelFixture fixture(u"databases"_s, {mysqlTask(sampleMysqlResults(), resultSemaphore)});
+        ConnectionPanelFixture fixture(u"databases"_s,
+                                       {mysqlTask(sampleMysqlResults(), resultSemaphore)});
         QCOMPARE(fixture.buttonText(), u"Test connection"_s);
         QCOMPARE(fixture.status(), u"Not tested"_s);
         QVERIFY(!fixture.hasResults());
@@ -173,7 +174,7 @@ private slots:
 
     void unrelated_plan_change_keeps_the_test_result()
     {
-        PanelFixture fixture(u"databases"_s, {mysqlTask(sampleMysqlResults())});
+        ConnectionPanelFixture fixture(u"databases"_s, {mysqlTask(sampleMysqlResults())});
         fixture.runConnectionTest();
         const QString status = fixture.status();
         fixture.driver.session().update(u"domain"_s,
@@ -183,8 +184,8 @@ private slots:
 
     void stop_ends_the_test_immediately()
     {
-        PanelFixture fixture(u"databases"_s, {hangingTask(u"databases"_s, u"db:3306"_s,
-                                                          u"connections/main/host"_s)});
+        ConnectionPanelFixture fixture(u"databases"_s, {hangingTask(u"databases"_s, u"db:3306"_s,
+                                                                    u"connections/main/host"_s)});
         fixture.driver.click(kTestButtonName);
         QCOMPARE(fixture.buttonText(), u"Stop test"_s);
         QElapsedTimer timer;
@@ -198,7 +199,7 @@ private slots:
 
     void button_is_disabled_when_there_is_nothing_to_test()
     {
-        PanelFixture fixture(u"databases"_s, {});
+        ConnectionPanelFixture fixture(u"databases"_s, {});
         QVERIFY(!fixture.driver.find(kTestButtonName)->isEnabled());
         QCOMPARE(fixture.status(), u"Nothing to test"_s);
     }
@@ -217,7 +218,7 @@ private slots:
         QFETCH(const QString, step);
         QFETCH(const QString, probe);
         QFETCH(const QString, field);
-        PanelFixture fixture(step, {fakeProbeTask(probe, u"x:1"_s, {}, {{u"Server"_s}})});
+        ConnectionPanelFixture fixture(step, {fakeProbeTask(probe, u"x:1"_s, {}, {{u"Server"_s}})});
         fixture.driver.session().setSecrets({});
         fixture.driver.click(kTestButtonName);
         QCOMPARE(QApplication::focusWidget(), fixture.driver.find(field));
@@ -250,7 +251,7 @@ private slots:
         for (const QString &probe :
              {u"databases"_s, u"zookeeper"_s, u"hbase"_s, u"hdfs"_s, u"svn"_s, u"hosts"_s})
             tasks.append(fakeProbeTask(probe, u"x:1"_s, {}, {{u"Server"_s}}));
-        PanelFixture fixture(step, tasks);
+        ConnectionPanelFixture fixture(step, tasks);
         QTest::keyClick(&fixture.driver.wizard(), Qt::Key_T, Qt::ControlModifier);
         QStringList testedProbes;
         const auto collectTestedProbes = [&fixture, &testedProbes] {
@@ -269,7 +270,7 @@ private slots:
 
     void missing_databases_are_created_on_request()
     {
-        PanelFixture fixture(u"databases"_s, {mysqlTask(sampleMysqlResults())});
+        ConnectionPanelFixture fixture(u"databases"_s, {mysqlTask(sampleMysqlResults())});
         int creationCount = 0;
         fixture.page()->findChild<DatabaseCreation *>()->setDatabaseCreator(
             [&creationCount](const ProbeInput &input, const std::function<bool()> &) {
@@ -296,7 +297,7 @@ private slots:
 
     void failed_database_creation_shows_the_error()
     {
-        PanelFixture fixture(u"databases"_s, {mysqlTask(sampleMysqlResults())});
+        ConnectionPanelFixture fixture(u"databases"_s, {mysqlTask(sampleMysqlResults())});
         fixture.page()->findChild<DatabaseCreation *>()->setDatabaseCreator(
             [](const ProbeInput &, const std::function<bool()> &) {
                 return Result<QStringList>(fail(u"root may not create metrics"_s));
@@ -310,8 +311,8 @@ private slots:
     void server_messages_are_shown_as_plain_text()
     {
         const QString serverMessage = u"<b>bold</b> & <img src='x'>"_s;
-        PanelFixture fixture(u"event-store"_s,
-                             {zookeeperTask(u"zk1"_s, {{u"Server"_s, Failed, serverMessage}})});
+        ConnectionPanelFixture fixture(
+            u"event-store"_s, {zookeeperTask(u"zk1"_s, {{u"Server"_s, Failed, serverMessage}})});
         fixture.runConnectionTest();
         for (const QLabel *label :
              fixture.driver.find(u"testConnectionResults"_s)->findChildren<QLabel *>())
@@ -321,7 +322,7 @@ private slots:
 
     void suggested_setting_is_copied_to_the_clipboard()
     {
-        PanelFixture fixture(u"databases"_s, {mysqlTask(sampleMysqlResults())});
+        ConnectionPanelFixture fixture(u"databases"_s, {mysqlTask(sampleMysqlResults())});
         fixture.runConnectionTest();
         QCOMPARE(fixture.driver.find<QPushButton>(u"connectionFix2"_s)->text(), u"Copy setting"_s);
         fixture.driver.click(u"connectionFix2"_s);
@@ -331,8 +332,8 @@ private slots:
 
     void failed_test_is_counted_everywhere_until_it_is_outdated()
     {
-        PanelFixture fixture(u"event-store"_s,
-                             {zookeeperTask(u"zk1"_s, {{u"Session"_s, Failed, u"No session"_s}})});
+        ConnectionPanelFixture fixture(
+            u"event-store"_s, {zookeeperTask(u"zk1"_s, {{u"Session"_s, Failed, u"No session"_s}})});
         fixture.driver.session().markVisited(u"review"_s);
         const QWidget *issuesButton =
             fixture.driver.wizard().findChild<SidePanel *>()->issuesButton();
@@ -342,7 +343,7 @@ private slots:
         QCOMPARE(fixture.driver.reason(), u"1 error (you can continue)"_s);
         QVERIFY(issuesButton->accessibleDescription().startsWith(u"errors: 1,"_s));
         QVERIFY(fixture.driver.isNextEnabled());
-        fixture.goTo(u"review"_s);
+        fixture.goToPage(u"review"_s);
         QVERIFY(fixture.driver.reason().startsWith(u"errors: 1,"_s));
 
         fixture.driver.session().update(
@@ -353,7 +354,7 @@ private slots:
 
     void enter_in_the_password_field_tests_again()
     {
-        PanelFixture fixture(u"databases"_s, {mysqlTask(sampleMysqlResults())});
+        ConnectionPanelFixture fixture(u"databases"_s, {mysqlTask(sampleMysqlResults())});
         fixture.runConnectionTest();
         auto *password = fixture.driver.find(u"mysqlPasswordEdit"_s);
         password->setFocus();
@@ -364,7 +365,8 @@ private slots:
 
     void test_warning_is_counted_with_the_field_warnings()
     {
-        PanelFixture fixture(u"databases"_s, {mysqlTask({{u"Server"_s, Warned, u"Old"_s}})});
+        ConnectionPanelFixture fixture(u"databases"_s,
+                                       {mysqlTask({{u"Server"_s, Warned, u"Old"_s}})});
         fixture.driver.session().update(
             u"user"_s, [](ClusterPlan &plan) { plan.connection().user = u"root"_s; });
         const qsizetype warningCountBefore = countIssues(fixture.page()->pageIssues()).warnings;
@@ -376,7 +378,7 @@ private slots:
 
     void accessible_status_includes_the_test_result()
     {
-        PanelFixture fixture(u"databases"_s, {mysqlTask(sampleMysqlResults())});
+        ConnectionPanelFixture fixture(u"databases"_s, {mysqlTask(sampleMysqlResults())});
         fixture.runConnectionTest();
         QCOMPARE(fixture.driver.find(kStatusLabelName)->accessibleName(),
                  fixture.status() + u" The test failed."_s);
@@ -392,7 +394,7 @@ private slots:
             for (int i = 0; i < 20; ++i)
                 tasks.append(
                     hangingTask(u"databases"_s, QString::number(i), u"connections/main/host"_s));
-            PanelFixture fixture(u"databases"_s, tasks);
+            ConnectionPanelFixture fixture(u"databases"_s, tasks);
             fixture.driver.click(kTestButtonName);
             QCOMPARE(fixture.buttonText(), u"Stop test"_s);
             timer.start();
@@ -422,7 +424,7 @@ private slots:
 
     void event_store_has_a_row_for_each_target()
     {
-        PanelFixture fixture(
+        ConnectionPanelFixture fixture(
             u"event-store"_s,
             {zookeeperTask(u"zk1"_s, {{u"Role"_s, Passed, u"ZooKeeper 3.4.6, leader"_s}}),
              zookeeperTask(u"zk2"_s, {{u"Role"_s, Passed, u"ZooKeeper 3.4.6, follower"_s}}),
@@ -449,7 +451,7 @@ private slots:
 
     void mysql_event_store_hides_the_test_button()
     {
-        PanelFixture fixture(u"event-store"_s, {mysqlTask(sampleMysqlResults())});
+        ConnectionPanelFixture fixture(u"event-store"_s, {mysqlTask(sampleMysqlResults())});
         QVERIFY(fixture.driver.find(kTestButtonName)->isVisible());
         fixture.driver.click(u"databaseRadio"_s);
         QVERIFY(!fixture.driver.find(kTestButtonName)->isVisible());
@@ -459,7 +461,7 @@ private slots:
 
     void results_are_scrolled_into_view()
     {
-        PanelFixture fixture(
+        ConnectionPanelFixture fixture(
             u"deployment-synchronizer"_s,
             {fakeProbeTask(u"svn"_s, u"http://svn.example.com/svn"_s, u"deploymentSync/url"_s,
                            {{u"Server"_s, Passed, u"svn.example.com:80 answers"_s},

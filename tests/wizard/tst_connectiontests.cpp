@@ -28,8 +28,8 @@ struct ConnectionTestsFixture {
         session.setSecrets({{kDatabasePasswordName, u"s3cret"_s}});
     }
 
-    /// Lets the MySQL test run `permits` checks, and then blocks it until the semaphore is
-    /// released.
+    /// Makes the fake MySQL connection test pause after it has reported `permits` results. Release
+    /// resultSemaphore to let it continue.
     void pauseAfterChecks(int permits)
     {
         resultSemaphore = std::make_shared<QSemaphore>(permits);
@@ -118,7 +118,7 @@ private slots:
         QCOMPARE(fixture.counts({u"databases"_s}).notPassedCount, 1);
     }
 
-    void counts_follow_the_report_status_data()
+    void test_counts_depend_on_the_report_status_data()
     {
         QTest::addColumn<ProbeStatus>("status");
         QTest::addColumn<int>("notProved");
@@ -128,7 +128,7 @@ private slots:
         QTest::newRow("warned is proved") << ProbeStatus::Warned << 0 << 0 << 1;
         QTest::newRow("failed is not proved") << ProbeStatus::Failed << 1 << 1 << 0;
     }
-    void counts_follow_the_report_status()
+    void test_counts_depend_on_the_report_status()
     {
         QFETCH(const ProbeStatus, status);
         ConnectionTestsFixture fixture;

@@ -473,16 +473,16 @@ void TestDatabasesPage::focus_field_selects_the_tab_widget_and_cell()
 void TestDatabasesPage::test_result_shows_the_state_of_each_database()
 {
     PageFixture fixture;
-    const QJsonObject databaseFacts{
+    const QJsonObject databaseReportDetails{
         {u"present"_s, QJsonArray{u"userdb"_s, u"regdb"_s}},
         {u"missing"_s, QJsonArray{u"metrics"_s}},
         {u"notCreatable"_s, QJsonArray()},
         {u"tableCounts"_s, QJsonObject{{u"userdb"_s, 40}, {u"regdb"_s, 0}}}};
     ConnectionTests &tests = ConnectionTests::of(fixture.session);
-    tests.setTaskFactory([databaseFacts](const ProbeInput &) {
+    tests.setTaskFactory([databaseReportDetails](const ProbeInput &) {
         return QList<ProbeTask>{test::fakeProbeTask(
             kDatabaseProbeName, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
-            {{u"Databases"_s, ProbeStatus::Warned, u"1 is missing"_s, {}, databaseFacts}})};
+            {{u"Databases"_s, ProbeStatus::Warned, u"1 is missing"_s, {}, databaseReportDetails}})};
     });
     QVERIFY(!fixture.find<QAbstractButton>("createDatabasesButton")->isVisible());
     QCOMPARE(columnTexts(fixture, Column::StateColumn).first(), u"not tested"_s);
@@ -516,8 +516,8 @@ void TestDatabasesPage::failed_test_leaves_the_databases_untested()
     QTRY_COMPARE(countIssues(fixture.page->pageIssues()).errors, 1);
     QTRY_COMPARE(columnTexts(fixture, Column::StateColumn).first(), u"not tested"_s);
 
-    // Choosing another JDBC driver makes the failed connection test outdated. The page must still
-    // not be shown as completed.
+    // Choosing another JDBC driver marks the failed connection test as outdated. That removes the
+    // error, but the page must not count as completed until a new test has passed.
     fixture.dialogs.path = u"/srv/mysql-connector-java-5.1.49-bin.jar"_s;
     fixture.click("mysqlDriverJarButton");
     QVERIFY(tests.counts().isStale);

@@ -20,7 +20,7 @@ private slots:
     void choosing_subversion_makes_the_first_receiver_commit();
     void typing_changes_the_plan();
     void password_is_stored_only_in_the_secrets();
-    void committer_list_has_receivers_first();
+    void svn_committer_list_starts_with_the_receiver_nodes();
     void arrow_keys_choose_the_committer();
     void jars_are_added_and_removed();
     void same_jar_is_added_only_once();
@@ -75,7 +75,7 @@ void TestDeploymentSyncPage::password_is_stored_only_in_the_secrets()
     QVERIFY(!planToJson(fixture.session.plan()).contains("s3cret-pw"));
 }
 
-void TestDeploymentSyncPage::committer_list_has_receivers_first()
+void TestDeploymentSyncPage::svn_committer_list_starts_with_the_receiver_nodes()
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     std::ranges::reverse(plan.nodes);

@@ -132,12 +132,12 @@ private slots:
     void full_bundles_need_a_zip_as_source()
     {
         SampleWizardFixture fixture;
-        auto *wholePacksBox = fixture.driver.find<QCheckBox>(u"wholePacksCheck"_s);
-        QVERIFY(wholePacksBox->isEnabled());
+        auto *includeProductCheckBox = fixture.driver.find<QCheckBox>(u"wholePacksCheck"_s);
+        QVERIFY(includeProductCheckBox->isEnabled());
         fixture.driver.session().update(
             u"source"_s, [&](ClusterPlan &plan) { plan.source = fixture.m_folder.path(); });
-        QTRY_VERIFY(!wholePacksBox->isEnabled());
-        QVERIFY(wholePacksBox->text().contains(u"requires the pack's zip"_s));
+        QTRY_VERIFY(!includeProductCheckBox->isEnabled());
+        QVERIFY(includeProductCheckBox->text().contains(u"requires the pack's zip"_s));
     }
 
     void files_of_another_plan_are_replaced_only_after_confirmation()
@@ -214,8 +214,8 @@ private slots:
     void failure_names_the_file_and_leaves_the_page_usable()
     {
         SampleWizardFixture fixture;
-        QFile blockingFile(fixture.path(u"file"_s));
-        QVERIFY(blockingFile.open(QIODevice::WriteOnly));
+        QFile fileInPlaceOfParentFolder(fixture.path(u"file"_s));
+        QVERIFY(fileInPlaceOfParentFolder.open(QIODevice::WriteOnly));
         fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"file/out"_s));
         fixture.enterPasswords();
         QTRY_VERIFY(fixture.page()->isComplete());
@@ -233,8 +233,8 @@ private slots:
 
     void spinner_animates_while_a_bundle_is_packed()
     {
-        // Use a table outside the Deploy page, because the page would reset the rows that this test
-        // sets whenever its state changes.
+        // Use a separate model and table. The Deploy page resets its own rows whenever its state
+        // changes, which would discard the rows that this test sets.
         DeployModel model(u"Bundle"_s, {});
         model.setRows({{u"receiver1.zip"_s}, {u"receiver2.zip"_s}, {u"dashboard.zip"_s}});
         QTableView table;

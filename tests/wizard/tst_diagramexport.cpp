@@ -30,7 +30,7 @@ ClusterPlan planWithManyNodes()
     return plan;
 }
 
-DiagramSheet createDiagramSheet(const ClusterPlan &plan)
+DiagramExportData createDiagramExportData(const ClusterPlan &plan)
 {
     return {plan,
             nullptr,
@@ -46,7 +46,7 @@ class TestDiagramExport : public QObject {
 private slots:
     void svg_and_png_are_the_same_bytes_each_time()
     {
-        const DiagramSheet sheet = createDiagramSheet(planWithManyNodes());
+        const DiagramExportData sheet = createDiagramExportData(planWithManyNodes());
         QCOMPARE(renderExport(ExportFormat::Svg, sheet), renderExport(ExportFormat::Svg, sheet));
         QCOMPARE(renderExport(ExportFormat::Png, sheet), renderExport(ExportFormat::Png, sheet));
     }
@@ -54,7 +54,7 @@ private slots:
     void svg_is_well_formed()
     {
         QXmlStreamReader xml(
-            renderExport(ExportFormat::Svg, createDiagramSheet(planWithManyNodes())));
+            renderExport(ExportFormat::Svg, createDiagramExportData(planWithManyNodes())));
         while (!xml.atEnd())
             xml.readNext();
         QVERIFY2(!xml.hasError(), qPrintable(xml.errorString()));
@@ -63,7 +63,7 @@ private slots:
     void png_is_double_size_on_a_white_background()
     {
         const QImage image = QImage::fromData(
-            renderExport(ExportFormat::Png, createDiagramSheet(planWithManyNodes())));
+            renderExport(ExportFormat::Png, createDiagramExportData(planWithManyNodes())));
         QCOMPARE(image.size(), QSize(2246, 1588));
         QCOMPARE(image.pixelColor(2, 2), QColor(Qt::white));
         bool hasNonWhitePixel = false;

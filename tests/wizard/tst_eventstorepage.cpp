@@ -146,8 +146,8 @@ void TestEventStorePage::hosts_table_shows_the_services_of_each_host()
     QCOMPARE(model->rowCount(), 3);
     QCOMPARE(model->index(0, 2).data().toString(), u"ZooKeeper, HBase master, NameNode"_s);
     QCOMPARE(model->index(2, 2).data().toString(), u"ZooKeeper"_s);
-    // The plan may refer to a host by its IP address. In a new plan, the HBase master and the HDFS
-    // address are derived from the ZooKeeper quorum.
+    // Enter only the third host, by its IP address, as the ZooKeeper quorum. A new plan derives the
+    // HBase master and the HDFS NameNode from the quorum, so that host now runs all three.
     fixture.session.update(u"x"_s, [](ClusterPlan &plan) {
         plan.eventStore.zookeeperQuorum = {plan.hosts[2].address};
     });

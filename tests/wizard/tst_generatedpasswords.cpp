@@ -87,14 +87,14 @@ private slots:
         QVERIFY(!readFile(fixture.planFile())->contains(password.toUtf8()));
     }
 
-    void private_file_replaces_an_unusable_keyring_data()
+    void password_is_saved_to_a_file_if_the_keyring_is_unusable_data()
     {
         QTest::addColumn<int>("status");
         QTest::newRow("no keyring") << int(KeyringReply::NoKeyring);
         QTest::newRow("locked") << int(KeyringReply::Denied);
     }
 
-    void private_file_replaces_an_unusable_keyring()
+    void password_is_saved_to_a_file_if_the_keyring_is_unusable()
     {
         QFETCH(int, status);
         SecurityTabFixture fixture{KeyringReply::Kind(status)};
@@ -102,7 +102,8 @@ private slots:
         QVERIFY_OK(fixture.screen.session.save(fixture.planFile()));
         QVERIFY_OK(fixture.finishSaving());
         const QString file = fixture.folder.filePath(u"orders.secrets.json"_s);
-        // readSecretsFile() refuses a file that other users can access.
+        // This also proves that the file is private, because readSecretsFile() fails for a file
+        // that other users can access.
         QCOMPARE(readSecretsFile(file).value(),
                  (Secrets{{kAdminPasswordName, fixture.password()}}));
         QVERIFY(fixture.passwords().storageText(kAdminPasswordName).contains(file));

@@ -28,9 +28,9 @@ using test::WizardDriver;
 namespace {
 
 /// A wizard on the Deploy page, with the sample plan and an installation folder for each node.
-class WizardWithHomes {
+class LocalDeploymentFixture {
 public:
-    WizardWithHomes()
+    LocalDeploymentFixture()
     {
         plan = test::samplePlanWithHomes(m_folder.path());
         initialSnapshot = test::snapshotTree(homesFolder());
@@ -80,8 +80,8 @@ public:
         return test::firstDifference(test::snapshotTree(homesFolder()), initialSnapshot);
     }
 
-    /// Marks the backup of each node as open, as if the program had been killed during the
-    /// deployment.
+    /// Simulates a program that was killed during a deployment. Creates the marker file "open" in
+    /// each node's backup folder, which means that the deployment has not finished.
     void simulateInterruption()
     {
         for (const NodePlan &node : plan.nodes) {
@@ -103,9 +103,9 @@ class TestHomesTarget : public QObject {
     Q_OBJECT
 
 private slots:
-    void homes_are_written_as_by_the_apply_command()
+    void local_deployment_matches_the_command_line()
     {
-        WizardWithHomes fixture;
+        LocalDeploymentFixture fixture;
         const QAbstractItemModelTester tester(
             fixture.driver.find<QTableView>(u"homesTable"_s)->model());
         fixture.enterPasswords();
@@ -123,9 +123,9 @@ private slots:
         QVERIFY2(run.exitCode == 0, run.out.constData());
     }
 
-    void restore_asks_and_can_be_repeated()
+    void restore_asks_for_confirmation_and_can_be_repeated()
     {
-        WizardWithHomes fixture;
+        LocalDeploymentFixture fixture;
         fixture.enterPasswords();
         fixture.deployAndWait();
         const test::FolderSnapshot afterFirstDeployment = test::snapshotTree(fixture.homesFolder());
@@ -164,7 +164,7 @@ private slots:
 
     void node_moves_to_a_new_folder_and_back()
     {
-        WizardWithHomes fixture;
+        LocalDeploymentFixture fixture;
         fixture.enterPasswords();
         fixture.deployAndWait();
         const QString logPath = u"/repository/logs/wso2carbon.log"_s;
@@ -209,7 +209,7 @@ private slots:
 
     void next_leads_to_the_deploy_tab_and_restores_nothing()
     {
-        WizardWithHomes fixture;
+        LocalDeploymentFixture fixture;
         fixture.enterPasswords();
         fixture.deployAndWait();
         auto *tabs = fixture.driver.find<QTabBar>(u"writeTabs"_s);
@@ -230,7 +230,7 @@ private slots:
 
     void reopened_plan_offers_its_backups()
     {
-        WizardWithHomes fixture;
+        LocalDeploymentFixture fixture;
         fixture.enterPasswords();
         fixture.deployAndWait();
         fixture.driver.session().start({});
@@ -253,7 +253,7 @@ private slots:
 
     void edited_file_is_reported_before_a_restore()
     {
-        WizardWithHomes fixture;
+        LocalDeploymentFixture fixture;
         fixture.enterPasswords();
         fixture.deployAndWait();
         const QString carbonXmlPath =
@@ -266,7 +266,8 @@ private slots:
             fixture.detail().contains(u"receiver1 has edited files: carbon.xml"_s),
             qPrintable(fixture.detail()), test::kBackgroundWorkTimeoutMs);
         fixture.driver.saveScreenshot(u"backups-edited"_s);
-        // This click skips the node that has edited files.
+        // Click the button in the warning message, which excludes the node with edited files from
+        // the restore.
         fixture.driver.click(u"writeRemedyButton"_s);
         fixture.waitForRestoreButton(u"&Restore 6 nodes..."_s);
         fixture.driver.click(u"restoreButton"_s);
@@ -278,9 +279,10 @@ private slots:
     void running_server_needs_confirmation()
     {
         DAS_SKIP_UNDER_TSAN();
-        WizardWithHomes fixture;
+        LocalDeploymentFixture fixture;
         fixture.enterPasswords();
-        // The server starts after the wizard has read the installation folders.
+        // Start a fake server only now, after the wizard has inspected the installation folders.
+        // The wizard must still notice it and ask before deploying.
         const test::StandInServer server(fixture.home(u"analyzer1"_s));
         fixture.initialSnapshot = test::snapshotTree(fixture.homesFolder());
         fixture.driver.dialogs().shouldAcceptQuestions = false;
@@ -294,7 +296,7 @@ private slots:
 
     void file_changed_since_it_was_read_is_refused()
     {
-        WizardWithHomes fixture;
+        LocalDeploymentFixture fixture;
         fixture.enterPasswords();
         const QString carbonXmlPath =
             fixture.home(u"dashboard"_s) + u"/repository/conf/carbon.xml"_s;
@@ -314,9 +316,9 @@ private slots:
         QVERIFY(readFile(carbonXmlPath).value().endsWith("<!-- by hand -->\n"));
     }
 
-    void homes_on_other_hosts_are_skipped()
+    void installation_folders_on_other_hosts_are_skipped()
     {
-        WizardWithHomes fixture;
+        LocalDeploymentFixture fixture;
         QVERIFY(QDir(fixture.home(u"dashboard"_s)).removeRecursively());
         fixture.driver.session().update(u"home"_s,
                                         [](ClusterPlan &plan) { plan.nodes[0].home.clear(); });
@@ -328,9 +330,9 @@ private slots:
         fixture.driver.saveScreenshot(u"write-homes-elsewhere"_s);
     }
 
-    void home_of_another_version_blocks_the_deployment()
+    void installation_of_another_version_blocks_the_deployment()
     {
-        WizardWithHomes fixture;
+        LocalDeploymentFixture fixture;
         QVERIFY_OK(writeFile(fixture.home(u"indexer1"_s) + u"/bin/version.txt"_s,
                              "WSO2 Data Analytics Server v3.1.0", kPublicFileMode));
         fixture.driver.fill(u"writeDatabasePasswordEdit"_s, u"mysql-pass"_s);
@@ -343,7 +345,7 @@ private slots:
 
     void interrupted_deployment_must_be_restored_first()
     {
-        WizardWithHomes fixture;
+        LocalDeploymentFixture fixture;
         fixture.enterPasswords();
         fixture.deployAndWait();
         fixture.simulateInterruption();
@@ -362,7 +364,7 @@ private slots:
 
     void next_start_offers_to_restore_an_interrupted_deployment()
     {
-        WizardWithHomes fixture;
+        LocalDeploymentFixture fixture;
         fixture.enterPasswords();
         fixture.deployAndWait();
         fixture.simulateInterruption();
@@ -384,7 +386,7 @@ private slots:
     void running_deployment_is_recorded_for_the_next_start()
     {
         const QString settingsKey = u"write/underWay"_s;
-        WizardWithHomes fixture;
+        LocalDeploymentFixture fixture;
         fixture.enterPasswords();
         QVERIFY(!QSettings().contains(settingsKey));
         QVERIFY(!fixture.page()->validatePage());
@@ -394,9 +396,9 @@ private slots:
         QVERIFY(!QSettings().contains(settingsKey));
     }
 
-    void stopping_leaves_every_home_unchanged()
+    void stopping_leaves_every_installation_folder_unchanged()
     {
-        WizardWithHomes fixture;
+        LocalDeploymentFixture fixture;
         fixture.enterPasswords();
         QVERIFY(!fixture.page()->validatePage());
         QVERIFY(fixture.page()->blocksNavigation());

@@ -22,7 +22,8 @@ private slots:
         QVERIFY(QDir::home().mkdir(u"Downloads"_s));
         const QString file = driver.files().path(u"saved.dasplan"_s);
         QVERIFY_OK(driver.session().save(file));
-        // Reopen the plan, because only a new plan picks up jars automatically.
+        // Reopen the saved plan, so that it no longer counts as new. A new plan would automatically
+        // use the jar files that are found on this computer.
         QVERIFY_OK(driver.session().open(file));
         QVERIFY(driver.wizard().goToStep(u"review"_s));
         // Wait until the first search for jars has finished.

@@ -41,7 +41,8 @@ struct KeyPairFixture {
     {
         return std::ranges::count(screen.session.issues(), id, &Issue::id) > 0;
     }
-    /// Requests the changes as the Review page does, and waits until the keystore is inspected.
+    /// Starts computing the planned file changes, as opening the Review page does. Waits until the
+    /// button that renews the keystore's certificate appears, and returns false on timeout.
     bool requestReview()
     {
         PlannedChanges::of(screen.session).request();
@@ -84,7 +85,7 @@ private slots:
         QCOMPARE(session.secrets().value(kKeystorePasswordName), password);
     }
 
-    void turning_off_or_undoing_creates_no_second_key()
+    void key_pair_is_reused_after_undo_or_toggling_its_option()
     {
         KeyPairFixture fixture(kKeystoreToBeCreated);
         QVERIFY(fixture.requestReview());
@@ -128,7 +129,7 @@ private slots:
         QCOMPARE(fixture.keystoreFiles(), QStringList{u"own.jks"_s});
     }
 
-    void without_keytool_the_box_is_off_and_says_why()
+    void key_pair_option_is_off_with_a_reason_without_keytool()
     {
         const QByteArray searchPath = qgetenv("PATH");
         const auto pathRestorer = qScopeGuard([&searchPath] { qputenv("PATH", searchPath); });

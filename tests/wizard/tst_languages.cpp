@@ -90,8 +90,9 @@ bool isLanguageNeutral(const QString &text, const QString &plan)
            plan.contains(text);
 }
 
-/// Removes the shortcut from each of our texts that is not translated yet. Such a text is shown in
-/// English, and its shortcut can only be made unique when it is translated.
+/// A translator that removes the keyboard mnemonic (&) from texts that have no translation yet.
+/// Such texts appear in English, and their mnemonics may clash with those of translated texts,
+/// which the test should not report.
 class UntranslatedShortcutRemover : public QTranslator {
 public:
     QString translate(const char *context, const char *source, const char *disambiguation,

@@ -23,8 +23,8 @@ using test::PlanTextField;
 
 namespace {
 
-/// Renders GitHub Markdown and returns its lines of text. Code blocks are omitted, because shell
-/// quoting applies to them.
+/// Renders GitHub Markdown and returns its lines of text. Code blocks are omitted, because values
+/// in them are quoted for the shell and so do not appear literally.
 QStringList renderedLines(const QString &markdown)
 {
     QTextDocument document;

@@ -10,8 +10,8 @@
 using namespace das;
 using namespace Qt::StringLiterals;
 
-/// Tests the pure functions that adding nodes uses: range expansion, name increments and the choice
-/// of free ports.
+/// Tests the helper functions for adding nodes to a plan: expanding a range of values, incrementing
+/// the number in a name, and choosing free ports.
 class TestNodeRanges : public QObject {
     Q_OBJECT
 
@@ -161,7 +161,8 @@ void TestNodeRanges::nodes_on_one_host_get_free_ports()
     PortAllocator ports(plan, profileById(plan.product));
     NodePlan node;
     node.roles = Role::Indexer;
-    node.ip = u"192.0.2.25"_s; // This is the host of indexer2.
+    // Put the new node on the host of the node indexer2, so that the default ports are taken.
+    node.ip = u"192.0.2.25"_s;
     ports.assignPorts(node);
     QCOMPARE(node.port, 4001);
     QCOMPARE(node.portOffset, 1);

@@ -252,7 +252,8 @@ void TestNodesPage::columns_of_a_paste_can_be_chosen()
     emit choiceBox->activated(hostNameIndex);
     QTRY_COMPARE(preview->model()->index(0, 2).data().toString(), u"Host name"_s);
     m_driver->click(u"pasteAcceptButton"_s);
-    QCOMPARE(plan().nodes.size(), 7); // Rows without node names update the first two nodes.
+    // No node is added: pasted rows that have no node name update the first existing nodes.
+    QCOMPARE(plan().nodes.size(), 7);
     QCOMPARE(plan().nodes[0].hostName, u"x1"_s);
 }
 
@@ -368,7 +369,7 @@ void TestNodesPage::issue_selects_its_cell_and_can_be_fixed()
 
 void TestNodesPage::issue_strip_leaves_room_for_the_table()
 {
-    const auto *strip = m_driver->find(u"nodesFindings"_s);
+    const auto *issueStrip = m_driver->find(u"nodesFindings"_s);
     m_driver->session().update(u"x"_s, [](ClusterPlan &plan) {
         for (NodePlan &node : plan.nodes)
             node.database = u"one"_s;
@@ -377,7 +378,7 @@ void TestNodesPage::issue_strip_leaves_room_for_the_table()
     QCoreApplication::processEvents();
     m_driver->saveScreenshot(u"nodes-findings"_s);
     const int rowHeight = table().verticalHeader()->defaultSectionSize();
-    QVERIFY(strip->height() < 2 * rowHeight);
+    QVERIFY(issueStrip->height() < 2 * rowHeight);
     QVERIFY2(table().viewport()->height() >= 6 * rowHeight,
              qPrintable(QString::number(table().viewport()->height() / rowHeight)));
     m_driver->click(u"allOfPageButton"_s);

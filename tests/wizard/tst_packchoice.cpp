@@ -94,7 +94,7 @@ private slots:
     void traces_of_an_earlier_server_run_are_reported_data();
     void traces_of_an_earlier_server_run_are_reported();
     void missing_jars_are_reported_at_their_fields();
-    void homes_on_this_computer_are_checked();
+    void local_installation_folders_are_checked();
     void only_the_last_chosen_path_is_used();
 };
 
@@ -319,7 +319,7 @@ void TestPackChoice::missing_jars_are_reported_at_their_fields()
     QVERIFY(driver.session().issuesForSettings({u"connections/main/driverJar"_s}).isEmpty());
 }
 
-void TestPackChoice::homes_on_this_computer_are_checked()
+void TestPackChoice::local_installation_folders_are_checked()
 {
     test::WizardDriver driver(planForProduct(u"wso2das-3.0.0"_s));
     const QString folder =

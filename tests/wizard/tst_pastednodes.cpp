@@ -129,15 +129,16 @@ void TestPastedNodes::new_node_derives_its_values_from_its_name_and_other_nodes(
 {
     pasteRows(u"edge1,yes,no,no,no,10.0.0.1\nindexer3,,,,,10.0.0.2"_s);
     QCOMPARE(m_plan.nodes.size(), 9);
-    NodePlan edgeNode = m_plan.nodes[7];
-    QCOMPARE(edgeNode.roles, Roles(Role::Receiver));
-    QCOMPARE(edgeNode.hostName, u"edge1.example.com"_s);
-    QCOMPARE(edgeNode.database, u"dasedge1"_s);
-    QCOMPARE(edgeNode.home, u"/home/edge1/wso2das-3.0.0"_s);
-    // The name indexer3 gives the node the role of indexer1 and indexer2.
+    NodePlan pastedReceiverNode = m_plan.nodes[7];
+    QCOMPARE(pastedReceiverNode.roles, Roles(Role::Receiver));
+    QCOMPARE(pastedReceiverNode.hostName, u"edge1.example.com"_s);
+    QCOMPARE(pastedReceiverNode.database, u"dasedge1"_s);
+    QCOMPARE(pastedReceiverNode.home, u"/home/edge1/wso2das-3.0.0"_s);
+    // The pasted row for indexer3 has no roles, so the node inherits the role of the similarly
+    // named nodes indexer1 and indexer2.
     QCOMPARE(m_plan.nodes[8].roles, Roles(Role::Indexer));
-    // Without a naming pattern, the host name is the node name. It is never derived from the name
-    // of another host.
+    // If the existing host names are not based on the node names, a pasted node gets its node name
+    // as its host name. The series srv17, srv18 must not be continued.
     m_plan.nodes[1].hostName = u"srv17.example"_s;
     m_plan.nodes[7].hostName = u"srv18.example"_s;
     pasteRows(u"edge2\treceiver\t10.0.0.3"_s);

@@ -70,7 +70,9 @@ private slots:
             QFile::copy(crashedSessionFolder.filePath(recoveryFiles(crashedSessionFolder).first()),
                         folder + u"/recovery-1.json"_s));
 
-        driver.dialogs().shouldAcceptQuestions = false; // Declining is the same as pressing Escape.
+        // Answer "no" when the wizard asks whether to discard the recovered plan. Pressing Escape
+        // gives the same answer, so it must keep the plan.
+        driver.dialogs().shouldAcceptQuestions = false;
         driver.wizard().offerRecovery();
         QCOMPARE(driver.session().plan().cluster.domain, u"unsaved"_s);
     }

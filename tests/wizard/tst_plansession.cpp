@@ -95,7 +95,7 @@ private slots:
         QCOMPARE(session.undoStack().count(), 2);
     }
 
-    void issues_follow_the_plan()
+    void issues_are_updated_when_the_plan_changes()
     {
         PlanSession session;
         session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
@@ -119,7 +119,8 @@ private slots:
         session.resumeValidation();
         QCOMPARE(changedSpy.count(), 1);
         QVERIFY(!session.issues().isEmpty());
-        session.resumeValidation(); // A second call has no effect.
+        // Resuming a second time must not emit another signal.
+        session.resumeValidation();
         QCOMPARE(changedSpy.count(), 1);
     }
 
@@ -136,7 +137,8 @@ private slots:
         QVERIFY(isMissing(u"connections/main/host"_s));
         QVERIFY(isMissing(u"nodes/0/ip"_s));
 
-        // A value that was entered and then cleared is an error.
+        // A field that the user has never filled in only counts as missing. Once the user has
+        // entered a value and cleared it again, the empty field is reported as an error.
         const auto setHost = [&session](const QString &host) {
             session.update(u"x"_s, [&](ClusterPlan &plan) { plan.connection().host = host; });
         };
@@ -329,7 +331,7 @@ private slots:
         QVERIFY(session.filePath().isEmpty());
     }
 
-    void failed_save_stays_modified()
+    void plan_stays_modified_if_saving_fails()
     {
         PlanSession session;
         setDomain(session, u"a"_s);

@@ -81,7 +81,7 @@ private slots:
         QVERIFY2(run.exitCode == 0, run.err.constData());
     }
 
-    void imported_homes_become_an_unsaved_plan()
+    void imported_installation_folders_become_an_unsaved_plan()
     {
         WizardDriver driver(newInitialPlan());
         driver.click(u"readClusterButton"_s);
@@ -109,11 +109,12 @@ private slots:
         QVERIFY(driver.find(u"readingFindings"_s)->isVisible());
         const QAbstractItemModel *unimportedSettings =
             driver.find<QAbstractItemView>(u"leftSettingsTable"_s)->model();
-        // Every setting either has its original value or is part of the plan.
+        // The table of settings that could not be imported is empty, because every setting on the
+        // nodes either has the product's default value or was imported into the plan.
         QCOMPARE(unimportedSettings->rowCount(), 0);
     }
 
-    void parent_folder_adds_all_homes_in_it()
+    void parent_folder_adds_all_installation_folders_in_it()
     {
         WizardDriver driver(newInitialPlan());
         driver.click(u"readClusterButton"_s);
@@ -161,7 +162,7 @@ private slots:
         QVERIFY(!driver.find(u"readingFindings"_s)->isVisible());
     }
 
-    void folder_that_is_not_a_home_is_reported()
+    void folder_without_a_wso2_installation_is_reported()
     {
         WizardDriver driver(newInitialPlan());
         const ClusterPlan planBefore = driver.session().plan();

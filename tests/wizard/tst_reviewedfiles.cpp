@@ -31,12 +31,13 @@ const Secrets kValidPasswords{{kDatabasePasswordName, u"db-works"_s},
 const QString kAxis2File = u"/repository/conf/axis2/axis2.xml"_s;
 
 /// A window with the sample plan, whose seven installation folders are on this computer.
-class ClusterWindow {
+class LocalClusterFixture {
 public:
-    ClusterWindow() : plan(test::samplePlanWithHomes(m_folder.path()))
+    LocalClusterFixture() : plan(test::samplePlanWithHomes(m_folder.path()))
     {
         plan.source = writeSamplePack(m_folder.path()).value();
-        // With a single analyzer, node.sh creates no symbolic links outside the temporary folder.
+        // Keep only one Spark (analyzer) node. With several, the bundle's install script (node.sh)
+        // would create a symbolic link for Spark outside the test's temporary folder.
         plan.nodes[3].roles = Role::Indexer;
         plan.spark = {};
         driver.session().start(plan, true);
@@ -48,7 +49,8 @@ public:
     QString labelText(const QString &name) { return driver.find<QLabel>(name)->text(); }
     const PlannedChanges &changes() { return PlannedChanges::of(driver.session()); }
 
-    /// Returns the product's files in all folders by "NODE/PATH".
+    /// Returns the contents of the files in all nodes' installation folders, keyed by "NODE/PATH".
+    /// DAS Setup's own files, such as backups, are left out.
     Files productFiles() const
     {
         Files files = test::readFilesBelow(path(u"homes"_s));
@@ -56,7 +58,8 @@ public:
         return files;
     }
 
-    /// Opens the review, and stores the new contents of its files by "NODE/PATH".
+    /// Opens the Review page, and stores the planned content of each file that it lists in
+    /// reviewedFiles, keyed by "NODE/PATH".
     void collectReviewedFiles()
     {
         QVERIFY(driver.wizard().goToStep(u"review"_s));
@@ -95,8 +98,8 @@ public:
         writtenFiles.removeIf(
             [&filesBefore](Files::iterator file) { return filesBefore[file.key()] == *file; });
         QCOMPARE(writtenFiles.keys(), reviewedFiles.keys());
-        // If the plan was imported from node snapshots, the Review page shows placeholders where
-        // the written files have passwords.
+        // Each written file must equal its preview. The exception is a plan that was imported from
+        // snapshots of the nodes' files, because its previews have placeholders for passwords.
         for (const auto &[name, content] : writtenFiles.asKeyValueRange())
             QVERIFY2(content == reviewedFiles[name] ||
                          !driver.session().plan().nodes[0].snapshot.isEmpty(),
@@ -175,12 +178,12 @@ public:
 
 } // namespace
 
-/// Verifies that a deployment writes what the review has shown. tst_windowrollout does this for
-/// deployments over SSH.
+/// Verifies that a deployment to local folders or node bundles writes exactly the files that the
+/// Review page has shown. The test tst_windowrollout covers deployments over SSH.
 class TestReviewedFiles : public QObject {
     Q_OBJECT
 
-    static void addTargetRows()
+    static void addDeploymentMethodRows()
     {
         QTest::addColumn<QString>("way");
         QTest::newRow("folders") << u"homes"_s;
@@ -188,11 +191,11 @@ class TestReviewedFiles : public QObject {
     }
 
 private slots:
-    void first_and_second_deployment_write_the_reviewed_files_data() { addTargetRows(); }
+    void first_and_second_deployment_write_the_reviewed_files_data() { addDeploymentMethodRows(); }
     void first_and_second_deployment_write_the_reviewed_files()
     {
         QFETCH(QString, way);
-        ClusterWindow window;
+        LocalClusterFixture window;
         window.deployAsReviewed(way);
         const qsizetype firstDeploymentFileCount = window.reviewedFiles.size();
         window.collectReviewedFiles();
@@ -212,11 +215,11 @@ private slots:
         QVERIFY(window.productFiles().values().join().contains("db-works"));
     }
 
-    void imported_nodes_keep_their_passwords_data() { addTargetRows(); }
+    void imported_nodes_keep_their_passwords_data() { addDeploymentMethodRows(); }
     void imported_nodes_keep_their_passwords()
     {
         QFETCH(QString, way);
-        ClusterWindow window;
+        LocalClusterFixture window;
         window.importCluster(way == "bundles"_L1);
         window.driver.session().setSecret(kDatabasePasswordName, u"db-mistyped"_s);
         window.collectReviewedFiles();
@@ -232,7 +235,7 @@ private slots:
 
     void review_lists_the_files_of_the_diff_command()
     {
-        ClusterWindow window;
+        LocalClusterFixture window;
         window.importCluster(false);
         QVERIFY_OK(window.driver.session().save(window.path(u"imported.dasplan"_s)));
         window.collectReviewedFiles();
@@ -251,7 +254,7 @@ private slots:
 
     void new_password_is_written_only_after_it_has_passed_a_test()
     {
-        ClusterWindow window;
+        LocalClusterFixture window;
         window.deployAsReviewed(u"homes"_s);
         window.collectReviewedFiles();
         window.setSignInResult(ProbeStatus::Failed);
@@ -275,7 +278,7 @@ private slots:
 
     void missing_folders_are_unpacked_below_the_chosen_parent()
     {
-        ClusterWindow window;
+        LocalClusterFixture window;
         window.driver.session().update({}, [](ClusterPlan &plan) {
             for (NodePlan &node : plan.nodes)
                 node.home = u"/opt/on-the-host"_s;

@@ -41,7 +41,8 @@ public:
         driver.wizard().resize(1180, 800);
         QVERIFY(driver.wizard().goToStep(u"write"_s));
         driver.click(u"rolloutTargetRadio"_s);
-        driver.click(u"rolloutDatabasesCheck"_s); // The test has no database server.
+        // Clear the check box that creates the databases, because the test has no database server.
+        driver.click(u"rolloutDatabasesCheck"_s);
         if (checksNodes)
             driver.click(u"writeRemedyButton"_s);
     }
@@ -63,7 +64,7 @@ public:
     }
     /// Presses Next to inspect the nodes, and again to deploy. Declines the confirmation that the
     /// second press opens, and returns its text.
-    QString questionAfterInspection()
+    QString confirmationTextAfterNodeCheck()
     {
         driver.dialogs().shouldAcceptQuestions = false;
         page()->validatePage();
@@ -73,7 +74,7 @@ public:
         return driver.dialogs().confirmations.value(0);
     }
     /// Presses Next, accepts all questions, and waits for the given headline.
-    void deployUntil(const QString &expectedHeadline)
+    void deployAndExpectHeadline(const QString &expectedHeadline)
     {
         driver.dialogs().shouldAcceptQuestions = true;
         page()->validatePage();
@@ -144,7 +145,7 @@ private slots:
         fixture.driver.click(u"writeAlternativeButton"_s);
         QVERIFY(fixture.driver.dialogs().shownTexts.last().contains(
             u"indexer1: repository/conf/carbon.xml"_s));
-        fixture.deployUntil(u"7 nodes have joined the cluster"_s);
+        fixture.deployAndExpectHeadline(u"7 nodes have joined the cluster"_s);
     }
 
     void nodes_are_checked_deployed_and_restored()
@@ -293,7 +294,7 @@ private slots:
         QTRY_COMPARE(fixture.headline(), u"No deployment to undo"_s);
     }
 
-    void failure_names_the_node_and_next_resumes_there()
+    void failed_node_is_named_and_deployment_resumes_at_it()
     {
         WizardWithFakeNodes fixture;
         fixture.enterPasswords();
@@ -375,7 +376,8 @@ private slots:
 
         QSettings().setValue(u"rollout/underWay"_s, plan);
         const ClusterPlan unsavedPlan = fixture.driver.session().plan();
-        // An unsaved plan is not replaced by the interrupted one.
+        // While the open plan has unsaved changes, the wizard must not replace it with the plan
+        // whose deployment was interrupted.
         fixture.driver.session().start(unsavedPlan, true);
         fixture.driver.wizard().goToStep(u"start"_s);
         fixture.driver.wizard().offerRecovery();
@@ -411,9 +413,9 @@ private slots:
         WizardWithFakeNodes fixture;
         fixture.enterPasswords();
         fixture.nodes.addFormerNode(fixture.plan(), {u"old"_s, u"192.0.2.99"_s, u"/opt/das"_s});
-        QCOMPARE(fixture.questionAfterInspection(), u"Remove 1 node from the cluster?"_s);
+        QCOMPARE(fixture.confirmationTextAfterNodeCheck(), u"Remove 1 node from the cluster?"_s);
         QVERIFY(!fixture.page()->blocksNavigation());
-        fixture.deployUntil(u"7 nodes have joined the cluster"_s);
+        fixture.deployAndExpectHeadline(u"7 nodes have joined the cluster"_s);
     }
 
     void replacing_an_unfinished_deployment_needs_confirmation()
@@ -422,9 +424,9 @@ private slots:
         fixture.enterPasswords();
         fixture.nodes.addStatus(fixture.nodeAddress(u"indexer1"_s),
                                 "lock=1 admin@elsewhere, today");
-        QCOMPARE(fixture.questionAfterInspection(), u"Replace the unfinished deployment?"_s);
+        QCOMPARE(fixture.confirmationTextAfterNodeCheck(), u"Replace the unfinished deployment?"_s);
         QVERIFY(!fixture.page()->blocksNavigation());
-        fixture.deployUntil(u"7 nodes have joined the cluster"_s);
+        fixture.deployAndExpectHeadline(u"7 nodes have joined the cluster"_s);
     }
 
     void ssh_fields_edit_the_plan_except_for_the_password()

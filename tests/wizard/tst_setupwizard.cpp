@@ -513,7 +513,8 @@ private slots:
         test::FakeKeyring keyring; // The keyring must outlive the session.
         PlanSession session;
         ClusterPlan plan = validPlan();
-        plan.nodes.first().ip.clear(); // The missing address makes the issue strips visible.
+        // Cause a validation error, so that the pages also show their lists of issues.
+        plan.nodes.first().ip.clear();
         session.start(plan);
         RememberedPasswords::of(session).setKeyring(keyring);
         const WindowRecorder windowRecorder;
@@ -563,7 +564,8 @@ private slots:
         PlanSession session;
         session.start(validPlan());
         SetupWizard wizard(session, fivePages());
-        wizard.restart(); // Showing the wizard also calls restart().
+        // Initialize the first page, as QWizard does when it is shown.
+        wizard.restart();
         QCOMPARE(wizard.pageIds(), QList<int>{0});
         wizard.next();
         QCOMPARE(wizard.currentStepId(), u"b"_s);

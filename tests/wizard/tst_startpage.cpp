@@ -136,8 +136,8 @@ private slots:
         productBox->setFocus();
         QTest::keyClick(productBox, Qt::Key_Down); // The key skips the group heading in the list.
         QCOMPARE(productBox->currentText(), u"API Manager Analytics"_s);
-        // The plan gets the newest version of the product, and the pattern that this version
-        // supports.
+        // Choosing a product selects its newest version, and switches the plan to a deployment
+        // pattern that this version supports (here, minimum high availability).
         QCOMPARE(driver.session().plan(),
                  createInitialPlan(Pattern::MinimumHa, u"wso2am-analytics-2.2.0"_s));
         QVERIFY(!driver.find(u"fully-distributedRadio"_s)->isEnabled());

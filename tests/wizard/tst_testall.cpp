@@ -29,7 +29,7 @@ constexpr auto Skipped = ProbeStatus::Skipped;
 
 /// Returns a connection test that reads one byte from a real socket on `port`, as the real tests
 /// do.
-ProbeTask socketTask(const QString &probe, const QString &where, int port)
+ProbeTask socketReadingProbeTask(const QString &probe, const QString &where, int port)
 {
     ProbeTask task;
     task.probe = probe;
@@ -111,7 +111,7 @@ struct ReviewPageFixture {
         QTRY_VERIFY(statusText().startsWith("Tested at"_L1));
     }
     QString cardLabel(const QString &cardId) const { return view->card(cardId).label; }
-    QString cardIssue(const QString &cardId) const
+    QString cardIssueText(const QString &cardId) const
     {
         return view->card(cardId).details.constLast();
     }
@@ -129,19 +129,24 @@ private slots:
     void hanging_tests_do_not_delay_the_others_or_the_window()
     {
         const test::FaultServer silentServer(test::Fault::Silent);
-        const test::FaultServer filteredServer(test::Fault::Filtered);
+        const test::FaultServer packetDroppingServer(test::Fault::Filtered);
         const test::FaultServer secondSilentServer(test::Fault::Silent);
         const test::FaultServer respondingServer(test::Fault::WrongProtocol);
         const test::FaultServer refusingServer(test::Fault::Refused);
         ReviewPageFixture fixture(
-            {socketTask(u"databases"_s, u"connections/main/host"_s, respondingServer.port()),
-             socketTask(u"zookeeper"_s, u"eventStore/zookeeperQuorum"_s, silentServer.port()),
-             socketTask(u"zookeeper"_s, u"eventStore/zookeeperQuorum"_s, filteredServer.port()),
-             socketTask(u"zookeeper"_s, u"eventStore/zookeeperQuorum"_s, secondSilentServer.port()),
-             socketTask(u"hbase"_s, u"eventStore/hbaseMaster"_s, respondingServer.port()),
-             socketTask(u"hdfs"_s, u"eventStore/hdfs"_s, respondingServer.port()),
-             socketTask(u"svn"_s, u"deploymentSync/url"_s, refusingServer.port()),
-             socketTask(u"hosts"_s, u"nodes/0/ip"_s, respondingServer.port())});
+            {socketReadingProbeTask(u"databases"_s, u"connections/main/host"_s,
+                                    respondingServer.port()),
+             socketReadingProbeTask(u"zookeeper"_s, u"eventStore/zookeeperQuorum"_s,
+                                    silentServer.port()),
+             socketReadingProbeTask(u"zookeeper"_s, u"eventStore/zookeeperQuorum"_s,
+                                    packetDroppingServer.port()),
+             socketReadingProbeTask(u"zookeeper"_s, u"eventStore/zookeeperQuorum"_s,
+                                    secondSilentServer.port()),
+             socketReadingProbeTask(u"hbase"_s, u"eventStore/hbaseMaster"_s,
+                                    respondingServer.port()),
+             socketReadingProbeTask(u"hdfs"_s, u"eventStore/hdfs"_s, respondingServer.port()),
+             socketReadingProbeTask(u"svn"_s, u"deploymentSync/url"_s, refusingServer.port()),
+             socketReadingProbeTask(u"hosts"_s, u"nodes/0/ip"_s, respondingServer.port())});
         fixture.driver.click(u"testAllButton"_s);
         QTRY_COMPARE(fixture.statusText(), u"Testing 5 of 8. You can keep working."_s);
         QCOMPARE(fixture.tests().counts().runningCount, 3);
@@ -172,14 +177,14 @@ private slots:
         QVERIFY(fixture.cardLabel(kDatabaseCardId).contains("Not tested"_L1));
         fixture.runAllTests();
         QCOMPARE(fixture.cardLabel(kDatabaseCardId), u"MySQL 5.7.44, Error, 11 databases"_s);
-        QCOMPARE(fixture.cardIssue(kDatabaseCardId),
+        QCOMPARE(fixture.cardIssueText(kDatabaseCardId),
                  u"The server allows 151, this cluster may open 2,100"_s);
         QCOMPARE(fixture.cardLabel(kHBaseCardId), u"HBase 1.1.2, Warning"_s);
-        QCOMPARE(fixture.cardIssue(kHdfsCardId), u"hbase1.example.com:9000 is in safe mode"_s);
+        QCOMPARE(fixture.cardIssueText(kHdfsCardId), u"hbase1.example.com:9000 is in safe mode"_s);
         QVERIFY(fixture.cardLabel(kSubversionCardId).contains("No response"_L1));
         QCOMPARE(fixture.driver.reason(), u"4 errors, 1 warning (you can continue)"_s);
         QVERIFY(fixture.driver.isNextEnabled());
-        QVERIFY(fixture.cardIssue(kSubversionCardId).contains("refuses"_L1));
+        QVERIFY(fixture.cardIssueText(kSubversionCardId).contains("refuses"_L1));
         fixture.driver.saveScreenshot(u"topology-tested"_s);
     }
 

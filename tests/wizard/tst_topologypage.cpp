@@ -294,7 +294,7 @@ private slots:
         ReviewPageFixture fixture(planWithSharedAddress());
         fixture.driver.dialogs().path = fixture.driver.files().path(u"missing/drawing.svg"_s);
         fixture.exportAs(u"svg"_s);
-        // The dialogs are the file chooser and the error message.
+        // Two dialogs must have been shown: the file chooser, and then the export's error message.
         QTRY_COMPARE(fixture.driver.dialogs().shownTexts.size(), 2);
         QVERIFY2(fixture.driver.dialogs().shownTexts.last().contains("drawing.svg"_L1),
                  qPrintable(fixture.driver.dialogs().shownTexts.last()));

@@ -17,12 +17,14 @@ namespace das {
 
 namespace {
 
-/// The number of values that a user types for seven nodes, including the name of the cluster.
+/// The maximum number of values that a user should have to type to set up a cluster of seven nodes,
+/// including the name of the cluster.
 constexpr int kMaxTypedValues = 10;
 
 } // namespace
 
-/// Counts the values that a new user types, using only the keyboard.
+/// Verifies that a first-time user can set up a cluster with the keyboard alone, and has to type
+/// only a few values.
 class TestTypedValues : public QObject {
     Q_OBJECT
 

@@ -91,11 +91,11 @@ void WholeWayTest::plan_contains_the_typed_values()
 
 void WholeWayTest::recovery_file_contains_no_password()
 {
-    const auto jsonDataFiles = [this] {
+    const auto listJsonDataFiles = [this] {
         return readFilesBelow(m_user->driver().files().path(u"data"_s)).keys().filter(u".json"_s);
     };
     m_user->driver().session().update({}, [](ClusterPlan &plan) { plan.spark.masterCount = 1; });
-    QTRY_VERIFY(!jsonDataFiles().filter(u"recovery-"_s).isEmpty());
+    QTRY_VERIFY(!listJsonDataFiles().filter(u"recovery-"_s).isEmpty());
     verifyNoPasswordLeaks();
     m_user->driver().session().undoStack().undo();
 }
@@ -122,8 +122,8 @@ void WholeWayTest::bundles_equal_those_from_the_command_line_for_the_saved_plan(
         QVERIFY2(wizardFiles.contains(node.id + u".zip"_s), qPrintable(node.id));
     const QMap<QString, QByteArray> commandLineFiles = readFilesBelow(m_user->path(u"command"_s));
     QCOMPARE(wizardFiles.keys(), commandLineFiles.keys());
-    // Skip .das-setup-files: it names the plan file, which was saved only after the bundles were
-    // created.
+    // Compare all files except .das-setup-files, which records the plan's file name. That name
+    // differs, because the wizard created its bundles before the plan was saved.
     for (auto file = wizardFiles.cbegin(); file != wizardFiles.cend(); ++file)
         if (file.key() != ".das-setup-files"_L1)
             QVERIFY2(file.value() == commandLineFiles[file.key()], qPrintable(file.key()));

@@ -33,8 +33,8 @@ namespace das {
 
 namespace {
 
-/// A visible window with a placeholder for the node table and an issue strip below it. The first
-/// `nodesWithoutAddress` nodes have an issue.
+/// A test window with a placeholder for the node table and, below it, the list of validation issues
+/// (IssueStrip). The first `nodesWithoutAddress` nodes lack an address, to cause issues.
 struct IssueStripWindow {
     explicit IssueStripWindow(int nodesWithoutAddress)
     {
@@ -139,7 +139,7 @@ private slots:
         }
     }
 
-    void strip_is_hidden_without_issues()
+    void issue_strip_is_hidden_without_issues()
     {
         IssueStripWindow fixture(0);
         fixture.session.update(u"x"_s, [](ClusterPlan &plan) { plan.nodes.clear(); });
@@ -148,7 +148,7 @@ private slots:
         QVERIFY(fixture.strip->isHidden());
     }
 
-    void strip_shows_three_rows_and_keeps_its_height_with_more()
+    void issue_strip_stops_growing_at_three_rows()
     {
         IssueStripWindow fixture(6);
         QVERIFY(fixture.isActive);
@@ -163,7 +163,7 @@ private slots:
         fixture.saveScreenshot(u"strip-all"_s);
     }
 
-    void narrow_strip_takes_the_height_of_its_rows()
+    void narrow_issue_strip_is_as_tall_as_its_rows()
     {
         IssueStripWindow fixture(3);
         QVERIFY(fixture.isActive);
@@ -176,7 +176,8 @@ private slots:
         QCoreApplication::processEvents();
         QCOMPARE(fixture.strip->height(), fixture.strip->heightForWidth(fixture.strip->width()));
         QVERIFY(fixture.strip->height() < height);
-        // The rows fit the strip exactly: none is clipped and none has spare room.
+        // The issue list must be exactly as tall as its rows: no row is clipped, and no space is
+        // left.
         const auto *rows = fixture.strip->findChild<QScrollArea *>()->widget();
         QCOMPARE(rows->height(), fixture.strip->height() - 2);
         QCOMPARE(rows->layout()->heightForWidth(rows->width()), rows->height());
@@ -198,7 +199,7 @@ private slots:
         QCOMPARE(activatedSpy.first().first().toString(), issues.first().where);
     }
 
-    void fix_in_the_strip_is_one_undo_step()
+    void fixing_an_issue_from_the_issue_strip_is_one_undo_step()
     {
         IssueStripWindow fixture(0);
         fixture.session.update(u"x"_s,

@@ -62,7 +62,8 @@ ClusterPage::ClusterPage(PlanSession &session)
     connect(m_cluster, &LiveCluster::logRead, this, &ClusterPage::showLog);
     connect(m_view, &DiagramView::selectionChanged, this, &ClusterPage::showSelection);
     connect(m_view, &DiagramView::selectionActivated, this, [this] { focusNextChild(); });
-    connect(m_panel, &ClusterPanel::controlRequested, this, &ClusterPage::confirmAndRunNodeCommand);
+    connect(m_panel, &ClusterPanel::nodeCommandRequested, this,
+            &ClusterPage::confirmAndRunNodeCommand);
     connect(m_panel, &ClusterPanel::goToFieldRequested, this, &PlanPage::goToFieldRequested);
 }
 
@@ -114,7 +115,7 @@ bool ClusterPage::goToNextItem(bool forward)
 void ClusterPage::load(const ClusterPlan & /*plan*/)
 {
     showSummary();
-    showDrawing();
+    updateDiagram();
     showSelection();
 }
 
@@ -211,15 +212,15 @@ void ClusterPage::showSummary()
     m_openConsoleButton->setEnabled(canConnect);
     m_openDashboardButton->setEnabled(canConnect &&
                                       !dashboardUrl(*session().profile(), plan()).isEmpty());
-    const std::optional<SentTestEvent> &event = m_cluster->testEvent();
+    const std::optional<TestEventState> &event = m_cluster->testEvent();
     m_sendEventButton->setEnabled(
         !(event && event->isRunning) &&
         std::ranges::count(diagnosis.nodes, ServerState::Running, &NodeDiagnosis::state) > 0);
 }
 
-void ClusterPage::showDrawing()
+void ClusterPage::updateDiagram()
 {
-    const std::optional<SentTestEvent> &event = m_cluster->testEvent();
+    const std::optional<TestEventState> &event = m_cluster->testEvent();
     TopologyState state = observedTopologyState(plan(), m_cluster->diagnosis(),
                                                 event ? event->result.hops : QList<EventHop>());
     const QStringList boxIds = nodeBoxIds(plan());
@@ -232,8 +233,8 @@ void ClusterPage::showDrawing()
     m_view->setDiagram(layoutTopology(plan(), session().profile(), state));
 }
 
-/// Selects a node that has just failed, unless the user is looking at another item of the cluster
-/// diagram or at the result of a test event.
+/// Selects a node in the cluster diagram if it has failed since the previous status check. The
+/// selection is left alone while another item is selected or a test event is shown.
 void ClusterPage::selectNewlyFailedNode()
 {
     const QList<NodeDiagnosis> &nodes = m_cluster->diagnosis().nodes;

@@ -36,7 +36,7 @@ private:
     void addSummaryRow();
     void handleClusterChange();
     void showSummary();
-    void showDrawing();
+    void updateDiagram();
     void selectNewlyFailedNode();
     void showSelection();
     void confirmAndRunNodeCommand(const QString &node, NodeControl command);

@@ -24,7 +24,7 @@ namespace {
 
 constexpr qreal kIssueListHeightLines = 4.5;
 
-IssueRow plainRow(const QString &icon, const QString &title, const QString &detail = {})
+IssueRow createIssueRow(const QString &icon, const QString &title, const QString &detail = {})
 {
     return {.icon = icon,
             .title = title,
@@ -38,20 +38,20 @@ QList<IssueRow> nodeDiagnosisRows(const NodeDiagnosis &node)
     for (const Issue &issue : node.issues)
         rows.append(toIssueRow(issue));
     if (node.state == ServerState::Unknown && rows.isEmpty())
-        return {plainRow(statusMarkIconName(Mark::Unknown),
-                         ClusterPanel::tr("The state is not known"))};
+        return {createIssueRow(statusMarkIconName(Mark::Unknown),
+                               ClusterPanel::tr("The state is not known"))};
     const QString details = node.details.join(u" · "_s);
     if (rows.isEmpty())
-        rows.append(plainRow(statusMarkIconName(nodeCardState(node).mark),
-                             ClusterPanel::tr("No issues were found"), details));
+        rows.append(createIssueRow(statusMarkIconName(nodeCardState(node).mark),
+                                   ClusterPanel::tr("No issues were found"), details));
     else if (!details.isEmpty())
-        rows.append(plainRow(u"hint"_s, ClusterPanel::tr("Details"), details));
+        rows.append(createIssueRow(u"hint"_s, ClusterPanel::tr("Details"), details));
     return rows;
 }
 
-/// Returns a list row for each step of the end-to-end test that sends an event through the cluster.
-/// Steps that have not passed come first, then the others, newest first. The clean-up step is
-/// listed last within its group.
+/// Returns one list row for each step of the end-to-end test that sends an event through the
+/// cluster. Steps that have not passed come before those that have. Each of these two groups is
+/// sorted newest first, except that the test's clean-up step comes last.
 QList<IssueRow> testEventRows(QList<EventHop> hops)
 {
     std::ranges::reverse(hops);
@@ -60,9 +60,9 @@ QList<IssueRow> testEventRows(QList<EventHop> hops)
     });
     QList<IssueRow> rows;
     for (const EventHop &hop : std::as_const(hops)) {
-        rows.append(plainRow(statusMarkIconName(markForHopOutcome(hop.outcome)),
-                             u"%1 (%2)"_s.arg(hopTitle(hop.kind), hop.node),
-                             withAdvice(hop.message, {hop.remedy})));
+        rows.append(createIssueRow(statusMarkIconName(markForHopOutcome(hop.outcome)),
+                                   u"%1 (%2)"_s.arg(hopTitle(hop.kind), hop.node),
+                                   withAdvice(hop.message, {hop.remedy})));
     }
     return rows;
 }
@@ -77,7 +77,7 @@ QList<IssueRow> clusterAddressRows(const ProductProfile &profile, const ClusterP
                      ? ClusterPanel::tr("Sign in as the administrator, usually admin. The password "
                                         "is under Nodes, Security.")
                      : ClusterPanel::tr("The default user is admin, with the password admin."));
-    return {plainRow(u"hint"_s, lines.first(), lines.sliced(1).join(QChar::LineSeparator))};
+    return {createIssueRow(u"hint"_s, lines.first(), lines.sliced(1).join(QChar::LineSeparator))};
 }
 
 } // namespace
@@ -87,7 +87,7 @@ ClusterPanel::ClusterPanel(PlanSession &session, LiveCluster &cluster)
       m_cluster(cluster),
       m_title(new ElidedLabel(1, ElidedLabel::TextColour::Text, QFont::DemiBold)),
       m_showLogButton(newButton({}, u"showLogButton"_s)),
-      m_controlButton(newButton({}, u"controlServerButton"_s)),
+      m_startOrRestartButton(newButton({}, u"controlServerButton"_s)),
       m_copySettingsButton(
           newButton(tr("Copy settings for &publishers"), u"copyPublishersButton"_s, u"copy"_s)),
       m_copyPasswordButton(newButton(tr("Copy password"), u"copyAdminPasswordButton"_s, u"copy"_s)),
@@ -100,7 +100,7 @@ ClusterPanel::ClusterPanel(PlanSession &session, LiveCluster &cluster)
     auto *titleRow = newLayout<QHBoxLayout>();
     titleRow->addWidget(m_title, 1);
     for (QPushButton *button :
-         {m_showLogButton, m_controlButton, m_copyPasswordButton, m_copySettingsButton})
+         {m_showLogButton, m_startOrRestartButton, m_copyPasswordButton, m_copySettingsButton})
         titleRow->addWidget(button);
     column->addLayout(titleRow);
     // The panel draws a border around the list, to match the cluster diagram.
@@ -111,8 +111,8 @@ ClusterPanel::ClusterPanel(PlanSession &session, LiveCluster &cluster)
     newLayout<QVBoxLayout>(card)->addWidget(m_issuesView);
     column->addWidget(card);
     connect(m_showLogButton, &QPushButton::clicked, this, [this] { m_cluster.readLog(m_node); });
-    connect(m_controlButton, &QPushButton::clicked, this,
-            [this] { emit controlRequested(m_node, m_offeredCommand); });
+    connect(m_startOrRestartButton, &QPushButton::clicked, this,
+            [this] { emit nodeCommandRequested(m_node, m_startButtonCommand); });
     connect(m_copySettingsButton, &QPushButton::clicked, this,
             &ClusterPanel::copyPublisherSettings);
     setHelp(*m_copyPasswordButton, tr("Copies the administrator's password to the clipboard."));
@@ -126,7 +126,7 @@ void ClusterPanel::showNode(const QString &node)
 {
     m_node = node;
     m_showLogButton->setVisible(!node.isEmpty());
-    m_controlButton->setVisible(!node.isEmpty());
+    m_startOrRestartButton->setVisible(!node.isEmpty());
     m_copySettingsButton->setVisible(node.isEmpty());
     updatePasswordButton();
     if (node.isEmpty())
@@ -140,12 +140,13 @@ void ClusterPanel::showNode(const QString &node)
         tr("%1 (%2): %3")
             .arg(node, m_session.plan().node(node)->ip, nodeCardState(diagnosis).status));
     m_issuesView->setRows(nodeDiagnosisRows(diagnosis));
-    m_offeredCommand = m_cluster.runningCommands().value(
+    m_startButtonCommand = m_cluster.runningCommands().value(
         node, hasNodeResponded && diagnosis.state != ServerState::Stopped ? NodeControl::Restart
                                                                           : NodeControl::Start);
-    m_controlButton->setText(m_offeredCommand == NodeControl::Start ? tr("&Start")
-                                                                    : tr("Re&start..."));
-    m_controlButton->setEnabled(hasNodeResponded && !m_cluster.runningCommands().contains(node));
+    m_startOrRestartButton->setText(m_startButtonCommand == NodeControl::Start ? tr("&Start")
+                                                                               : tr("Re&start..."));
+    m_startOrRestartButton->setEnabled(hasNodeResponded &&
+                                       !m_cluster.runningCommands().contains(node));
     // The button stays enabled while the log is read, so that it keeps the focus.
     m_showLogButton->setText(m_cluster.isReadingLog() ? tr("Reading log...") : tr("Show &log"));
     m_showLogButton->setEnabled(hasNodeResponded);
@@ -153,10 +154,10 @@ void ClusterPanel::showNode(const QString &node)
 
 void ClusterPanel::showCluster()
 {
-    const bool hasAddresses = m_cluster.canConnect();
+    const bool canShowClusterAddresses = m_cluster.canConnect();
     QList<IssueRow> rows;
     QString title = tr("Addresses");
-    if (const std::optional<SentTestEvent> &event = m_cluster.testEvent()) {
+    if (const std::optional<TestEventState> &event = m_cluster.testEvent()) {
         rows = testEventRows(event->result.hops);
         title = event->isRunning
                     ? tr("Sending a test event...")
@@ -165,11 +166,11 @@ void ClusterPanel::showCluster()
         if (!event->isRunning && title != m_title->text())
             announce(*this, title);
     }
-    if (hasAddresses)
+    if (canShowClusterAddresses)
         rows += clusterAddressRows(*m_session.profile(), m_session.plan());
     m_title->setText(title);
     m_issuesView->setRows(rows);
-    m_copySettingsButton->setEnabled(hasAddresses);
+    m_copySettingsButton->setEnabled(canShowClusterAddresses);
 }
 
 void ClusterPanel::updatePasswordButton()

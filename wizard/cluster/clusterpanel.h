@@ -9,8 +9,9 @@ namespace das {
 
 class ElidedLabel;
 
-/// The panel below the drawing of the Cluster page. It shows the issues of the selected node with
-/// its commands. If no node is selected, it shows the last test event and the cluster's addresses.
+/// The panel below the diagram on the Cluster page. For a selected node, it shows the node's issues
+/// and the buttons that start the server and show its log. If no node is selected, it shows the
+/// result of the last test event and the cluster's addresses.
 class ClusterPanel : public QWidget {
     Q_OBJECT
 
@@ -21,7 +22,7 @@ public:
     void showNode(const QString &node);
 
 signals:
-    void controlRequested(const QString &node, das::NodeControl command);
+    void nodeCommandRequested(const QString &node, das::NodeControl command);
     void goToFieldRequested(const QString &planKey);
 
 private:
@@ -32,10 +33,10 @@ private:
     PlanSession &m_session;
     LiveCluster &m_cluster;
     QString m_node;
-    NodeControl m_offeredCommand = NodeControl::Start;
+    NodeControl m_startButtonCommand = NodeControl::Start;
     ElidedLabel *m_title;
     QPushButton *m_showLogButton;
-    QPushButton *m_controlButton;
+    QPushButton *m_startOrRestartButton;
     QPushButton *m_copySettingsButton;
     QPushButton *m_copyPasswordButton;
     IssuesView *m_issuesView;

@@ -23,7 +23,7 @@ void ClusterTask::pause(std::chrono::milliseconds duration)
 void ClusterTask::post(const std::function<void()> &function)
 {
     QMetaObject::invokeMethod(
-        &m_receiver,
+        &m_guiThreadContext,
         [task = shared_from_this(), function] {
             if (!task->isCancelled())
                 function();
@@ -35,8 +35,8 @@ ClusterTasks::ClusterTasks(PlanSession &session, const PlanPage &page)
     : m_session(session),
       m_page(page)
 {
-    // The thread count is unlimited, because a starting server can wait for the start of another
-    // server.
+    // Do not limit the number of threads. A task that starts one server may wait for a task that
+    // starts another, so a queued task could block it.
     m_threadPool.setMaxThreadCount(std::numeric_limits<int>::max());
 }
 

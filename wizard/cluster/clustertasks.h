@@ -16,11 +16,11 @@ class Dialogs;
 class PlanPage;
 class PlanSession;
 
-/// Connects a function that runs in a worker thread with the GUI thread. All functions are
-/// thread-safe.
+/// The handle of one background task that contacts the nodes. The task's worker thread uses it to
+/// call the GUI thread and to detect cancellation. All functions are thread-safe.
 class ClusterTask : public std::enable_shared_from_this<ClusterTask> {
 public:
-    explicit ClusterTask(QObject &receiver) : m_receiver(receiver) {}
+    explicit ClusterTask(QObject &receiver) : m_guiThreadContext(receiver) {}
 
     void cancel();
     bool isCancelled() const { return m_isCancelled; }
@@ -49,7 +49,7 @@ public:
     }
 
 private:
-    QObject &m_receiver;
+    QObject &m_guiThreadContext;
     std::atomic_bool m_isCancelled = false;
     QSemaphore m_cancelSemaphore;
 };

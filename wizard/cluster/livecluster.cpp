@@ -31,8 +31,8 @@ LiveCluster::LiveCluster(PlanSession &session, const PlanPage &page)
       m_plan(session.plan()),
       m_tasks(session, page)
 {
-    m_expiryTimer.setSingleShot(true);
-    connect(&m_expiryTimer, &QTimer::timeout, this, &LiveCluster::discardObservations);
+    m_diagnosisExpiryTimer.setSingleShot(true);
+    connect(&m_diagnosisExpiryTimer, &QTimer::timeout, this, &LiveCluster::discardNodeStatus);
     connect(&session, &PlanSession::planReplaced, this, &LiveCluster::resetForNewPlan);
     connect(&session, &PlanSession::planChanged, this, &LiveCluster::handlePlanChange);
 }
@@ -42,7 +42,8 @@ bool LiveCluster::canConnect() const
     const auto isComplete = [](const NodePlan &node) {
         return !node.id.isEmpty() && !node.ip.isEmpty() && !node.home.isEmpty();
     };
-    // An invalid address or folder must never reach ssh or a shell.
+    // Refuse to connect while a node's ID, address or folder has a validation error, because these
+    // values are passed to ssh and to shell commands.
     const auto isError = [](const Issue &issue) { return issue.severity == Severity::Error; };
     return !m_plan.nodes.isEmpty() && std::ranges::all_of(m_plan.nodes, isComplete) &&
            m_session.profile() != nullptr &&
@@ -119,7 +120,7 @@ void LiveCluster::readLog(const QString &node)
 
 void LiveCluster::sendTestEvent()
 {
-    m_testEvent = SentTestEvent{QDateTime::currentDateTime()};
+    m_testEvent = TestEventState{QDateTime::currentDateTime()};
     const QString password = m_session.secrets().value(kAdminPasswordName);
     const auto finish = [this](const TestEventResult &result) {
         m_testEvent->result = result;
@@ -130,7 +131,8 @@ void LiveCluster::sendTestEvent()
                                            const MonitorOptions &options) {
         ClusterMonitor monitor(work, options);
         monitor.refresh();
-        const TestEventResult result = das::sendTestEvent(monitor, eventOptions(task, password));
+        const TestEventResult result =
+            das::sendTestEvent(monitor, createTestEventOptions(task, password));
         task.post([finish, result] { finish(result); });
     });
     emit changed();
@@ -174,7 +176,7 @@ void LiveCluster::restartPolling()
                 }
             });
     }
-    discardObservations();
+    discardNodeStatus();
 }
 
 void LiveCluster::storeDiagnosis(const ClusterDiagnosis &diagnosis)
@@ -182,13 +184,13 @@ void LiveCluster::storeDiagnosis(const ClusterDiagnosis &diagnosis)
     if (m_testEvent && !m_testEvent->isRunning && !haveSameServerStates(diagnosis, m_lastDiagnosis))
         m_testEvent.reset();
     m_diagnosis = m_lastDiagnosis = diagnosis;
-    m_expiryTimer.start(kDiagnosisLifetime);
+    m_diagnosisExpiryTimer.start(kDiagnosisLifetime);
     emit changed();
 }
 
-void LiveCluster::discardObservations()
+void LiveCluster::discardNodeStatus()
 {
-    m_expiryTimer.stop();
+    m_diagnosisExpiryTimer.stop();
     m_diagnosis = {};
     if (m_testEvent && !m_testEvent->isRunning)
         m_testEvent.reset();
@@ -197,7 +199,7 @@ void LiveCluster::discardObservations()
 
 /// Returns the options for sending a test event. Their callbacks use `task` to reach the GUI
 /// thread. This function runs in the task's worker thread.
-TestEventOptions LiveCluster::eventOptions(ClusterTask &task, const QString &password)
+TestEventOptions LiveCluster::createTestEventOptions(ClusterTask &task, const QString &password)
 {
     TestEventOptions options{.password = password};
     options.askPassword = [this, &task](const QString &user) {

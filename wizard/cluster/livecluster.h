@@ -9,7 +9,7 @@
 namespace das {
 
 /// The state of an end-to-end test, running or finished, that sends one event through the cluster.
-struct SentTestEvent {
+struct TestEventState {
     QDateTime startedAt;
     TestEventResult result = {}; ///< Until the test ends, only its list of steps (`hops`) is set.
     bool isRunning = true;
@@ -38,8 +38,7 @@ public:
     const ClusterDiagnosis &diagnosis() const { return m_diagnosis; }
     /// Returns the last known status and issues of the plan's nodes, even if they are outdated.
     const ClusterDiagnosis &lastDiagnosis() const { return m_lastDiagnosis; }
-    /// Returns when the nodes in lastDiagnosis() were checked, as the earliest of their local
-    /// times.
+    /// Returns the time of the oldest node status in lastDiagnosis(), converted to local time.
     QDateTime observedAt() const;
 
     /// Starts or restarts a server. A failure is shown in a dialog.
@@ -53,7 +52,7 @@ public:
     void sendTestEvent();
     /// Returns the latest end-to-end event test. Its result is discarded when the state of a node
     /// changes, and when polling is disabled.
-    const std::optional<SentTestEvent> &testEvent() const { return m_testEvent; }
+    const std::optional<TestEventState> &testEvent() const { return m_testEvent; }
 
 signals:
     void changed();
@@ -64,8 +63,8 @@ private:
     void resetForNewPlan();
     void restartPolling();
     void storeDiagnosis(const ClusterDiagnosis &diagnosis);
-    void discardObservations();
-    TestEventOptions eventOptions(ClusterTask &task, const QString &password);
+    void discardNodeStatus();
+    TestEventOptions createTestEventOptions(ClusterTask &task, const QString &password);
     void recordTestEventStep(const EventHop &hop);
 
     PlanSession &m_session;
@@ -75,12 +74,12 @@ private:
     std::shared_ptr<ClusterTask> m_pollingTask;
     ClusterDiagnosis m_diagnosis;
     ClusterDiagnosis m_lastDiagnosis;
-    QTimer m_expiryTimer;
+    QTimer m_diagnosisExpiryTimer;
     QHash<QString, NodeControl> m_runningCommandByNode;
     bool m_isReadingLog = false;
-    std::optional<SentTestEvent> m_testEvent;
-    /// The tasks are declared last, so that their threads end before the other members are
-    /// destroyed.
+    std::optional<TestEventState> m_testEvent;
+    /// This member is declared last so that it is destroyed first. Its worker threads must end
+    /// before the other members are destroyed.
     ClusterTasks m_tasks;
 };
 

@@ -36,8 +36,8 @@ void setStatus(ConnectionRow &row, ProbeStatus status)
     setStatusIcon(row, u"skipped"_s, Text::tr("skipped"));
 }
 
-/// Sets the row's text to "testing", "waiting" or "not tested: stopped". This is used for a test
-/// step that has no result.
+/// Sets the icon and text of a row whose test step has no result yet. The text is "testing",
+/// "waiting" or "not tested: stopped".
 void setPendingStatus(ConnectionRow &row, TestState state, bool isCheckInProgress)
 {
     if (state != TestState::Running) {
@@ -49,7 +49,7 @@ void setPendingStatus(ConnectionRow &row, TestState state, bool isCheckInProgres
     row.statusText = row.text;
 }
 
-void setFixFromReport(ConnectionRow &row, const ProbeReport &report)
+void setFixButtonFromReport(ConnectionRow &row, const ProbeReport &report)
 {
     if (row.isOutdated || report.status == ProbeStatus::Passed)
         return;
@@ -84,7 +84,7 @@ ConnectionRow rowForReport(const ProbeReport &report, bool isOutdated)
                       .hint = report.hint,
                       .isOutdated = isOutdated};
     setStatus(row, report.status);
-    setFixFromReport(row, report);
+    setFixButtonFromReport(row, report);
     return row;
 }
 

@@ -30,8 +30,8 @@ void addToCounts(ConnectionTestCounts &counts, const ConnectionTest &test, bool 
         ++counts.stoppedCount;
     const ProbeStatus worstReportStatus = worstStatus(test.reports);
     const bool hasFailed = worstReportStatus == ProbeStatus::Failed && !isStale;
-    // Count the servers that have not passed a test with their current settings. The local "hosts"
-    // test is an exception: it opens no connection, so it is counted only if it fails.
+    // Count the servers that have not passed a test with their current settings. The test "hosts",
+    // which only checks host names and opens no connection, is counted only if it has failed.
     if (test.task.probe == "hosts"_L1 ? hasFailed : isStale || !test.hasPassed())
         ++counts.notPassedCount;
     if (hasFailed)
@@ -75,7 +75,8 @@ ConnectionTests::ConnectionTests(PlanSession &session)
       m_session(session),
       m_taskFactory([](const ProbeInput &input) { return probeTasks(input); })
 {
-    // This signal connection is made first, so that all other slots already see the new issues.
+    // Connect publishIssues() before any other slot, so that the session's list of issues is
+    // already up to date when the other receivers of changed() run.
     connect(this, &ConnectionTests::changed, this, &ConnectionTests::publishIssues);
     m_changedSignalTimer.setSingleShot(true);
     m_changedSignalTimer.setInterval(kChangedSignalInterval);
@@ -103,7 +104,7 @@ void ConnectionTests::setTaskFactory(const ProbeTaskFactory &factory)
 QList<ConnectionTest> ConnectionTests::tests(const QStringList &probeNames) const
 {
     QList<ConnectionTest> allTests;
-    for (const QString &probeName : probesWithTargets(probeNames)) {
+    for (const QString &probeName : probeNamesWithServersToTest(probeNames)) {
         const bool isStale = areResultsStale(probeName);
         for (ConnectionTest test : latestTests(probeName)) {
             test.isStale = isStale;
@@ -116,7 +117,7 @@ QList<ConnectionTest> ConnectionTests::tests(const QStringList &probeNames) cons
 ConnectionTestCounts ConnectionTests::counts(const QStringList &probeNames) const
 {
     ConnectionTestCounts counts;
-    for (const QString &probeName : probesWithTargets(probeNames)) {
+    for (const QString &probeName : probeNamesWithServersToTest(probeNames)) {
         const bool isStale = areResultsStale(probeName);
         const QList<ConnectionTest> testsOfProbe = latestTests(probeName);
         for (const ConnectionTest &test : testsOfProbe)
@@ -149,7 +150,7 @@ QList<ProbeReport> ConnectionTests::reports(const QStringList &probeNames) const
 QStringList ConnectionTests::missingPasswordNames(const QStringList &probeNames) const
 {
     QStringList passwordNames;
-    for (const QString &probeName : probesWithTargets(probeNames)) {
+    for (const QString &probeName : probeNamesWithServersToTest(probeNames)) {
         if (const QString passwordName = firstMissingPasswordName(probeName, input());
             !passwordName.isEmpty())
             passwordNames.append(passwordName);
@@ -161,7 +162,7 @@ void ConnectionTests::start(const QStringList &probeNames)
 {
     // Discard the cached list of servers, so that the tests start from the current settings.
     invalidateTestCache();
-    for (const QString &probeName : probesWithTargets(probeNames)) {
+    for (const QString &probeName : probeNamesWithServersToTest(probeNames)) {
         const auto run = m_latestRunByProbe.find(probeName);
         const bool isAlreadyRunning = run != m_latestRunByProbe.end() && run->second.isRunning() &&
                                       run->second.scope == probeScope(probeName, input());
@@ -173,7 +174,7 @@ void ConnectionTests::start(const QStringList &probeNames)
 
 void ConnectionTests::stop(const QStringList &probeNames)
 {
-    for (const QString &probeName : probesWithTargets(probeNames)) {
+    for (const QString &probeName : probeNamesWithServersToTest(probeNames)) {
         const auto found = m_latestRunByProbe.find(probeName);
         if (found == m_latestRunByProbe.end())
             continue;
@@ -256,7 +257,7 @@ bool ConnectionTests::areResultsStale(const QString &probeName) const
 
 /// Returns the kinds of connection test, such as "hbase", that have at least one server or host
 /// name to test. If `probeNames` is not empty, only the kinds in that list are considered.
-QStringList ConnectionTests::probesWithTargets(const QStringList &probeNames) const
+QStringList ConnectionTests::probeNamesWithServersToTest(const QStringList &probeNames) const
 {
     cachedTestsByProbe();
     QStringList names = m_probeNamesInDisplayOrder;

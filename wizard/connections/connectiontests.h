@@ -115,7 +115,7 @@ private:
     const QMap<QString, QList<ConnectionTest>> &cachedTestsByProbe() const;
     QList<ConnectionTest> latestTests(const QString &probeName) const;
     bool areResultsStale(const QString &probeName) const;
-    QStringList probesWithTargets(const QStringList &probeNames) const;
+    QStringList probeNamesWithServersToTest(const QStringList &probeNames) const;
     void startProbe(const QString &probeName);
     void watchTest(const QString &probeName, qsizetype index, const QFuture<ProbeReport> &future);
     void scheduleChangedSignal();

@@ -28,8 +28,9 @@ QString defaultDatabaseName(const SharedDatabase &sharedDatabase, const Database
                                    : QString(sharedDatabase.defaultDatabaseName);
 }
 
-/// Updates a database's settings when its server type changes, for example from MySQL to Oracle. A
-/// default name becomes the new type's default name. For Oracle, the separate user is cleared.
+/// Updates a database's settings when its server type changes, for example from MySQL to Oracle. If
+/// the database has the default name of the old type, it gets that of the new type. For Oracle, its
+/// user name is cleared, because the database name serves as the user name there.
 void adaptToDatabaseType(Database &database, const SharedDatabase &sharedDatabase,
                          const DatabaseType &oldType, const DatabaseType &newType)
 {
@@ -155,7 +156,7 @@ void setUrl(DatabaseConnection &connection, const QString &url)
         connection.url.clear();
 }
 
-void clearUrlMatchingFields(DatabaseConnection &connection)
+void clearRedundantCustomUrl(DatabaseConnection &connection)
 {
     const std::optional<DatabaseUrl> parsedUrl = readJdbcUrl(connection.url);
     if (parsedUrl && isSameUrl(connection.type->buildUrl(connection, parsedUrl->database),

@@ -31,7 +31,7 @@ void changeConnectionType(ClusterPlan &plan, const QString &name, const Database
 void setUrl(DatabaseConnection &connection, const QString &url);
 /// Clears the connection's custom JDBC URL if the host, port and parameter fields generate an
 /// equivalent URL. Any password in the custom URL is discarded.
-void clearUrlMatchingFields(DatabaseConnection &connection);
+void clearRedundantCustomUrl(DatabaseConnection &connection);
 
 /// Returns whether any shared database has its own user name, which overrides the user name of the
 /// server connection.

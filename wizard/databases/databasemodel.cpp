@@ -23,15 +23,15 @@ QString embeddedDatabaseText()
     return DatabaseModel::tr("H2 file on each node");
 }
 
-StateText noSetupNeededState()
+StateText noSetupNeededStatusText()
 {
     return {u"skipped"_s, DatabaseModel::tr("no setup needed")};
 }
 
 bool isEditable(const DatabaseRow &row, int column)
 {
-    // The rows of embedded H2 databases and of the local registries let the user choose only where
-    // the database is stored: on a database server or in an embedded file.
+    // For embedded H2 databases and for the nodes' own registry databases, the user can edit only
+    // the storage location: a database server or an embedded file.
     const bool isOnlyLocationEditable =
         row.purposeKey == kLocalRegistryJsonKey || row.canChooseStorageLocation;
     switch (column) {
@@ -91,7 +91,8 @@ QVariant DatabaseModel::data(const QModelIndex &index, int role) const
     if (column == PasswordColumn && role == CellDelegate::IsPasswordRole)
         return true;
     if (column == PasswordColumn && role == Qt::EditRole)
-        return QString(); // The editor starts empty, and the typed text replaces the password.
+        // Open the password editor empty, so that it never contains the stored password.
+        return QString();
     return RowsModel::data(index, role);
 }
 
@@ -182,7 +183,7 @@ DatabaseRow DatabaseModel::rowForSharedDatabase(const SharedDatabase &sharedData
         row.connection = embeddedDatabaseText();
         (row.isSchema ? row.user : row.name) =
             row.canChooseStorageLocation ? embeddedDatabaseText() : QString();
-        row.state = noSetupNeededState();
+        row.state = noSetupNeededStatusText();
         return row;
     }
     row.name = row.isSchema ? QString() : name;
@@ -221,7 +222,7 @@ DatabaseRow DatabaseModel::rowForLocalRegistries() const
         name = tr("one per node");
     row.state =
         localRegistry.isEmbedded || names.isEmpty()
-            ? noSetupNeededState()
+            ? noSetupNeededStatusText()
             : databaseExistenceState(ConnectionTests::of(m_session).tests({kDatabaseProbeName}),
                                      connection, names);
     return row;

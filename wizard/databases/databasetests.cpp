@@ -27,7 +27,7 @@ const ProbeReport *findMissingDatabasesReport(const ConnectionTest &test)
     return found == test.reports.end() ? nullptr : &*found;
 }
 
-StateText tableCountState(const ProbeReport &report, const QString &name)
+StateText tableCountStatusText(const ProbeReport &report, const QString &name)
 {
     const QJsonValue tableCount = report.facts.value(u"tableCounts"_s).toObject().value(name);
     if (!tableCount.isDouble())
@@ -102,7 +102,7 @@ StateText databaseExistenceState(const QList<ConnectionTest> &tests,
             return {
                 icon,
                 Text::tr("%1 of %2 missing").arg(missingDatabaseCount).arg(databaseNames.size())};
-        return databaseNames.size() == 1 ? tableCountState(*report, databaseNames.first())
+        return databaseNames.size() == 1 ? tableCountStatusText(*report, databaseNames.first())
                                          : StateText{u"ok"_s, Text::tr("all exist")};
     }
     return {u"todo"_s, Text::tr("not tested")};

@@ -181,7 +181,7 @@ void ServerRows::addUrlRow()
              },
          .onEditingFinished =
              [this](ClusterPlan &plan) {
-                 clearUrlMatchingFields(connectionNamed(plan, m_connectionName));
+                 clearRedundantCustomUrl(connectionNamed(plan, m_connectionName));
              }});
     m_urlRow->showIssuesAtField(connectionPlanKey("urlOptions"_L1), url);
     QPushButton *hostAndPortButton =

@@ -25,12 +25,14 @@ QString editedText(const BackupRow &home)
         return BackupsModel::tr("checked before restoring");
     const QString names = shortFileList(editedFiles(home));
     return names.isEmpty() ? BackupsModel::tr("No")
-                           : BackupsModel::tr("%1, %2").arg(names, home.editedAt);
+                           : BackupsModel::tr("%1, %2").arg(names, home.firstEditTimeText);
 }
 
-QString manualEditIcon(const BackupRow &home)
+QString iconForManualEditState(const BackupRow &home)
 {
-    return home.files.isEmpty() ? u"todo"_s : home.editedAt.isEmpty() ? u"ok"_s : u"warning"_s;
+    return home.files.isEmpty()               ? u"todo"_s
+           : home.firstEditTimeText.isEmpty() ? u"ok"_s
+                                              : u"warning"_s;
 }
 
 QString restoredPathsText(const QList<RestoredFile> &files)
@@ -67,7 +69,7 @@ BackupsModel::BackupsModel(QObject *parent)
            {.title = tr("Files"), .text = fileCountText},
            {.title = tr("Modified since"),
             .text = editedText,
-            .icon = manualEditIcon,
+            .icon = iconForManualEditState,
             .toolTip = [](const BackupRow &home) { return restoredPathsText(editedFiles(home)); }}},
           parent)
 {

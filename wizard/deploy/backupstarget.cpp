@@ -92,7 +92,7 @@ BackupsTarget::BackupsTarget(PlanPage &page, PlanSession &session)
 {
     addFields();
     connect(m_table, &PlanTable::spaceKeyPressed, this, &BackupsTarget::toggleSelectedRows);
-    connect(m_model, &QAbstractItemModel::dataChanged, this, &DeployTarget::outdated);
+    connect(m_model, &QAbstractItemModel::dataChanged, this, &DeployTarget::resultOutdated);
     connect(&m_watcher, &QFutureWatcherBase::finished, this,
             [this] { showFoundBackups(m_watcher.result()); });
 }
@@ -141,7 +141,7 @@ DeployMessage BackupsTarget::readyMessage() const
                 headline,
                 tr("Over SSH, the servers are stopped first. To undo this, deploy again.")};
     QList<BackupRow> edited = selectedNodes();
-    edited.removeIf([](const BackupRow &home) { return home.editedAt.isEmpty(); });
+    edited.removeIf([](const BackupRow &home) { return home.firstEditTimeText.isEmpty(); });
     if (edited.isEmpty())
         return {{},
                 headline,
@@ -161,7 +161,7 @@ void BackupsTarget::remedy()
         return reloadBackups();
     QList<BackupRow> homes = m_model->rows();
     for (BackupRow &home : homes)
-        home.isChosen = home.isChosen && home.editedAt.isEmpty();
+        home.isChosen = home.isChosen && home.firstEditTimeText.isEmpty();
     m_model->setRows(homes);
 }
 
@@ -181,12 +181,12 @@ void BackupsTarget::confirm(const std::function<void(bool)> &answer)
 void BackupsTarget::start()
 {
     QStringList homes;
-    // The restore overwrites files that were edited after the deployment only if the Backups table
-    // has already warned the user about such edits.
+    // By default, the restore refuses to overwrite files that were edited after the deployment. The
+    // loop allows it if the Backups table has already warned the user about such edits.
     EditedFilePolicy edited = EditedFilePolicy::Refuse;
     for (const BackupRow &home : selectedNodes()) {
         homes.append(home.home);
-        if (!home.editedAt.isEmpty())
+        if (!home.firstEditTimeText.isEmpty())
             edited = EditedFilePolicy::Replace;
     }
     QList<BackupSet> sets = m_foundBackups.sets;
@@ -226,7 +226,7 @@ void BackupsTarget::restore()
         deployed.nodes.removeIf([&chosen](const NodePlan &node) {
             return std::ranges::find(chosen, node.id, &BackupRow::node) == chosen.end();
         });
-        return emit rolloutRestoreRequested(deployed);
+        return emit sshDeploymentUndoRequested(deployed);
     }
     const auto startIfConfirmed = [this](bool isConfirmed) {
         if (isConfirmed && !isWriteRunning() && reasonNotReady().isEmpty())
@@ -246,8 +246,8 @@ void BackupsTarget::showFoundBackups(const FoundBackups &found)
 {
     m_foundBackups = found;
     m_isReading = false;
-    // Block signals while the rows are replaced. Otherwise, this object would emit outdated(), and
-    // the page would hide the result of the last restore.
+    // Block signals while the rows are replaced. Otherwise, this object would emit
+    // resultOutdated(), and the page would hide the result of the last restore.
     QSignalBlocker blocker(this);
     m_model->setRows(found.homes);
     blocker.unblock();

@@ -28,7 +28,7 @@ public:
     DeployMessage readyMessage() const override;
     void remedy() override;
     QStringList missingPasswords() const override { return {}; }
-    bool needsPlan() const override { return false; }
+    bool requiresValidPlan() const override { return false; }
     QString actionText() const override;
     void confirm(const std::function<void(bool)> &answer) override;
     void start() override;
@@ -37,9 +37,9 @@ public:
     int count() const override { return int(selectedNodes().size()); }
 
 signals:
-    /// Emitted when the user wants to undo a deployment over SSH. `plan` contains only the selected
-    /// nodes.
-    void rolloutRestoreRequested(const das::ClusterPlan &plan);
+    /// Emitted when the user asks to undo a deployment that was made over SSH. `plan` contains only
+    /// the nodes that the user has selected.
+    void sshDeploymentUndoRequested(const das::ClusterPlan &plan);
 
 private:
     void addFields();

@@ -45,7 +45,8 @@ QString sizeText(qint64 size)
     return QLocale().formattedDataSize(size, size < 1'000'000 ? 0 : 1, QLocale::DataSizeSIFormat);
 }
 
-/// Returns the state text of a planned bundle: either it is new or it replaces an existing file.
+/// Returns the status text for a bundle file that is about to be created: "new", or "replaces the
+/// one from TIME" if the file already exists.
 QString plannedBundleStateText(const QFileInfo &info)
 {
     if (!info.exists())
@@ -78,14 +79,14 @@ BundlesTarget::BundlesTarget(PlanPage &page, PlanSession &session)
 
 void BundlesTarget::refresh()
 {
-    proposeFolder();
-    showPlannedRows();
-    // A bundle with the whole product is copied from the zip without unpacking it, so the product
-    // pack must not be a folder.
+    prefillOutputFolder();
+    showPlannedBundles();
+    // The option "Include the whole product" copies entries directly from WSO2's zip file into each
+    // bundle. It is therefore disabled if the user has chosen an unpacked folder instead.
     const QFileInfo source(session().resolvePath(plan().source));
     const bool isZip = !plan().source.isEmpty() && source.isFile();
-    m_wholePackCheck->setEnabled(isZip);
-    m_wholePackCheck->setText(
+    m_includeProductCheckBox->setEnabled(isZip);
+    m_includeProductCheckBox->setText(
         isZip ? tr("Include the whole product (%1 each)").arg(sizeText(source.size()))
               : tr("Include the whole product (requires the pack's zip)"));
 }
@@ -141,11 +142,11 @@ QString BundlesTarget::countText(int n) const
 
 void BundlesTarget::confirm(const std::function<void(bool)> &answer)
 {
-    const bool hasForeignFiles =
+    const bool hasFilesNotFromThisPlan =
         containsForeignFiles(folder(), sessionDeploymentInput(session()), outputFileNames());
     m_foreignFilePolicy =
-        hasForeignFiles ? ForeignExportPolicy::Replace : ForeignExportPolicy::Refuse;
-    if (!hasForeignFiles)
+        hasFilesNotFromThisPlan ? ForeignExportPolicy::Replace : ForeignExportPolicy::Refuse;
+    if (!hasFilesNotFromThisPlan)
         return answer(true);
     page().dialogs().confirm(
         tr("Replace files that this plan did not create?"),
@@ -159,16 +160,17 @@ void BundlesTarget::start()
 {
     QVariantMap folders = QSettings().value(kBundleFoldersKey).toMap();
     folders.removeIf([](auto entry) { return !QFile::exists(entry.key()); });
-    // Remember the output folder under the plan's file path. An unsaved plan has no path, so its
-    // folder stays a manual choice, which proposeFolder() does not overwrite.
+    // Remember the output folder for the next time, keyed by the path of the plan file. This is not
+    // possible for a plan that has not been saved yet.
     if (!session().filePath().isEmpty()) {
-        m_proposedFolder = m_folder->text();
-        folders.insert(session().filePath(), m_proposedFolder);
+        m_prefilledOutputFolder = m_folder->text();
+        folders.insert(session().filePath(), m_prefilledOutputFolder);
     }
     QSettings().setValue(kBundleFoldersKey, folders);
-    const bool includesWholePack = m_wholePackCheck->isChecked() && m_wholePackCheck->isEnabled();
+    const bool includesProductFiles =
+        m_includeProductCheckBox->isChecked() && m_includeProductCheckBox->isEnabled();
     startWriting([work = changes().bundleInput(), path = folder(), otherPlan = m_foreignFilePolicy,
-                  kind = includesWholePack ? BundleKind::WholePack : BundleKind::ChangedFiles](
+                  kind = includesProductFiles ? BundleKind::WholePack : BundleKind::ChangedFiles](
                      const Progress &progress) -> Result<QStringList> {
         return writeBundles(work, path, progress, kind, otherPlan)
             .map([](const ExportResult &written) { return written.paths; });
@@ -202,29 +204,29 @@ void BundlesTarget::addFields()
         page().dialogs().chooseFolder(tr("Folder for the bundles"), cardInfo().id,
                                       [this](const QString &path) { m_folder->setText(path); });
     });
-    connect(m_folder, &QLineEdit::textChanged, this, &DeployTarget::outdated);
-    m_wholePackCheck = new QCheckBox;
-    m_wholePackCheck->setObjectName(u"wholePacksCheck"_s);
-    setHelp(*m_wholePackCheck,
+    connect(m_folder, &QLineEdit::textChanged, this, &DeployTarget::resultOutdated);
+    m_includeProductCheckBox = new QCheckBox;
+    m_includeProductCheckBox->setObjectName(u"wholePacksCheck"_s);
+    setHelp(*m_includeProductCheckBox,
             tr("Each bundle contains the complete server, for hosts without a product pack."));
-    connect(m_wholePackCheck, &QCheckBox::toggled, this, &DeployTarget::outdated);
+    connect(m_includeProductCheckBox, &QCheckBox::toggled, this, &DeployTarget::resultOutdated);
     QGridLayout *grid = newFieldGrid(m_fields);
     addField(grid, 0, tr("&Folder"), m_folder);
     grid->addWidget(chooseButton, 0, 2);
-    grid->addWidget(m_wholePackCheck, 1, 1, 1, 2);
+    grid->addWidget(m_includeProductCheckBox, 1, 1, 1, 2);
 }
 
 /// Prefills the output folder with the one that was last used for this plan's bundles, or else with
 /// a folder that is named after the plan.
-void BundlesTarget::proposeFolder()
+void BundlesTarget::prefillOutputFolder()
 {
-    if (m_folder->text() != m_proposedFolder)
+    if (m_folder->text() != m_prefilledOutputFolder)
         return;
     const QString defaultBundleFolder = session().defaultFolder() + u"/bundles"_s;
     const QVariantMap folders = QSettings().value(kBundleFoldersKey).toMap();
-    m_proposedFolder = folders.value(session().filePath(), defaultBundleFolder).toString();
+    m_prefilledOutputFolder = folders.value(session().filePath(), defaultBundleFolder).toString();
     const QSignalBlocker blocker(m_folder);
-    m_folder->setText(m_proposedFolder);
+    m_folder->setText(m_prefilledOutputFolder);
 }
 
 /// Returns the names to create in the output folder: "NODE.zip" for each node, and "cluster/".
@@ -236,7 +238,7 @@ QStringList BundlesTarget::outputFileNames() const
     return names.isEmpty() ? names : names << u"cluster/"_s;
 }
 
-void BundlesTarget::showPlannedRows()
+void BundlesTarget::showPlannedBundles()
 {
     QList<DeployRow> rows;
     for (const QString &name : outputFileNames())
@@ -254,14 +256,14 @@ void BundlesTarget::finishWriting(const Result<QStringList> &paths)
 {
     m_fields->setEnabled(true);
     if (paths) {
-        DeployMessage message = showCreatedRows();
+        DeployMessage message = showCreatedBundles();
         if (std::ranges::any_of(
                 *paths, [](const QString &path) { return path.endsWith(kBackupCopySuffix); }))
             message.detail +=
                 u' ' + tr("Replaced files are kept, with ~ at the end of their names.");
         return emit finished(DeployPhase::Written, message);
     }
-    showPlannedRows();
+    showPlannedBundles();
     if (isStopRequested())
         return emit finished(DeployPhase::Stopped, {u"hint"_s, tr("Stopped. Nothing was created"),
                                                     tr("The folder has not changed.")});
@@ -270,7 +272,7 @@ void BundlesTarget::finishWriting(const Result<QStringList> &paths)
                   {u"error"_s, tr("The bundles were not created"), paths.error().text()});
 }
 
-DeployMessage BundlesTarget::showCreatedRows()
+DeployMessage BundlesTarget::showCreatedBundles()
 {
     QList<DeployRow> createdRows = m_model->rows();
     qint64 totalSize = 0;

@@ -34,20 +34,20 @@ public:
 
 private:
     void addFields();
-    void proposeFolder();
+    void prefillOutputFolder();
     QStringList outputFileNames() const;
-    void showPlannedRows();
+    void showPlannedBundles();
     bool isProductPackMissing() const;
     void finishWriting(const Result<QStringList> &paths) override;
-    DeployMessage showCreatedRows();
+    DeployMessage showCreatedBundles();
 
     DeployModel *m_model;
     QWidget *m_fields;
     QLineEdit *m_folder = nullptr;
-    QCheckBox *m_wholePackCheck = nullptr;
+    QCheckBox *m_includeProductCheckBox = nullptr;
     /// The output folder that was last filled in automatically. If the folder field has a different
     /// text, the user has changed it.
-    QString m_proposedFolder;
+    QString m_prefilledOutputFolder;
     PlanTable *m_table;
     /// Whether start() may replace files in the output folder that this plan did not create.
     /// confirm() sets this value.

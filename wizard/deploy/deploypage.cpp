@@ -60,8 +60,8 @@ DeployPage::DeployPage(PlanSession &session)
     connect(m_panel, &DeployPanel::stopRequested, this, [this] { m_target->stop(); });
     connect(m_panel, &DeployPanel::openFolderRequested, this,
             [this] { m_openFolder(QUrl::fromLocalFile(m_target->folder())); });
-    connect(m_panel, &DeployPanel::remedyRequested, this, &DeployPage::onRemedyButtonClicked);
-    connect(m_panel, &DeployPanel::alternativeRequested, this, [this] { m_target->alternative(); });
+    connect(m_panel, &DeployPanel::fixButtonClicked, this, &DeployPage::onFixButtonClicked);
+    connect(m_panel, &DeployPanel::secondButtonClicked, this, [this] { m_target->alternative(); });
     const auto refreshAfterEdit = [this] {
         discardResult();
         if (isVisible())
@@ -77,9 +77,10 @@ DeployPage::DeployPage(PlanSession &session)
             &DeployPage::handlePendingChanges);
     connect(&ClusterKeys::of(session), &ClusterKeys::changed, this, &DeployPage::statusChanged);
     // Progress is shown after a delay, so that a quick deployment shows only its result.
-    m_progressDelay.setInterval(400ms);
-    m_progressDelay.setSingleShot(true);
-    connect(&m_progressDelay, &QTimer::timeout, this, [this] { showProgress(m_completedCount); });
+    m_progressDelayTimer.setInterval(400ms);
+    m_progressDelayTimer.setSingleShot(true);
+    connect(&m_progressDelayTimer, &QTimer::timeout, this,
+            [this] { showProgress(m_deployedItemCount); });
 }
 
 StepStatus DeployPage::status() const
@@ -87,7 +88,7 @@ StepStatus DeployPage::status() const
     if (m_phase == DeployPhase::Writing)
         return {
             .summary =
-                tr("%1 of %2").arg(m_completedCount).arg(m_target->countText(m_target->count())),
+                tr("%1 of %2").arg(m_deployedItemCount).arg(m_target->countText(m_target->count())),
             .state = StepState::Running};
     if (m_lastSuccess)
         return {.summary = m_lastSuccess->summary};
@@ -176,7 +177,7 @@ void DeployPage::hideEvent(QHideEvent *event)
     PlanPage::hideEvent(event);
     if (!event->spontaneous() && m_phase != DeployPhase::Writing) {
         m_tabs->setCurrentIndex(0); // The page always opens on the Deploy tab.
-        setDrawingShown(false);
+        setProgressDiagramVisible(false);
         m_passwords->hideAll();
     }
 }
@@ -222,15 +223,17 @@ void DeployPage::addTargets()
              m_sshTarget, m_foldersTarget, m_bundlesTarget, m_backupsTarget})
         addTarget(target);
     m_tables->addWidget(m_sshTarget->drawing());
-    connect(m_methodChooser, &DeployTargets::chosen, this, &DeployPage::switchToChosenTarget);
-    connect(m_backupsTarget, &BackupsTarget::rolloutRestoreRequested, this,
+    connect(m_methodChooser, &DeployTargets::chosen, this, &DeployPage::switchToChosenMethod);
+    connect(m_backupsTarget, &BackupsTarget::sshDeploymentUndoRequested, this,
             [this](const ClusterPlan &deployed) {
                 m_tabs->setCurrentIndex(0);
                 m_methodChooser->choose(m_sshTarget);
                 m_sshTarget->restoreNodes(deployed);
             });
     connect(m_tabs, &QTabBar::currentChanged, this, &DeployPage::showTab);
-    showTarget(m_bundlesTarget); // load() preselects the right method once there is a plan.
+    // Show the bundle method for now. load() selects the right deployment method once a plan
+    // exists.
+    showTarget(m_bundlesTarget);
 }
 
 void DeployPage::addTarget(DeployTarget *target)
@@ -242,7 +245,7 @@ void DeployPage::addTarget(DeployTarget *target)
         if (target == m_target)
             refresh();
     });
-    connect(target, &DeployTarget::outdated, this, [this, target] {
+    connect(target, &DeployTarget::resultOutdated, this, [this, target] {
         if (target == m_backupsTarget && m_phase != DeployPhase::Writing)
             m_phase = DeployPhase::Ready;
         else if (target == m_target)
@@ -271,11 +274,12 @@ void DeployPage::showTarget(DeployTarget *target)
     for (int i = 0; i < m_fields->count(); ++i)
         m_fields->widget(i)->setSizePolicy(
             QSizePolicy::Preferred, i == index ? QSizePolicy::Preferred : QSizePolicy::Ignored);
-    setDrawingShown(false);
+    setProgressDiagramVisible(false);
 }
 
-/// Switches between the progress drawing of a deployment over SSH and the normal fields and table.
-void DeployPage::setDrawingShown(bool isShown)
+/// Shows the diagram with the progress of an SSH deployment if `isShown` is true. Otherwise, shows
+/// the page's input fields and table in its place.
+void DeployPage::setProgressDiagramVisible(bool isShown)
 {
     QWidget *drawing = m_sshTarget->drawing();
     m_tables->setCurrentWidget(isShown ? drawing : m_target->table());
@@ -284,7 +288,7 @@ void DeployPage::setDrawingShown(bool isShown)
     m_methodChooser->setExplanationsVisible(!isShown);
 }
 
-void DeployPage::switchToChosenTarget(DeployTarget *target)
+void DeployPage::switchToChosenMethod(DeployTarget *target)
 {
     m_hasUserChosenMethod = true;
     discardResult();
@@ -306,8 +310,8 @@ void DeployPage::showTab(int tab)
         showDeploymentResult();
 }
 
-/// Updates the page when the pending changes are recomputed, unless the page shows a running
-/// deployment or its result.
+/// Refreshes the page after the list of file changes to deploy has been recomputed. Does not
+/// refresh it while it shows a running deployment or its result.
 void DeployPage::handlePendingChanges()
 {
     if (!isVisible() && m_target != m_bundlesTarget &&
@@ -328,8 +332,8 @@ void DeployPage::refresh()
     if (m_phase == DeployPhase::Ready) {
         PlannedChanges::of(session()).request();
         m_target->refresh();
-        m_passwords->showMissing(m_target->missingPasswords());
-        showReadyMessage();
+        m_passwords->showMissingPasswordFields(m_target->missingPasswords());
+        showPreDeploymentMessage();
     }
     const bool isDone = isDeployed();
     const QString actionText = m_target == m_backupsTarget ? tr("&Next") : m_target->actionText();
@@ -338,7 +342,7 @@ void DeployPage::refresh()
     emit statusChanged();
 }
 
-void DeployPage::showReadyMessage()
+void DeployPage::showPreDeploymentMessage()
 {
     if (!hasErrors())
         return m_panel->showMessage(m_target->readyMessage());
@@ -354,7 +358,7 @@ void DeployPage::discardResult()
         return;
     m_phase = DeployPhase::Ready;
     m_lastSuccess.reset();
-    setDrawingShown(false);
+    setProgressDiagramVisible(false);
 }
 
 /// Saves the generated passwords, and then starts the deployment. Saving first ensures that no node
@@ -383,9 +387,9 @@ void DeployPage::confirmAndStart()
 void DeployPage::start()
 {
     m_phase = DeployPhase::Writing;
-    m_completedCount = 0;
-    m_progressDelay.start();
-    setDrawingShown(m_target == m_sshTarget);
+    m_deployedItemCount = 0;
+    m_progressDelayTimer.start();
+    setProgressDiagramVisible(m_target == m_sshTarget);
     // Move the focus away from the Next button, which is about to be disabled.
     m_tables->currentWidget()->setFocus();
     refresh();
@@ -396,8 +400,8 @@ void DeployPage::showProgress(int completedCount)
 {
     if (m_phase != DeployPhase::Writing)
         return;
-    m_completedCount = completedCount;
-    if (m_progressDelay.isActive())
+    m_deployedItemCount = completedCount;
+    if (m_progressDelayTimer.isActive())
         return;
     m_panel->showProgress(completedCount, m_target->count(), m_target->showProgress(completedCount),
                           m_target->progressDetail());
@@ -407,12 +411,12 @@ void DeployPage::showProgress(int completedCount)
 
 void DeployPage::finish(DeployPhase finalPhase, const DeployMessage &message)
 {
-    m_progressDelay.stop();
+    m_progressDelayTimer.stop();
     m_phase = finalPhase;
     if (finalPhase != DeployPhase::Written)
         // After a stop or a failure, show the table, which lists the causes and the remaining
         // steps.
-        setDrawingShown(false);
+        setProgressDiagramVisible(false);
     m_lastSuccess.reset();
     if (finalPhase == DeployPhase::Written)
         m_lastSuccess = {tr("%1, today %2")
@@ -442,7 +446,7 @@ void DeployPage::showDeploymentResult()
     m_panel->showMessage(m_lastSuccess->message, !m_target->folder().isEmpty());
 }
 
-void DeployPage::onRemedyButtonClicked()
+void DeployPage::onFixButtonClicked()
 {
     if (m_phase == DeployPhase::Ready && hasErrors())
         emit goToFieldRequested(session().issues().first().where);
@@ -459,7 +463,8 @@ bool DeployPage::isDeployed() const
 bool DeployPage::hasErrors() const
 {
     const QList<Issue> &issues = session().issues();
-    return m_target->needsPlan() && !issues.isEmpty() && issues.first().severity == Severity::Error;
+    return m_target->requiresValidPlan() && !issues.isEmpty() &&
+           issues.first().severity == Severity::Error;
 }
 
 } // namespace das

@@ -49,11 +49,11 @@ private:
     void addTarget(DeployTarget *target);
     DeployTarget *defaultTarget() const;
     void showTarget(DeployTarget *target);
-    void switchToChosenTarget(DeployTarget *target);
+    void switchToChosenMethod(DeployTarget *target);
     void handlePendingChanges();
-    void setDrawingShown(bool isShown);
+    void setProgressDiagramVisible(bool isShown);
     void refresh();
-    void showReadyMessage();
+    void showPreDeploymentMessage();
     void discardResult();
     void savePasswordsAndDeploy();
     void confirmAndStart();
@@ -62,7 +62,7 @@ private:
     void finish(DeployPhase finalPhase, const DeployMessage &message);
     void showDeploymentResult();
     void showTab(int tab);
-    void onRemedyButtonClicked();
+    void onFixButtonClicked();
     /// Returns true if nothing is left to deploy.
     bool isDeployed() const;
     bool hasErrors() const;
@@ -83,10 +83,10 @@ private:
     QStackedWidget *m_tables;
     DeployPasswords *m_passwords;
     DeployPanel *m_panel;
-    QTimer m_progressDelay;
+    QTimer m_progressDelayTimer;
     FolderOpener m_openFolder;
     DeployPhase m_phase = DeployPhase::Ready;
-    int m_completedCount = 0;
+    int m_deployedItemCount = 0;
     std::optional<SuccessfulDeployment> m_lastSuccess;
     QTabBar *m_tabs;
     /// True once the user has chosen a deployment method for this plan.

@@ -44,10 +44,10 @@ DeployPanel::DeployPanel(QWidget *parent)
 void DeployPanel::showMessage(const DeployMessage &message, bool hasFolder)
 {
     m_openFolderButton->setVisible(hasFolder);
-    m_remedyButton->setText(message.remedy);
-    m_remedyButton->setVisible(!message.remedy.isEmpty());
-    m_alternativeButton->setText(message.alternative);
-    m_alternativeButton->setVisible(!message.alternative.isEmpty());
+    m_fixButton->setText(message.remedy);
+    m_fixButton->setVisible(!message.remedy.isEmpty());
+    m_secondButton->setText(message.alternative);
+    m_secondButton->setVisible(!message.alternative.isEmpty());
     m_icon->setIcon(message.icon);
     m_icon->setVisible(!message.icon.isEmpty());
     m_headline->setText(message.headline);
@@ -92,13 +92,13 @@ QWidget *DeployPanel::createMessagePage()
     texts->addStretch();
     row->addLayout(texts, 1);
     m_openFolderButton = newButton(tr("&Open folder"), u"openFolderButton"_s, u"folder"_s);
-    m_remedyButton = newButton({}, u"writeRemedyButton"_s);
-    m_alternativeButton = newButton({}, u"writeAlternativeButton"_s);
-    for (QPushButton *button : {m_openFolderButton, m_alternativeButton, m_remedyButton})
+    m_fixButton = newButton({}, u"writeRemedyButton"_s);
+    m_secondButton = newButton({}, u"writeAlternativeButton"_s);
+    for (QPushButton *button : {m_openFolderButton, m_secondButton, m_fixButton})
         row->addWidget(button, 0, Qt::AlignTop);
     connect(m_openFolderButton, &QPushButton::clicked, this, &DeployPanel::openFolderRequested);
-    connect(m_remedyButton, &QPushButton::clicked, this, &DeployPanel::remedyRequested);
-    connect(m_alternativeButton, &QPushButton::clicked, this, &DeployPanel::alternativeRequested);
+    connect(m_fixButton, &QPushButton::clicked, this, &DeployPanel::fixButtonClicked);
+    connect(m_secondButton, &QPushButton::clicked, this, &DeployPanel::secondButtonClicked);
     return page;
 }
 

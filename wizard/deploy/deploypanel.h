@@ -30,8 +30,8 @@ public:
 signals:
     void stopRequested();
     void openFolderRequested();
-    void remedyRequested();
-    void alternativeRequested();
+    void fixButtonClicked();
+    void secondButtonClicked();
 
 private:
     QWidget *createMessagePage();
@@ -43,8 +43,8 @@ private:
     QLabel *m_detail = nullptr;
     QPushButton *m_openFolderButton = nullptr;
     QPushButton *m_stopButton = nullptr;
-    QPushButton *m_remedyButton = nullptr;
-    QPushButton *m_alternativeButton = nullptr;
+    QPushButton *m_fixButton = nullptr;
+    QPushButton *m_secondButton = nullptr;
     QLabel *m_progressHeadline = nullptr;
     QLabel *m_progressDetail = nullptr;
     QProgressBar *m_progressBar = nullptr;

@@ -31,7 +31,7 @@ DeployPasswords::DeployPasswords(PlanSession &session) : m_session(session)
     hideAll();
 }
 
-void DeployPasswords::showMissing(const QStringList &names)
+void DeployPasswords::showMissingPasswordFields(const QStringList &names)
 {
     m_labels[kDatabasePasswordName]->setText(
         DeployPage::tr("&%1 password").arg(m_session.plan().connection().type->title));

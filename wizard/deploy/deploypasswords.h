@@ -18,7 +18,7 @@ public:
 
     /// Shows the fields of the passwords in `names`. Fields that are visible stay, because the user
     /// may be typing in them.
-    void showMissing(const QStringList &names);
+    void showMissingPasswordFields(const QStringList &names);
     void hideAll();
 
 private:

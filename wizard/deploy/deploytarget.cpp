@@ -35,7 +35,7 @@ DeployTarget::~DeployTarget()
 void DeployTarget::startWriting(const WriteFunction &work)
 {
     m_writeWatcher.setFuture(
-        QtConcurrent::run([total = count(), work, isStopped = newStopRequestCheck()](
+        QtConcurrent::run([total = count(), work, isStopped = resetAndCreateCancelCheck()](
                               QPromise<Result<QStringList>> &promise) {
             promise.setProgressRange(0, total);
             promise.addResult(work([&](int completedCount) {
@@ -45,7 +45,7 @@ void DeployTarget::startWriting(const WriteFunction &work)
         }));
 }
 
-CancelCheck DeployTarget::newStopRequestCheck()
+CancelCheck DeployTarget::resetAndCreateCancelCheck()
 {
     m_isStopRequested = std::make_shared<std::atomic_bool>(false);
     return [isRequested = m_isStopRequested] { return isRequested->load(); };

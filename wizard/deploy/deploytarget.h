@@ -65,8 +65,8 @@ public:
 
     /// Updates the fields and the table from the plan. Called while the page shows this target.
     virtual void refresh() {}
-    /// Returns why the deployment cannot start, apart from errors in the plan and missing
-    /// passwords.
+    /// Returns the reason why this deployment method cannot start, or an empty string if it can.
+    /// Errors in the plan and missing passwords are not included; the Deploy page checks those.
     virtual QString reasonNotReady() const = 0;
     /// Returns the message that the panel shows before the deployment.
     virtual DeployMessage readyMessage() const = 0;
@@ -79,7 +79,7 @@ public:
     /// Returns the names of the passwords that the user must enter first.
     virtual QStringList missingPasswords() const;
     /// Returns whether the plan must be free of errors before start() may be called.
-    virtual bool needsPlan() const { return true; }
+    virtual bool requiresValidPlan() const { return true; }
 
     /// Returns true if the nodes already match the plan, so that Next only leaves the page.
     virtual bool isDone() const { return false; }
@@ -90,8 +90,8 @@ public:
     virtual void start() = 0;
     /// Stops the deployment before the next node.
     virtual void stop() { *m_isStopRequested = true; }
-    /// Shows in the table that `completedCount` items are complete, and returns a headline for the
-    /// panel.
+    /// Marks the first `completedCount` nodes or bundles as done in the table, and returns the
+    /// headline to show above the progress bar.
     virtual QString showProgress(int completedCount) = 0;
     /// Returns the tool tip of the Stop button, which explains what stopping does.
     virtual QString stopButtonToolTip() const;
@@ -99,7 +99,7 @@ public:
     virtual QString progressDetail() const { return {}; }
     /// Returns the number of nodes or bundles to deploy, which is the maximum of the progress bar.
     virtual int count() const = 0;
-    /// Returns a text for `itemCount` items, such as "7 bundles".
+    /// Formats `itemCount` with the unit that this deployment method counts, such as "7 bundles".
     virtual QString countText(int itemCount) const;
     /// Returns the folder that contains everything that was written, if there is one.
     virtual QString folder() const { return {}; }
@@ -116,7 +116,7 @@ signals:
     void changed();
     /// Emitted when the user's input has changed, so that the page should stop showing the result
     /// of the last deployment.
-    void outdated();
+    void resultOutdated();
     /// Asks the page to call start() although the user has not clicked Next.
     void startRequested();
     /// Asks the page to show the Backups tab.
@@ -135,7 +135,7 @@ protected:
     bool isWriteRunning() const { return m_writeWatcher.isRunning(); }
     /// Resets the stop request, and returns a thread-safe function that returns true once stop()
     /// has been called.
-    CancelCheck newStopRequestCheck();
+    CancelCheck resetAndCreateCancelCheck();
     bool isStopRequested() const { return *m_isStopRequested; }
 
     PlanSession &session() const { return m_session; }

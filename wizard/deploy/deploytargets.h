@@ -17,7 +17,7 @@ public:
     /// Returns the deployment method that the user chose last, for any plan, or nullptr if there is
     /// none.
     DeployTarget *lastUsedMethod() const;
-    /// Marks the card of `method` without emitting chosen().
+    /// Shows the deployment method `method` as selected, without emitting chosen().
     void setChosen(DeployTarget *method);
     /// Chooses `method` as if the user had clicked its card.
     void choose(DeployTarget *method);

@@ -25,13 +25,14 @@ QString deploymentTimeText(const QDateTime &dateTime)
 BackupRow toBackupRow(const NodePlan &node, const QList<RestoredFile> &files)
 {
     BackupRow home{.node = node.id, .home = node.folderOnThisComputer(), .files = files};
-    QDateTime editedAt;
+    QDateTime firstEditTimeText;
     for (const RestoredFile &file : editedFiles(home)) {
         const QFileInfo info(node.folderOnThisComputer() + u'/' + file.file.path);
         const QDateTime time = info.exists() ? info.lastModified() : QDateTime::currentDateTime();
-        editedAt = editedAt.isValid() ? std::min(editedAt, time) : time;
+        firstEditTimeText = firstEditTimeText.isValid() ? std::min(firstEditTimeText, time) : time;
     }
-    home.editedAt = editedAt.isValid() ? deploymentTimeText(editedAt) : QString();
+    home.firstEditTimeText =
+        firstEditTimeText.isValid() ? deploymentTimeText(firstEditTimeText) : QString();
     return home;
 }
 
@@ -51,20 +52,20 @@ FoundBackups toFoundBackups(const LocalDeployment &deployment, const ClusterPlan
 {
     FoundBackups found;
     found.timeText = deploymentTimeText(deployment.time);
-    // A backup is removed from this list once a node has claimed it, because nodes on different
-    // hosts can have the same folder path.
-    QList<BackupSet> remaining = deployment.sets;
+    // The backups that have not been matched to a node yet. Nodes on different hosts can have the
+    // same folder path, so each backup is removed once matched, to avoid listing it twice.
+    QList<BackupSet> unmatchedBackups = deployment.sets;
     for (const NodePlan &node : plan.nodes) {
         const auto backupSet =
-            std::ranges::find(remaining, node.folderOnThisComputer(), &BackupSet::home);
-        if (backupSet == remaining.end())
+            std::ranges::find(unmatchedBackups, node.folderOnThisComputer(), &BackupSet::home);
+        if (backupSet == unmatchedBackups.end())
             continue;
         if (const Result<QList<RestoredFile>> files = filesToRestore(*backupSet))
             found.homes.append(toBackupRow(node, *files));
         else
             found.problem = files.error();
         found.sets.append(*backupSet);
-        remaining.erase(backupSet);
+        unmatchedBackups.erase(backupSet);
     }
     return found;
 }
@@ -93,8 +94,8 @@ FoundBackups findBackups(const ClusterPlan &plan)
         found.problem = local.error();
         return found;
     }
-    // Use the latest SSH deployment unless the local backups are newer. An SSH deployment to this
-    // computer also leaves local backups, but it writes its history record after them.
+    // Offer the latest SSH deployment for undoing, unless the backups in local folders are newer.
+    // An SSH deployment to this computer creates both, but its history record is written last.
     const QList<DeploymentRecord> records = deploymentRecords(plan);
     if (!records.isEmpty() && (local->sets.isEmpty() || records.first().time >= local->time))
         return toFoundBackups(records.first());

@@ -50,7 +50,8 @@ Result<> copyPreviewChanges(FolderReview &review, const ClusterPreview &preview)
     return node.refusalReason.isEmpty() ? Result<>() : fail(node.refusalReason);
 }
 
-/// Updates `review` for a node that moves, so that it describes the new installation folder.
+/// Adapts `review` for a node whose installation is to be moved from one folder to another
+/// (`move`), so that the changes are written to the destination folder.
 void applyFolderMove(FolderReview &review, const FolderMove &move, const DeploymentInput &work)
 {
     review.previousHome = move.from;
@@ -73,7 +74,7 @@ FolderReview reviewNodeFolder(const NodeSource &source, const Result<ClusterPrev
                         .needsUnpacking = needsUnpacking(source.node)};
     if (!review.isChosen())
         return review;
-    const Result<> checked =
+    const Result<> inspectionResult =
         (review.exists ? inspectFolder(review, *work.profile) : checkCanUnpack(source.node, work))
             .and_then([&] {
                 return preview.and_then([&](const ClusterPreview &clusterPreview) {
@@ -82,8 +83,8 @@ FolderReview reviewNodeFolder(const NodeSource &source, const Result<ClusterPrev
             });
     if (const std::optional<FolderMove> move = localFolderMove(source, work.plan))
         applyFolderMove(review, *move, work);
-    if (!checked)
-        review.problem = checked.error();
+    if (!inspectionResult)
+        review.problem = inspectionResult.error();
     return review;
 }
 

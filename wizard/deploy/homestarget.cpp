@@ -25,7 +25,7 @@ bool isUpToDate(const FolderReview &review)
     return review.isWritable() && review.changes.files.isEmpty() && review.previousHome.isEmpty();
 }
 
-bool isBlocked(const FolderReview &review)
+bool isChosenButNotWritable(const FolderReview &review)
 {
     return review.isChosen() && !review.isWritable();
 }
@@ -101,13 +101,13 @@ HomesTarget::HomesTarget(PlanPage &page, PlanSession &session)
             [this](const QModelIndex &index) { chooseFolder(index.row()); });
     connect(m_restore, &HomeRestore::finished, this, [this] {
         changes().invalidate();
-        emit outdated();
+        emit resultOutdated();
     });
     connect(&m_watcher, &QFutureWatcherBase::finished, this, [this] {
         if (m_reviewState == ReviewState::Running && !m_watcher.isCanceled())
-            showReviews(m_watcher.result());
+            showFolderReviews(m_watcher.result());
     });
-    connect(&changes(), &PlannedChanges::changed, this, &HomesTarget::invalidateReviews);
+    connect(&changes(), &PlannedChanges::changed, this, &HomesTarget::invalidateFolderReviews);
 }
 
 HomesTarget::~HomesTarget()
@@ -123,7 +123,7 @@ void HomesTarget::refresh()
     if (m_reviewState != ReviewState::Outdated || (state != Ready && state != NotPossible))
         return;
     if (session().profile() == nullptr)
-        return showReviews({});
+        return showFolderReviews({});
     m_reviewState = ReviewState::Running;
     m_watcher.setFuture(reviewNodeFoldersAsync(sessionDeploymentInput(session()),
                                                state == Ready
@@ -141,7 +141,8 @@ QString HomesTarget::reasonNotReady() const
         return tr("Restoring the files");
     if (!interruptedFolders().isEmpty())
         return tr("Restore the interrupted deployment first");
-    if (const auto blockedFolder = static_cast<int>(std::ranges::count_if(m_reviews, isBlocked));
+    if (const auto blockedFolder =
+            static_cast<int>(std::ranges::count_if(m_folderReviews, isChosenButNotWritable));
         blockedFolder > 0)
         return tr("%n nodes cannot be changed", nullptr, blockedFolder);
     return m_foldersToWrite.isEmpty() ? tr("Choose the folders") : QString();
@@ -156,18 +157,18 @@ DeployMessage HomesTarget::readyMessage() const
                 tr("%n nodes may have both old and new files. Restore the previous files first.",
                    nullptr, static_cast<int>(homes.size())),
                 tr("&Restore")};
-    const auto blockedFolder = std::ranges::find_if(m_reviews, isBlocked);
-    if (blockedFolder != m_reviews.cend())
+    const auto blockedFolder = std::ranges::find_if(m_folderReviews, isChosenButNotWritable);
+    if (blockedFolder != m_folderReviews.cend())
         return {u"error"_s, tr("%1 cannot be changed").arg(blockedFolder->changes.nodeId),
                 blockedFolder->problem->text(), tr("Chec&k again")};
-    if (std::ranges::none_of(m_reviews, &FolderReview::isChosen))
+    if (std::ranges::none_of(m_folderReviews, &FolderReview::isChosen))
         return {u"hint"_s, tr("Choose the folders"),
                 tr("Choose a parent folder for all nodes, or a folder in each row. The paths on "
                    "the hosts stay as they are in the plan.")};
-    return plannedMessage();
+    return plannedChangesMessage();
 }
 
-DeployMessage HomesTarget::plannedMessage() const
+DeployMessage HomesTarget::plannedChangesMessage() const
 {
     QStringList sentences;
     if (const auto unpacked =
@@ -180,8 +181,8 @@ DeployMessage HomesTarget::plannedMessage() const
     sentences.append(m_foldersToWrite.isEmpty()
                          ? tr("The chosen folders match the plan.")
                          : tr("A backup is kept in das-setup-backup of each installation folder."));
-    if (const auto skipped =
-            m_reviews.size() - std::ranges::count_if(m_reviews, &FolderReview::isChosen))
+    if (const auto skipped = m_folderReviews.size() -
+                             std::ranges::count_if(m_folderReviews, &FolderReview::isChosen))
         sentences.append(tr("%n nodes have no folder and are skipped.", nullptr, int(skipped)));
     if (m_foldersToWrite.isEmpty())
         return {u"ok"_s, tr("No pending changes"), sentences.join(u' '), tr("Chec&k again")};
@@ -218,13 +219,14 @@ void HomesTarget::remedy()
             });
     }
     changes().invalidate();
-    emit outdated();
+    emit resultOutdated();
 }
 
 bool HomesTarget::isDone() const
 {
-    return m_reviewState == ReviewState::Done && std::ranges::any_of(m_reviews, isUpToDate) &&
-           m_foldersToWrite.isEmpty() && std::ranges::none_of(m_reviews, isBlocked);
+    return m_reviewState == ReviewState::Done && std::ranges::any_of(m_folderReviews, isUpToDate) &&
+           m_foldersToWrite.isEmpty() &&
+           std::ranges::none_of(m_folderReviews, isChosenButNotWritable);
 }
 
 QString HomesTarget::actionText() const
@@ -314,16 +316,16 @@ void HomesTarget::chooseParentFolder()
         });
 }
 
-void HomesTarget::invalidateReviews()
+void HomesTarget::invalidateFolderReviews()
 {
     m_watcher.cancel();
     m_reviewState = ReviewState::Outdated;
 }
 
-void HomesTarget::showReviews(const QList<FolderReview> &reviews)
+void HomesTarget::showFolderReviews(const QList<FolderReview> &reviews)
 {
     m_reviewState = ReviewState::Done;
-    m_reviews = reviews;
+    m_folderReviews = reviews;
     m_foldersToWrite.clear();
     QList<DeployRow> rows;
     for (const FolderReview &review : reviews) {
@@ -366,7 +368,7 @@ void HomesTarget::finishWriting(const Result<QStringList> &paths)
 QStringList HomesTarget::interruptedFolders() const
 {
     QStringList homes;
-    for (const FolderReview &review : m_reviews) {
+    for (const FolderReview &review : m_folderReviews) {
         if (review.isInterrupted)
             homes.append(review.changes.home);
     }

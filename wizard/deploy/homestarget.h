@@ -10,8 +10,9 @@ namespace das {
 
 class HomeRestore;
 
-/// Writes the reviewed changes into installation folders on this computer, as
-/// `das-setup deploy --local` does. A file that was edited since the review makes it fail.
+/// The deployment method that writes the reviewed changes into installation folders on this
+/// computer, as `das-setup deploy --local` does. The deployment fails if a file was edited after
+/// the user reviewed it.
 class HomesTarget : public DeployTarget {
     Q_OBJECT
 
@@ -41,9 +42,9 @@ private:
     void addChooseButtons();
     void chooseFolder(int row);
     void chooseParentFolder();
-    void invalidateReviews();
-    void showReviews(const QList<FolderReview> &reviews);
-    DeployMessage plannedMessage() const;
+    void invalidateFolderReviews();
+    void showFolderReviews(const QList<FolderReview> &reviews);
+    DeployMessage plannedChangesMessage() const;
     void finishWriting(const Result<QStringList> &paths) override;
     QStringList interruptedFolders() const;
 
@@ -53,7 +54,7 @@ private:
     PlanTable *m_table;
     QFutureWatcher<QList<FolderReview>> m_watcher;
     ReviewState m_reviewState = ReviewState::Outdated;
-    QList<FolderReview> m_reviews; ///< The folders of all nodes, in plan order.
+    QList<FolderReview> m_folderReviews; ///< The folders of all nodes, in plan order.
     /// The last deployment's messages for the user. The worker thread stores them before it ends.
     std::shared_ptr<QStringList> m_deploymentNotes = std::make_shared<QStringList>();
     QList<FolderReview> m_foldersToWrite; ///< The folders that will change.

@@ -13,14 +13,14 @@ bool isNodeUnreachable(const NodeProgress &node)
     return node.hasFailed && node.step == DeploymentStep::Waiting;
 }
 
-bool isNotReady(const NodeProgress &node)
+bool hasFailedReadinessCheck(const NodeProgress &node)
 {
     return node.hasFailed && node.step == DeploymentStep::Reached;
 }
 
 /// If all failed nodes report the same error, shows that error and its advice in `message`. For
 /// example, every host rejects a wrong SSH user name.
-DeployMessage withCommonCause(DeployMessage message, QList<NodeProgress> nodes)
+DeployMessage withErrorSharedByFailedNodes(DeployMessage message, QList<NodeProgress> nodes)
 {
     nodes.removeIf([](const NodeProgress &node) { return !node.hasFailed; });
     const NodeProgress first = nodes.value(0);
@@ -111,7 +111,7 @@ int NodeCheckRun::countUnreachableNodes() const
 
 int NodeCheckRun::countNodesNotReady() const
 {
-    return int(std::ranges::count_if(m_nodes, isNotReady));
+    return int(std::ranges::count_if(m_nodes, hasFailedReadinessCheck));
 }
 
 DeployMessage NodeCheckRun::message() const
@@ -131,11 +131,11 @@ DeployMessage NodeCheckRun::message() const
                    int(std::ranges::count_if(m_nodes, &NodeProgress::hasNewHostKey))),
                 tr("Compare the fingerprints in the table with those of the hosts."), tr("Tr&ust")};
     if (const int count = countUnreachableNodes(); count > 0)
-        return withCommonCause({u"error"_s, tr("%n nodes cannot be reached", nullptr, count),
-                                tr("Select a node and press Enter for details."),
-                                tr("Chec&k again"),
-                                count < m_nodes.size() ? tr("Skip th&ose nodes") : QString()},
-                               m_nodes);
+        return withErrorSharedByFailedNodes(
+            {u"error"_s, tr("%n nodes cannot be reached", nullptr, count),
+             tr("Select a node and press Enter for details."), tr("Chec&k again"),
+             count < m_nodes.size() ? tr("Skip th&ose nodes") : QString()},
+            m_nodes);
     if (const int count = countNodesNotReady(); count > 0)
         return {u"warning"_s, tr("%n nodes have issues", nullptr, count),
                 tr("Select a node and press Enter for details."), tr("Chec&k again")};

@@ -20,9 +20,9 @@ public:
     explicit NodeCheckRun(QObject *parent = nullptr);
     ~NodeCheckRun() override;
 
-    /// Discards the results if the plan or the SSH access has changed. Starts a check only if the
-    /// user has requested one since the last call, because a failed sign-in can raise a security
-    /// alarm.
+    /// Discards the results of the node check if the plan or the SSH settings have changed. Starts
+    /// a new check only after requestCheck(): unrequested SSH sign-ins that fail could trigger
+    /// security alerts on the hosts.
     void update(const DeploymentInput &work, const SshAccess &access);
     /// Marks the results as outdated, so that the next update() discards them.
     void discardResults();
@@ -47,8 +47,9 @@ public:
     {
         return std::ranges::any_of(m_nodes, &NodeProgress::hasNewHostKey);
     }
-    /// Returns options with the user's decisions so far: the trusted host keys and the skipped
-    /// nodes. Any other host key is declined, and appears in NodeProgress::newHostKey.
+    /// Returns deployment options that contain the host keys that the user has trusted and the
+    /// nodes that the user has skipped. A deployment with these options rejects any other unknown
+    /// host key, and reports it in NodeProgress::newHostKey.
     DeploymentOptions optionsFor(DeploymentKind kind, const SshAccess &access) const;
 
 signals:

@@ -28,7 +28,9 @@ QMap<QString, QString SshPlan::*> sshTextSettings()
 } // namespace
 
 struct RolloutFields::Field {
-    QString planKey; ///< The setting's path, such as "ssh/user"; empty if the plan omits it.
+    /// The path of the edited plan setting, such as "ssh/user". Empty for a value that is not
+    /// stored in the plan.
+    QString planKey;
     QString objectName;
     QString label;
     QString placeholder;

@@ -13,21 +13,21 @@ namespace {
 
 const QString kSshDeploymentInProgressKey = u"rollout/underWay"_s;
 
-QString lockFile()
+QString deploymentLockFilePath()
 {
     return QStandardPaths::writableLocation(QStandardPaths::AppDataLocation) + u"/rollout.lock"_s;
 }
 
 } // namespace
 
-RolloutMarker::RolloutMarker() : m_lock(lockFile())
+RolloutMarker::RolloutMarker() : m_lock(deploymentLockFilePath())
 {
     m_lock.setStaleLockTime(0);
 }
 
 void RolloutMarker::begin(const QString &planFile)
 {
-    QDir().mkpath(QFileInfo(lockFile()).path());
+    QDir().mkpath(QFileInfo(deploymentLockFilePath()).path());
     m_lock.tryLock(0);
     QSettings settings;
     settings.setValue(kSshDeploymentInProgressKey, planFile);
@@ -43,11 +43,12 @@ void RolloutMarker::end()
 void RolloutMarker::reportInterruptedDeployment(Dialogs &dialogs,
                                                 const std::function<void(const QString &)> &open)
 {
-    RolloutMarker previousMarker;
-    if (!QSettings().contains(kSshDeploymentInProgressKey) || !previousMarker.m_lock.tryLock(0))
+    RolloutMarker interruptedDeploymentMarker;
+    if (!QSettings().contains(kSshDeploymentInProgressKey) ||
+        !interruptedDeploymentMarker.m_lock.tryLock(0))
         return; // No deployment was interrupted, or another window is still deploying.
     const QString planFile = QSettings().value(kSshDeploymentInProgressKey).toString();
-    previousMarker.end();
+    interruptedDeploymentMarker.end();
     const QString text = DeploymentState::tr("DAS Setup closed during a deployment");
     const QString detail =
         DeploymentState::tr("The current step finishes by itself, which can take some "

@@ -86,11 +86,11 @@ void RolloutTarget::refresh()
 {
     m_resumeAtNodeId.clear();
     m_canRestore = false;
-    m_isReviewShown = false;
+    m_hasShownRestartOrder = false;
     m_pendingConfirmations = {};
-    m_acceptedDeploymentOwner.clear();
+    m_ownerOfDeploymentToReplace.clear();
     m_unreviewedFiles.clear();
-    m_removedNodeCount = 0;
+    m_countOfNodesToRemove = 0;
     if (changes().state() == PlannedChanges::State::Ready)
         m_fields->setCanCreateDatabases(
             session().secrets().contains(kDatabasePasswordName) ||
@@ -143,7 +143,7 @@ void RolloutTarget::remedy()
     } else if (canCheckHosts()) {
         m_hostCheck->requestCheck();
     }
-    emit outdated();
+    emit resultOutdated();
 }
 
 void RolloutTarget::alternative()
@@ -155,7 +155,7 @@ void RolloutTarget::alternative()
     if (m_canRestore && failedRow != m_model->rows().end())
         return showLog(int(failedRow - m_model->rows().begin()));
     m_hostCheck->skipUnreachableNodes();
-    emit outdated();
+    emit resultOutdated();
 }
 
 void RolloutTarget::showLog(int row)
@@ -182,9 +182,9 @@ void RolloutTarget::confirm(const std::function<void(bool)> &answer)
             tr("Replace the unfinished deployment?"),
             tr("Continue only if nobody else is deploying to these nodes now."),
             tr("&Replace deployment"), tr("Cancel"), answer);
-    if (m_removedNodeCount > 0)
+    if (m_countOfNodesToRemove > 0)
         return page().dialogs().confirm(
-            tr("Remove %n nodes from the cluster?", nullptr, m_removedNodeCount),
+            tr("Remove %n nodes from the cluster?", nullptr, m_countOfNodesToRemove),
             tr("The servers of nodes that are not in the plan are stopped, and their original "
                "files are restored."),
             tr("&Remove nodes"), tr("Cancel"), answer);
@@ -220,14 +220,14 @@ void RolloutTarget::confirmRestore()
 
 QString RolloutTarget::actionText() const
 {
-    if (m_isReviewShown && m_resumeAtNodeId.isEmpty() && changingNodeCount() > 0)
+    if (m_hasShownRestartOrder && m_resumeAtNodeId.isEmpty() && changingNodeCount() > 0)
         return tr("&Change %n nodes", nullptr, changingNodeCount());
     return m_resumeAtNodeId.isEmpty() ? tr("&Deploy to %n nodes", nullptr, count())
                                       : tr("&Resume from %1").arg(m_resumeAtNodeId);
 }
 
-/// Returns the files to be changed that the user knows about: those on the Review page, and those
-/// that an earlier deployment attempt reported in addition.
+/// Returns the files, as "node: path", whose changes the user has already been told about: either
+/// on the Review page, or in the warning after an earlier deployment attempt.
 QSet<QString> RolloutTarget::filesShownToUser() const
 {
     QSet<QString> files(m_unreviewedFiles.begin(), m_unreviewedFiles.end());
@@ -242,7 +242,8 @@ DeploymentOptions RolloutTarget::takeDeploymentOptions()
 {
     DeploymentOptions options =
         m_hostCheck->optionsFor(m_kind, DeploymentState::of(session()).access());
-    // The user has agreed in confirm() to deploy despite the failed checks.
+    // If some nodes failed the readiness check, confirm() has already asked the user whether to
+    // deploy anyway. Skip the checks in that case, so that they do not stop the deployment.
     options.skipsHostChecks = m_hostCheck->countNodesNotReady() > 0;
     if (m_fields->createsDatabases()) {
         DeploymentInput work = sessionDeploymentInput(session());
@@ -254,9 +255,9 @@ DeploymentOptions RolloutTarget::takeDeploymentOptions()
     }
     if (const QString deploymentOwner = std::exchange(m_pendingConfirmations, {}).deploymentOwner;
         !deploymentOwner.isEmpty())
-        m_acceptedDeploymentOwner = deploymentOwner;
+        m_ownerOfDeploymentToReplace = deploymentOwner;
     options.confirmTakeOver =
-        [this, accepted = m_acceptedDeploymentOwner](const QString &deploymentOwner) {
+        [this, accepted = m_ownerOfDeploymentToReplace](const QString &deploymentOwner) {
             if (deploymentOwner != accepted)
                 m_pendingConfirmations.deploymentOwner = deploymentOwner;
             return deploymentOwner == accepted;
@@ -265,9 +266,9 @@ DeploymentOptions RolloutTarget::takeDeploymentOptions()
         return isAllowed;
     };
     options.confirmChanges = [this, isUndo = m_kind == DeploymentKind::Undo,
-                              mayStopServers = m_isReviewShown, files = filesShownToUser(),
+                              mayStopServers = m_hasShownRestartOrder, files = filesShownToUser(),
                               agreedRemovalCount =
-                                  m_removedNodeCount](const DeploymentReview &review) {
+                                  m_countOfNodesToRemove](const DeploymentReview &review) {
         const bool hasUserApproved = isUndo || ((mayStopServers || !review.stopsServers) &&
                                                 review.removedNodeCount <= agreedRemovalCount &&
                                                 findUnreviewedFiles(files, review).isEmpty());
@@ -281,7 +282,7 @@ DeploymentOptions RolloutTarget::takeDeploymentOptions()
             showNodeProgress(m_model->rows());
         });
     };
-    options.stopRequest = [isStopped = newStopRequestCheck()] {
+    options.stopRequest = [isStopped = resetAndCreateCancelCheck()] {
         return isStopped() ? StopRequest::AfterStep : StopRequest::None;
     };
     return options;
@@ -328,7 +329,7 @@ QString RolloutTarget::showProgress(int /*done*/)
     const auto starting = std::ranges::find_if(nodes, isStarting);
     if (starting == nodes.end())
         return m_phaseTitle;
-    if (isRunningCluster())
+    if (isClusterAlreadyRunning())
         return tr("Changing %1: %2 of %3")
             .arg(starting->node)
             .arg(starting->group)
@@ -366,8 +367,8 @@ void RolloutTarget::showNodeProgress(const QList<NodeProgress> &nodes)
     m_model->setRows(nodes);
     m_drawing->setDiagram(
         layoutTopology(plan(), session().profile(), progressTopologyState(plan(), nodes)));
-    emit progressChanged(countNodesAtStep(m_kind == DeploymentKind::Undo ? DeploymentStep::Restored
-                                                                         : DeploymentStep::Joined));
+    emit progressChanged(countNodesThatReachedStep(
+        m_kind == DeploymentKind::Undo ? DeploymentStep::Restored : DeploymentStep::Joined));
 }
 
 void RolloutTarget::finish()
@@ -379,17 +380,18 @@ void RolloutTarget::finish()
         m_watcher.resultAt(m_watcher.future().resultCount() - 1);
     const DeploymentKind kind = std::exchange(m_kind, DeploymentKind::Deploy);
     m_resumeAtNodeId.clear();
-    m_removedNodeCount = 0;
+    m_countOfNodesToRemove = 0;
     if (!runResult)
         return emit finished(DeployPhase::Failed,
                              {u"error"_s, tr("Deployment not started"), runResult.error().text()});
     const bool isDone = runResult->outcome == DeploymentResult::Outcome::Done;
-    m_canRestore =
-        kind == DeploymentKind::Undo ? !isDone : countNodesAtStep(DeploymentStep::Configured) > 0;
+    m_canRestore = kind == DeploymentKind::Undo
+                       ? !isDone
+                       : countNodesThatReachedStep(DeploymentStep::Configured) > 0;
     if (!isDone)
-        return finishEarly(*runResult, kind);
-    m_acceptedDeploymentOwner.clear();
-    m_isReviewShown = false;
+        return finishIncompleteDeployment(*runResult, kind);
+    m_ownerOfDeploymentToReplace.clear();
+    m_hasShownRestartOrder = false;
     m_unreviewedFiles.clear();
     if (kind == DeploymentKind::Deploy)
         return emit finished(DeployPhase::Written,
@@ -398,34 +400,35 @@ void RolloutTarget::finish()
     emit finished(DeployPhase::Stopped, withWarning(restoredMessage(), runResult->warning));
 }
 
-void RolloutTarget::finishEarly(const DeploymentResult &result, DeploymentKind kind)
+void RolloutTarget::finishIncompleteDeployment(const DeploymentResult &result, DeploymentKind kind)
 {
     if (!m_pendingConfirmations.deploymentOwner.isEmpty())
         return emit finished(DeployPhase::Stopped,
-                             takeOverMessage(m_pendingConfirmations.deploymentOwner));
+                             unfinishedDeploymentWarning(m_pendingConfirmations.deploymentOwner));
     if (m_pendingConfirmations.review) {
-        m_isReviewShown = true;
+        m_hasShownRestartOrder = true;
         m_unreviewedFiles +=
             findUnreviewedFiles(filesShownToUser(), *m_pendingConfirmations.review);
-        m_removedNodeCount = m_pendingConfirmations.review->removedNodeCount;
+        m_countOfNodesToRemove = m_pendingConfirmations.review->removedNodeCount;
         m_model->setRows(m_pendingConfirmations.review->nodes);
-        return emit finished(DeployPhase::Stopped,
-                             withWarning(reviewMessage(), m_pendingConfirmations.review->risks));
+        return emit finished(
+            DeployPhase::Stopped,
+            withWarning(pendingConfirmationMessage(), m_pendingConfirmations.review->risks));
     }
     if (std::ranges::any_of(result.nodes, &NodeProgress::hasNewHostKey)) {
-        // With this flag cleared, the message's button checks the nodes instead of restoring them.
-        // That check lets the user trust the unknown host keys.
+        // Make the button in the message read "Check again" instead of "Restore all nodes", because
+        // checking the nodes is how the user gets to trust the unknown SSH host keys.
         m_canRestore = false;
         return emit finished(DeployPhase::Stopped,
                              {u"hint"_s, tr("Some host keys are unknown"),
                               tr("Nothing was changed. Check the nodes to trust their keys."),
-                              remedyButtonText()});
+                              nextActionButtonText()});
     }
-    const auto hasNotJoined = [this](const NodeProgress &node) {
+    const auto hasNotJoinedCluster = [this](const NodeProgress &node) {
         return node.group > 0 && node.step < DeploymentStep::Joined &&
                !m_hostCheck->skippedNodeIds().contains(node.node);
     };
-    if (const auto next = std::ranges::find_if(result.nodes, hasNotJoined);
+    if (const auto next = std::ranges::find_if(result.nodes, hasNotJoinedCluster);
         next != result.nodes.end() && kind == DeploymentKind::Deploy)
         m_resumeAtNodeId = next->node;
     const auto failedNode = std::ranges::find_if(result.nodes, &NodeProgress::hasFailed);
@@ -434,8 +437,9 @@ void RolloutTarget::finishEarly(const DeploymentResult &result, DeploymentKind k
     emit finished(DeployPhase::Failed, failureMessage(*failedNode));
 }
 
-/// Returns the message that announces the changes to running servers.
-DeployMessage RolloutTarget::reviewMessage() const
+/// Returns the message that the user must see before the deployment continues. It warns about
+/// unreviewed files that would change, or announces that running servers will be stopped.
+DeployMessage RolloutTarget::pendingConfirmationMessage() const
 {
     if (!m_unreviewedFiles.isEmpty())
         return {
@@ -450,12 +454,12 @@ DeployMessage RolloutTarget::reviewMessage() const
             tr("The table shows the order. Each node joins before the next one stops.")};
 }
 
-DeployMessage RolloutTarget::takeOverMessage(const QString &deploymentOwner) const
+DeployMessage RolloutTarget::unfinishedDeploymentWarning(const QString &deploymentOwner) const
 {
     return {u"warning"_s, tr("Another deployment has not finished: %1").arg(deploymentOwner),
             tr("Nothing was changed. If someone is deploying now, wait. Otherwise, this deployment "
                "can replace it."),
-            remedyButtonText()};
+            nextActionButtonText()};
 }
 
 DeployMessage RolloutTarget::deployedMessage() const
@@ -466,38 +470,40 @@ DeployMessage RolloutTarget::deployedMessage() const
 
 DeployMessage RolloutTarget::restoredMessage() const
 {
-    return {u"ok"_s, tr("%n nodes restored", nullptr, countNodesAtStep(DeploymentStep::Restored)),
-            isRunningCluster() ? tr("Servers that ran before are running again.")
-                               : tr("Their servers are stopped.")};
+    return {u"ok"_s,
+            tr("%n nodes restored", nullptr, countNodesThatReachedStep(DeploymentStep::Restored)),
+            isClusterAlreadyRunning() ? tr("Servers that ran before are running again.")
+                                      : tr("Their servers are stopped.")};
 }
 
 DeployMessage RolloutTarget::stoppedMessage() const
 {
-    return {
-        u"hint"_s,
-        tr("Stopped: %n nodes are running", nullptr, countNodesAtStep(DeploymentStep::Starting)),
-        tr("They keep running. You can resume the deployment at any time."), remedyButtonText()};
+    return {u"hint"_s,
+            tr("Stopped: %n nodes are running", nullptr,
+               countNodesThatReachedStep(DeploymentStep::Starting)),
+            tr("They keep running. You can resume the deployment at any time."),
+            nextActionButtonText()};
 }
 
 DeployMessage RolloutTarget::failureMessage(const NodeProgress &node) const
 {
-    const QString otherNodesText =
-        isRunningCluster()
-            ? tr("The other nodes keep running.")
-            : tr("%n nodes keep running.", nullptr, countNodesAtStep(DeploymentStep::Joined));
+    const QString otherNodesText = isClusterAlreadyRunning()
+                                       ? tr("The other nodes keep running.")
+                                       : tr("%n nodes keep running.", nullptr,
+                                            countNodesThatReachedStep(DeploymentStep::Joined));
     return {u"error"_s, tr("%1: %2").arg(node.node, node.message),
             node.remedy.isEmpty() ? otherNodesText : node.remedy + u". "_s + otherNodesText,
-            remedyButtonText(),
+            nextActionButtonText(),
             m_canRestore && !node.details.isEmpty() ? tr("Show lo&g") : QString()};
 }
 
 /// Returns the text of the button that offers the next action after a stopped or failed deployment.
-QString RolloutTarget::remedyButtonText() const
+QString RolloutTarget::nextActionButtonText() const
 {
     return m_canRestore ? tr("Restore all no&des...") : tr("Chec&k again");
 }
 
-bool RolloutTarget::isRunningCluster() const
+bool RolloutTarget::isClusterAlreadyRunning() const
 {
     return std::ranges::any_of(
         m_model->rows(), [](const NodeProgress &node) { return !node.plannedAction.isEmpty(); });
@@ -510,7 +516,7 @@ int RolloutTarget::changingNodeCount() const
     }));
 }
 
-int RolloutTarget::countNodesAtStep(DeploymentStep step) const
+int RolloutTarget::countNodesThatReachedStep(DeploymentStep step) const
 {
     // Count the nodes from `step` up to Joined. The later enum values, Restored and Removed, do not
     // mean that a node has progressed further.

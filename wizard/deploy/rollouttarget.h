@@ -60,23 +60,23 @@ private:
     QSet<QString> filesShownToUser() const;
     void showNodeProgress(const QList<NodeProgress> &nodes);
     void finish();
-    void finishEarly(const DeploymentResult &result, DeploymentKind kind);
+    void finishIncompleteDeployment(const DeploymentResult &result, DeploymentKind kind);
     void confirmRestore();
-    DeployMessage reviewMessage() const;
+    DeployMessage pendingConfirmationMessage() const;
     void showLog(int row);
     void scrollToFailedNode();
     bool canCheckHosts() const;
-    DeployMessage takeOverMessage(const QString &deploymentOwner) const;
+    DeployMessage unfinishedDeploymentWarning(const QString &deploymentOwner) const;
     DeployMessage deployedMessage() const;
     DeployMessage restoredMessage() const;
     DeployMessage stoppedMessage() const;
     DeployMessage failureMessage(const NodeProgress &node) const;
-    QString remedyButtonText() const;
+    QString nextActionButtonText() const;
     /// Returns true if the deployment has found running servers, which it changes one at a time.
-    bool isRunningCluster() const;
+    bool isClusterAlreadyRunning() const;
     /// Returns the number of nodes that change in a running cluster.
     int changingNodeCount() const;
-    int countNodesAtStep(DeploymentStep step) const;
+    int countNodesThatReachedStep(DeploymentStep step) const;
 
     RolloutModel *m_model;
     NodeCheckRun *m_hostCheck;
@@ -87,18 +87,20 @@ private:
     std::optional<ClusterPlan> m_planToRestore;
     /// Whether the current or next run deploys the plan or undoes a deployment.
     DeploymentKind m_kind = DeploymentKind::Deploy;
-    bool m_canRestore = false;    ///< True if the last run has left changes that can be undone.
-    bool m_isReviewShown = false; ///< True if the user has seen which servers will restart.
-    /// Who started the unfinished deployment that the user has agreed to replace.
-    QString m_acceptedDeploymentOwner;
-    /// The worker thread writes this value. Read it only while no run is in progress.
+    bool m_canRestore = false; ///< True if the last run has left changes that can be undone.
+    bool m_hasShownRestartOrder = false; ///< True if the user has seen which servers will restart.
+    /// Identifies the person whose unfinished deployment the user has agreed to replace with this
+    /// one.
+    QString m_ownerOfDeploymentToReplace;
+    /// The questions for the user that came up during the last deployment run. The worker thread
+    /// writes this member, so read it only while no run is in progress.
     PendingConfirmations m_pendingConfirmations;
     /// The files, as "node: path", that the deployment must change although the Review page did not
     /// list them.
     QStringList m_unreviewedFiles;
-    int m_removedNodeCount = 0; ///< Nodes that the next run removes from the cluster.
-    QString m_resumeAtNodeId;   ///< The node at which a stopped deployment resumes.
-    QString m_phaseTitle;       ///< The title of the phase that the present run has reached.
+    int m_countOfNodesToRemove = 0; ///< Nodes that the next run removes from the cluster.
+    QString m_resumeAtNodeId;       ///< The node at which a stopped deployment resumes.
+    QString m_phaseTitle;           ///< The title of the phase that the present run has reached.
     RolloutMarker m_inProgressMarker;
     QFutureWatcher<Result<DeploymentResult>> m_watcher;
 };

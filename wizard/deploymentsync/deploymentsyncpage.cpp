@@ -56,8 +56,9 @@ DeploymentSyncPage::DeploymentSyncPage(PlanSession &session)
     m_form->addAdvancedRow()->addCheckBox(u"deploymentSync/appendTenantId"_s,
                                           u"appendTenantIdCheck"_s);
     addJarRow();
-    // Show the issue about missing SVN client libraries outside the form. The wizard can download
-    // them, so the Advanced section need not open to show their field.
+    // Report missing SVN client libraries in the issue list at the bottom instead of at their
+    // field. The field is in the collapsed Advanced section, which an issue would open. That is
+    // unnecessary, because the wizard can download the libraries.
     m_form->setIssueExclusionFilter(
         [](const Issue &issue) { return issue.where == kClientJarsKey; });
     m_form->addWidget(newIssueStrip({kSyncKindKey, kClientJarsKey}, u"syncFindings"_s));

@@ -18,12 +18,12 @@ namespace {
 constexpr int kPngPixelsPerDrawingUnit = 2;
 constexpr int kPngDotsPerMetre = 7559;
 
-TopologyDiagram layOutExportDiagram(const DiagramSheet &sheet)
+TopologyDiagram layOutExportDiagram(const DiagramExportData &sheet)
 {
     return layoutTopology(sheet.plan, sheet.profile, sheet.notes.state);
 }
 
-SvgTitle exportTitle(const DiagramSheet &sheet)
+SvgTitle exportTitle(const DiagramExportData &sheet)
 {
     SvgTitle title = svgTitle(sheet.notes.name, sheet.plan, sheet.profile, sheet.notes.state);
     title.origin = sheet.origin;
@@ -31,7 +31,7 @@ SvgTitle exportTitle(const DiagramSheet &sheet)
 }
 
 /// Paints the title and the cluster diagram in the light theme, on a page of kDiagramPageSize.
-void paintExportPage(QPainter &painter, const DiagramSheet &sheet)
+void paintExportPage(QPainter &painter, const DiagramExportData &sheet)
 {
     const TopologyDiagram diagram = layOutExportDiagram(sheet);
     const DiagramPage page = diagramPage(diagram, exportTitle(sheet));
@@ -43,7 +43,7 @@ void paintExportPage(QPainter &painter, const DiagramSheet &sheet)
     draw.diagram(diagram);
 }
 
-QByteArray renderAsPng(const DiagramSheet &sheet)
+QByteArray renderAsPng(const DiagramExportData &sheet)
 {
     QImage image((kDiagramPageSize * kPngPixelsPerDrawingUnit).toSize(), QImage::Format_RGB32);
     image.setDotsPerMeterX(kPngDotsPerMetre);
@@ -74,7 +74,7 @@ QString exportFileSuffix(ExportFormat format)
     return u"html"_s;
 }
 
-QByteArray renderExport(ExportFormat format, const DiagramSheet &sheet)
+QByteArray renderExport(ExportFormat format, const DiagramExportData &sheet)
 {
     switch (format) {
     case ExportFormat::Svg:

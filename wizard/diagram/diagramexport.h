@@ -14,7 +14,7 @@ QString exportFileSuffix(ExportFormat format);
 
 /// The data from which the cluster diagram is exported as SVG, PNG or HTML. It does not refer to
 /// the session, so a worker thread can use it.
-struct DiagramSheet {
+struct DiagramExportData {
     ClusterPlan plan;
     const ProductProfile *profile = nullptr;
     ReportDetails notes; ///< The report's texts. SVG and PNG files show only its name and state.
@@ -25,6 +25,6 @@ struct DiagramSheet {
 /// Renders the cluster diagram as a file in `format`. SVG and PNG output is reproducible. Call this
 /// function in a worker thread, because an HTML report reads the backups in the installation
 /// folders.
-QByteArray renderExport(ExportFormat format, const DiagramSheet &sheet);
+QByteArray renderExport(ExportFormat format, const DiagramExportData &sheet);
 
 } // namespace das

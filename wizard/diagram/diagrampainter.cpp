@@ -24,8 +24,8 @@ Rgb paletteRgb(const QPalette &palette, QPalette::ColorRole role)
 
 QFont fontForDiagramText(const DiagramText &text, QFont font)
 {
-    // A size in points would depend on the resolution of the device, and hinted letters would
-    // change their width with the scale.
+    // Set the font size in pixels and turn off hinting, so that text has the same proportions on
+    // every device and at every zoom level.
     font.setPixelSize(qRound(text.style.pixelSize));
     font.setWeight(text.style.bold ? QFont::DemiBold : QFont::Normal);
     font.setHintingPreference(QFont::PreferNoHinting);
@@ -40,9 +40,9 @@ DiagramPalette diagramPalette(const QPalette &palette)
             paletteRgb(palette, QPalette::Text)};
 }
 
-DiagramPainter::DiagramPainter(QPainter &painter, DiagramLook look)
+DiagramPainter::DiagramPainter(QPainter &painter, DiagramAppearance look)
     : m_painter(painter),
-      m_look(std::move(look))
+      m_appearance(std::move(look))
 {
     painter.setRenderHints(QPainter::Antialiasing | QPainter::TextAntialiasing |
                            QPainter::SmoothPixmapTransform);
@@ -73,7 +73,7 @@ void DiagramPainter::diagram(const TopologyDiagram &diagram, const QString &sele
 
 QColor DiagramPainter::colour(ColourRole role) const
 {
-    return QColor::fromRgb(diagramColour(role, m_look.palette));
+    return QColor::fromRgb(diagramColour(role, m_appearance.palette));
 }
 
 void DiagramPainter::box(const DiagramBox &box)
@@ -98,7 +98,7 @@ void DiagramPainter::text(const DiagramText &text)
 {
     if (text.text.isEmpty())
         return;
-    const QFont font = fontForDiagramText(text, m_look.font);
+    const QFont font = fontForDiagramText(text, m_appearance.font);
     QPointF position = text.baseline;
     if (text.anchor != TextAnchor::Left) {
         const qreal width = QFontMetricsF(font).horizontalAdvance(text.text);
@@ -112,7 +112,7 @@ void DiagramPainter::text(const DiagramText &text)
 void DiagramPainter::icon(const DiagramIcon &icon)
 {
     const QColor symbolColour = colour(ColourRole::Canvas);
-    if (!m_look.isOnScreen) {
+    if (!m_appearance.usesPixmapCache) {
         QSvgRenderer(iconSvg(icon.name, colour(icon.colour), symbolColour))
             .render(&m_painter, icon.rect);
         return;
@@ -125,7 +125,7 @@ void DiagramPainter::icon(const DiagramIcon &icon)
     m_painter.setWorldTransform({});
     m_painter.translate((deviceRect.center() - halfSize).toPoint() + halfSize);
     if (icon.name == statusMarkIconName(Mark::Busy))
-        m_painter.rotate(m_look.spinnerAngle);
+        m_painter.rotate(m_appearance.spinnerAngle);
     m_painter.drawPixmap(-halfSize, iconPixmap(icon.name, colour(icon.colour), symbolColour,
                                                {sideLength, sideLength},
                                                m_painter.device()->devicePixelRatioF()));

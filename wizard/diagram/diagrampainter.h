@@ -11,11 +11,11 @@ class QPalette;
 namespace das {
 
 /// The colours and the font of the cluster diagram. The defaults are meant for exported files.
-struct DiagramLook {
+struct DiagramAppearance {
     DiagramPalette palette = kLightPalette;
     QFont font; ///< Only the family is used; the drawing has its own sizes.
     /// True to paint icons from the pixmap cache, which only the GUI thread may use.
-    bool isOnScreen = false;
+    bool usesPixmapCache = false;
     int spinnerAngle = 0; ///< The rotation of the icon "running", in degrees.
 };
 
@@ -24,7 +24,7 @@ DiagramPalette diagramPalette(const QPalette &palette);
 /// Paints the boxes, arrows, texts and icons of the cluster diagram, in diagram coordinates.
 class DiagramPainter {
 public:
-    DiagramPainter(QPainter &painter, DiagramLook look);
+    DiagramPainter(QPainter &painter, DiagramAppearance look);
 
     /// Paints all shapes, and a ring in the colour `highlight` around the card `selectedId`.
     void diagram(const TopologyDiagram &diagram, const QString &selectedId = {},
@@ -38,7 +38,7 @@ private:
     void icon(const DiagramIcon &icon);
 
     QPainter &m_painter;
-    DiagramLook m_look;
+    DiagramAppearance m_appearance;
 };
 
 } // namespace das

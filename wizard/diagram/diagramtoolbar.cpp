@@ -48,7 +48,8 @@ QToolButton *DiagramToolBar::addButton(const QString &iconName, const QString &t
                                        const QString &objectName)
 {
     QToolButton *button = newToolButton(iconName, text, objectName);
-    // Without an explicit accessible name, screen readers use the button text, which may change.
+    // Clear the accessible name, so that screen readers announce the button's current text, even
+    // after that text has changed.
     button->setAccessibleName({});
     button->setFocusPolicy(Qt::TabFocus);
     button->setText(text);

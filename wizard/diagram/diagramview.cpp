@@ -21,11 +21,11 @@ namespace das {
 
 namespace {
 
-constexpr qreal kDiagramFontPixels = 13;
+constexpr qreal kDiagramFontSizePixels = 13;
 constexpr int kDiagramMargin = 12;
 // The zoom limits of the diagram. At 1, node names are as large as the window's normal text.
-constexpr qreal kSmallestScale = 0.62;
-constexpr qreal kLargestScale = 1.5;
+constexpr qreal kMinimumZoomFactor = 0.62;
+constexpr qreal kMaximumZoomFactor = 1.5;
 
 /// Returns the gap between two cards in the direction of an arrow key. It is negative if `to` does
 /// not lie in that direction.
@@ -198,10 +198,11 @@ void DiagramView::keyPressEvent(QKeyEvent *event)
         QAbstractScrollArea::keyPressEvent(event);
 }
 
-/// Returns the mapping from the units of the drawing to the viewport.
+/// Returns the transformation from diagram coordinates to viewport pixels (zoom and scrolling).
 QTransform DiagramView::transform() const
 {
-    // The middle of a scroll bar's range shows the middle of the drawing.
+    // Returns how far a scroll bar shifts the diagram from the centre of the viewport, in pixels.
+    // The shift is zero when the bar is in the middle of its range.
     const auto offset = [](const QScrollBar *bar) { return bar->maximum() / 2.0 - bar->value(); };
     const QPointF origin = QRectF(viewport()->rect()).center() +
                            QPointF(offset(horizontalScrollBar()), offset(verticalScrollBar())) -
@@ -224,10 +225,10 @@ void DiagramView::updateScale()
     // Compute the zoom as if there were no scroll bars. Otherwise, showing a scroll bar would
     // change the zoom, and the bar would flicker on and off.
     const QSizeF availableSize = maximumViewportSize() - margins;
-    const qreal unit = QFontInfo(font()).pixelSize() / kDiagramFontPixels;
+    const qreal unit = QFontInfo(font()).pixelSize() / kDiagramFontSizePixels;
     m_scale = std::clamp(std::min(availableSize.width() / drawing.width(),
                                   availableSize.height() / drawing.height()),
-                         kSmallestScale * unit, kLargestScale * unit);
+                         kMinimumZoomFactor * unit, kMaximumZoomFactor * unit);
 
     const QSize neededSize = (drawing * m_scale).toSize() + margins;
     const bool fitsViewport = neededSize.boundedTo(maximumViewportSize()) == neededSize;

@@ -117,18 +117,19 @@ void PlanDrawing::showSelection()
         const ProductProfile *profile = m_session.profile();
         const QList<EffectivePort> ports =
             profile == nullptr ? QList<EffectivePort>() : effectivePorts(*profile, plan, node);
-        m_panel->showBox(node.id + u"   "_s + node.ip, advice + portSummary(ports, node),
-                         tr("&Go to node"), issueOfSelection());
+        m_panel->showSelectedCard(node.id + u"   "_s + node.ip, advice + portSummary(ports, node),
+                                  tr("&Go to node"), issueOfSelection());
     } else if (service != m_services.end()) {
-        m_panel->showBox(service->title + u"   "_s + service->host,
-                         advice + tr("%1, used by all nodes.").arg(service->link),
-                         tr("&Go to service"), issueOfSelection());
+        m_panel->showSelectedCard(service->title + u"   "_s + service->host,
+                                  advice + tr("%1, used by all nodes.").arg(service->link),
+                                  tr("&Go to service"), issueOfSelection());
     } else if (id == kLoadBalancerCardId) {
-        m_panel->showBox(tr("Load balancer") + u"   "_s + plan.cluster.publicName,
-                         tr("Publishes the dashboards on port 443. DAS Setup does not test it."),
-                         tr("&Go to service"), issueOfSelection());
+        m_panel->showSelectedCard(
+            tr("Load balancer") + u"   "_s + plan.cluster.publicName,
+            tr("Publishes the dashboards on port 443. DAS Setup does not test it."),
+            tr("&Go to service"), issueOfSelection());
     }
-    // The panel is hidden without a selection, so that the drawing gets its space.
+    // Hide the details panel while nothing is selected, to give the diagram more space.
     m_panel->setVisible(!id.isEmpty());
 }
 
@@ -182,7 +183,7 @@ std::optional<Issue> PlanDrawing::testIssueOfSelection() const
     return issue;
 }
 
-DiagramSheet PlanDrawing::sheet() const
+DiagramExportData PlanDrawing::sheet() const
 {
     const auto now = [](const QLocale &locale) {
         return locale.toString(QDateTime::currentDateTime(), u"d MMMM yyyy, HH:mm"_s);
@@ -206,7 +207,8 @@ void PlanDrawing::exportTo(ExportFormat format)
                               m_session.name() + u'.' + suffix, write);
 }
 
-void PlanDrawing::writeExport(ExportFormat format, const DiagramSheet &content, const QString &path)
+void PlanDrawing::writeExport(ExportFormat format, const DiagramExportData &content,
+                              const QString &path)
 {
     const QString name = QFileInfo(path).fileName();
     m_toolBar->showProgress(tr("Exporting"), true);

@@ -38,11 +38,11 @@ private:
     std::optional<Issue> issueOfSelection() const;
     std::optional<Issue> testIssueOfSelection() const;
 
-    DiagramSheet sheet() const;
+    DiagramExportData sheet() const;
     /// Asks for a file name, and then calls writeExport().
     void exportTo(ExportFormat format);
     /// Writes the file in a worker thread, and shows the progress in the tool bar.
-    void writeExport(ExportFormat format, const DiagramSheet &content, const QString &path);
+    void writeExport(ExportFormat format, const DiagramExportData &content, const QString &path);
 
     PlanSession &m_session;
     PlanPage &m_page;

@@ -58,8 +58,8 @@ SelectionPanel::SelectionPanel(QWidget *parent)
     connect(m_goToButton, &QPushButton::clicked, this, &SelectionPanel::goToFieldRequested);
 }
 
-void SelectionPanel::showBox(const QString &title, const QString &details, const QString &goToText,
-                             const std::optional<Issue> &issue)
+void SelectionPanel::showSelectedCard(const QString &title, const QString &details,
+                                      const QString &goToText, const std::optional<Issue> &issue)
 {
     m_icon->setVisible(issue.has_value());
     m_issueLabel->setVisible(issue.has_value());

@@ -20,8 +20,8 @@ class SelectionPanel : public Panel {
 public:
     explicit SelectionPanel(QWidget *parent = nullptr);
 
-    void showBox(const QString &title, const QString &details, const QString &goToText,
-                 const std::optional<Issue> &issue);
+    void showSelectedCard(const QString &title, const QString &details, const QString &goToText,
+                          const std::optional<Issue> &issue);
 
 signals:
     void fixRequested();

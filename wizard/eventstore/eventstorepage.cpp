@@ -20,8 +20,7 @@ namespace das {
 
 namespace {
 
-/// Returns the entry of sharedDatabases() for the database that stores the events if HBase is not
-/// used.
+/// Returns the description of the relational database that stores the events if HBase is not used.
 const SharedDatabase &eventDatabase()
 {
     return *std::ranges::find_if(sharedDatabases(), &SharedDatabase::isEventStoreDatabase);
@@ -39,16 +38,17 @@ EventStorePage::EventStorePage(PlanSession &session)
 {
     addStoreKindCards();
     m_form->addGap();
-    addQuorumRow();
+    addZooKeeperQuorumRow();
     m_hdfsRow = m_form->addRow();
     m_hdfsRow->addLineEdit({u"eventStore/hdfs"_s, u"hdfsEdit"_s, kHostFieldChars});
     addDatabaseRow();
     m_innoDbRow = m_form->addRow();
     m_innoDbRow->addCheckBox(u"eventStore/innoDb"_s, u"innoDbCheck"_s);
-    FormRow *keepDaysRow = m_form->addRow();
-    keepDaysRow->addSpinBox(u"eventStore/keepDays"_s, u"keepDaysEdit"_s)
+    FormRow *retentionDaysRow = m_form->addRow();
+    retentionDaysRow->addSpinBox(u"eventStore/keepDays"_s, u"keepDaysEdit"_s)
         ->setSpecialValueText(tr("Not set"));
-    keepDaysRow->setExplanation(tr("The servers permanently delete older events every night."));
+    retentionDaysRow->setExplanation(
+        tr("The servers permanently delete older events every night."));
     addAdvancedRows();
     m_form->addGap();
     m_form->addWidget(m_hostsPanel);
@@ -90,7 +90,7 @@ void EventStorePage::load(const ClusterPlan &plan)
     (isHBase ? m_hbaseCard : m_databaseCard)->setChosen(true);
     m_hbaseCard->button()->setText(hasHdfs ? tr("&HBase, with index files in HDFS") : tr("&HBase"));
     m_databaseCard->button()->setText(u'&' + plan.connection().type->title);
-    m_quorumRow->setVisible(isHBase);
+    m_zooKeeperQuorumRow->setVisible(isHBase);
     m_advancedSection->setVisible(isHBase);
     m_dataFolderRow->setVisible(hasHdfs);
     m_hdfsRow->setVisible(isHBase && hasHdfs);
@@ -100,7 +100,8 @@ void EventStorePage::load(const ClusterPlan &plan)
         (!isHBase && isMySql(*plan.connectionOf(plan.databases.eventStore).type)));
     m_connectionTestPanel->setVisible(isHBase); // Databases are tested on the Databases page.
     m_hostsPanel->setVisible(isHBase || !plan.hosts.isEmpty());
-    // These settings have no visible form row, so show their issues below the hosts table.
+    // Collect the settings that currently have no visible input field. Their validation issues are
+    // listed below the hosts table instead.
     QStringList settingPaths{u"hosts"_s, u"eventStore/kind"_s};
     if (!isHBase)
         settingPaths.append({u"eventStore/hbaseMaster"_s, u"eventStore/zookeeperQuorum"_s,
@@ -134,9 +135,9 @@ void EventStorePage::addStoreKindCards()
     m_form->addLayout(ChoiceCard::createRow({m_hbaseCard, m_databaseCard}));
 }
 
-void EventStorePage::addQuorumRow()
+void EventStorePage::addZooKeeperQuorumRow()
 {
-    m_quorumRow = m_form->addRow();
+    m_zooKeeperQuorumRow = m_form->addRow();
     auto *quorumEdit = new QLineEdit;
     quorumEdit->setObjectName(u"zookeeperQuorumEdit"_s);
     quorumEdit->installEventFilter(m_hostsPanel);
@@ -145,13 +146,14 @@ void EventStorePage::addQuorumRow()
                "hosts with commas."));
     // Replace the field's text only if the plan lists different hosts. Otherwise, each keystroke
     // would reformat the text that the user is typing.
-    m_quorumRow->addField(tr("&ZooKeeper quorum"), quorumEdit, u"eventStore/zookeeperQuorum"_s,
-                          kNoWidthLimit, [quorumEdit](const ClusterPlan &plan) {
-                              const QSignalBlocker blocker(quorumEdit);
-                              const QStringList &hosts = plan.eventStore.zookeeperQuorum;
-                              if (splitHostNames(quorumEdit->text()) != hosts)
-                                  quorumEdit->setText(hosts.join(u", "_s));
-                          });
+    m_zooKeeperQuorumRow->addField(tr("&ZooKeeper quorum"), quorumEdit,
+                                   u"eventStore/zookeeperQuorum"_s, kNoWidthLimit,
+                                   [quorumEdit](const ClusterPlan &plan) {
+                                       const QSignalBlocker blocker(quorumEdit);
+                                       const QStringList &hosts = plan.eventStore.zookeeperQuorum;
+                                       if (splitHostNames(quorumEdit->text()) != hosts)
+                                           quorumEdit->setText(hosts.join(u", "_s));
+                                   });
     connect(quorumEdit, &QLineEdit::textChanged, this, [this](const QString &text) {
         session().update(
             tr("change of the ZooKeeper quorum"),
@@ -162,7 +164,7 @@ void EventStorePage::addQuorumRow()
         session().endUndoMerging();
         quorumEdit->setText(plan().eventStore.zookeeperQuorum.join(u", "_s));
     });
-    m_quorumRow->addSpinBox(u"eventStore/zookeeperPort"_s, u"zookeeperPortEdit"_s);
+    m_zooKeeperQuorumRow->addSpinBox(u"eventStore/zookeeperPort"_s, u"zookeeperPortEdit"_s);
 }
 
 void EventStorePage::addAdvancedRows()

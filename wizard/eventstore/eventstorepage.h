@@ -31,7 +31,7 @@ protected:
 
 private:
     void addStoreKindCards();
-    void addQuorumRow();
+    void addZooKeeperQuorumRow();
     void addAdvancedRows();
     void addDatabaseRow();
     void setEventStoreKind(EventStoreKind kind);
@@ -39,7 +39,7 @@ private:
     Form *m_form;
     ChoiceCard *m_hbaseCard = nullptr;
     ChoiceCard *m_databaseCard = nullptr;
-    FormRow *m_quorumRow = nullptr;
+    FormRow *m_zooKeeperQuorumRow = nullptr;
     FormRow *m_hdfsRow = nullptr;
     FormRow *m_databaseRow = nullptr;
     FormRow *m_innoDbRow = nullptr;
