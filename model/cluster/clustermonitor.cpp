@@ -28,7 +28,7 @@ bool areNodesOnThisComputer(const ClusterPlan &plan, const SshAccess &access)
     const auto isCopy = [](const NodePlan &node) {
         return node.folderOnThisComputer() != node.home;
     };
-    if (std::ranges::any_of(plan.nodes, isCopy) && !haveNodesLocalAddresses(plan))
+    if (std::ranges::any_of(plan.nodes, isCopy) && !areAllNodeAddressesLocal(plan))
         return false;
     QSet<QString> folders;
     for (const NodePlan &node : plan.nodes)

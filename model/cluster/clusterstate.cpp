@@ -57,7 +57,7 @@ void readObservedStatusValues(const QList<PorcelainLine> &lines, NodeState &stat
         return porcelainValues(lines, key).value(0);
     };
     state.logAge = std::max<qint64>(value("log_age"_L1).toLongLong(), 0);
-    state.serverAge = value("server_age"_L1).toLongLong();
+    state.serverUptimeSeconds = value("server_age"_L1).toLongLong();
     state.isSuspended = value("suspended"_L1) == "yes"_L1;
     if (const QString freeSpace = value("free_megabytes"_L1); !freeSpace.isEmpty())
         state.freeMegabytes = freeSpace.toLongLong();

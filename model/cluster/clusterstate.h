@@ -72,9 +72,9 @@ struct NodeState {
     /// The information parsed from the server log since the last start, or an error if there is no
     /// log. It may describe an earlier server process than the one that is running now.
     Result<LogFacts> log = LogFacts();
-    qint64 logAge = 0;        ///< The seconds since the log was last written.
-    qint64 serverAge = 0;     ///< The seconds since the running process has started.
-    bool isSuspended = false; ///< True if a signal has stopped the running process.
+    qint64 logAge = 0;              ///< The seconds since the log was last written.
+    qint64 serverUptimeSeconds = 0; ///< The seconds since the running process has started.
+    bool isSuspended = false;       ///< True if a signal has stopped the running process.
     /// The ports on which the server process listens, or std::nullopt if they could not be
     /// determined on the host.
     std::optional<QList<int>> openPorts = {};

@@ -25,7 +25,7 @@ bool wasInspectedSuccessfully(const NodeState &state)
 /// process started recently and has not opened a port yet.
 bool mayNotHaveLoggedYet(const NodeState &state)
 {
-    return state.serverAge < kMaxFirstLogLineSeconds &&
+    return state.serverUptimeSeconds < kMaxFirstLogLineSeconds &&
            state.openPorts.value_or(QList<int>()).isEmpty();
 }
 
@@ -33,7 +33,7 @@ bool mayNotHaveLoggedYet(const NodeState &state)
 /// one.
 bool isLogOfEarlierRun(const NodeState &state, const LogFacts &log)
 {
-    const qint64 maxAgeOfCurrentRun = state.serverAge + kAgeToleranceSeconds;
+    const qint64 maxAgeOfCurrentRun = state.serverUptimeSeconds + kAgeToleranceSeconds;
     if (!log.first.isKnown() || state.logAge > maxAgeOfCurrentRun)
         return true;
     // Compute the seconds since the last server run in the log began. A recently written log is not

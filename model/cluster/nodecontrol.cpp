@@ -18,7 +18,7 @@ tl::unexpected<Error> failOnNode(const NodeFailure &failure)
 
 } // namespace
 
-bool haveNodesLocalAddresses(const ClusterPlan &plan)
+bool areAllNodeAddressesLocal(const ClusterPlan &plan)
 {
     const QList<QHostAddress> localAddresses = QNetworkInterface::allAddresses();
     return std::ranges::all_of(plan.nodes, [&localAddresses](const NodePlan &node) {

@@ -11,7 +11,7 @@ namespace das {
 enum class NodeControl : quint8 { Start, Restart };
 
 /// Returns true if the address of each node belongs to this computer.
-bool haveNodesLocalAddresses(const ClusterPlan &plan);
+bool areAllNodeAddressesLocal(const ClusterPlan &plan);
 
 /// Runs `command` on `node`, and waits until the server has logged the end of its start. It does
 /// not install a service or change the hosts file. If it is cancelled, the command still runs to

@@ -55,7 +55,7 @@ void addHistoryEntry(const Record &entry, NodeHistory &history)
     if (!history.identities.contains(parseNodeIdentity(entry)))
         history.identities.append(parseNodeIdentity(entry));
     const QString finished = recordValue(entry, "finished"_L1);
-    history.lastFinished = std::max(history.lastFinished, finished);
+    history.lastFinishedDeploymentId = std::max(history.lastFinishedDeploymentId, finished);
     for (const auto &[key, value] : entry) {
         const KnownNode node = parseKnownNode(value);
         if (key == "node"_L1 && !history.nodes.contains(node)) {
@@ -165,12 +165,13 @@ void addBackup(const ReportedBackup &reported, const Record &record, const NodeI
     AppliedBackup backup = reported.backup;
     backup.deployment = recordValue(record, "id"_L1);
     backup.startCommand = recordValue(record, "start"_L1);
-    backup.previousServer = recordValue(record, "server"_L1);
+    backup.previousServerProcessId = recordValue(record, "server"_L1);
     backup.previousHome = recordValue(record, "from"_L1);
     backup.needsRestart = recordValue(record, "restart"_L1) != "no"_L1;
     const bool hasNodeIdentityField = !recordValue(record, "own"_L1).isEmpty();
-    backup.isForeign = hasNodeIdentityField && !parseNodeIdentity(record).isSameNodeAs(identity) &&
-                       !history.identities.contains(parseNodeIdentity(record));
+    backup.belongsToOtherCluster = hasNodeIdentityField &&
+                                   !parseNodeIdentity(record).isSameNodeAs(identity) &&
+                                   !history.identities.contains(parseNodeIdentity(record));
     history.isDamaged = history.isDamaged || (reported.hasRecord && !hasNodeIdentityField);
     history.backups.append(backup);
 }

@@ -54,10 +54,12 @@ struct AppliedBackup {
     QString startCommand = {};
     /// The ID of the server process that was running before the deployment changed the files. Empty
     /// if the server was stopped at that time.
-    QString previousServer = {};
-    bool needsRestart = true; ///< True if `previousServer` must restart to use these files.
+    QString previousServerProcessId = {};
+    bool needsRestart =
+        true; ///< True if `previousServerProcessId` must restart to use these files.
     bool isInterrupted = false;
-    bool isForeign = false;    ///< True if the folder was copied from another cluster afterwards.
+    bool belongsToOtherCluster =
+        false;                 ///< True if the folder was copied from another cluster afterwards.
     QString previousHome = {}; ///< The folder from which the node has moved, if it has.
 
     bool operator==(const AppliedBackup &) const = default;
@@ -72,7 +74,8 @@ struct NodeHistory {
     QHash<QString, QList<KnownNode>> removedNodes = {};
     /// Index node ID by node name. A replacement node must reuse the ID to take over its shards.
     QHash<QString, QString> indexIds = {};
-    QString lastFinished = {}; ///< The ID of the last deployment that finished on all nodes.
+    QString lastFinishedDeploymentId =
+        {}; ///< The ID of the last deployment that finished on all nodes.
     /// Each combination of cluster domain, address and path under which the history lists this
     /// installation. A renamed folder has several. The list is empty if this cluster was never
     /// deployed here.

@@ -108,7 +108,7 @@ void ChangeReview::selectNode(const QString &nodeId)
     m_sources.removeIf([&nodeId](const NodeSource &source) { return source.node.id != nodeId; });
 }
 
-void ChangeReview::selectNodesWithOwnFiles()
+void ChangeReview::selectNodesWithLocalFiles()
 {
     const auto needsPack = [this](const NodeSource &source) {
         return source.path == m_work.source;

@@ -30,7 +30,7 @@ public:
     void selectNode(const QString &nodeId);
     /// Limits the review to the nodes whose actual files are available on this computer, as an
     /// installation folder or an imported copy. Does nothing if there is no such node.
-    void selectNodesWithOwnFiles();
+    void selectNodesWithLocalFiles();
     /// Returns the reviewed nodes in plan order, each with the path of its pack, folder or
     /// snapshot.
     const QList<NodeSource> &sources() const { return m_sources; }

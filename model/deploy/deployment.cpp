@@ -136,9 +136,9 @@ Result<> scheduleChanges(DeploymentRun &run)
 {
     if (run.isCheck())
         return {};
-    const bool testsPasswords = bool(run.options.prepareDatabases);
+    const bool areDatabasePasswordsTested = bool(run.options.prepareDatabases);
     if (run.isUndo()) {
-        run.schedule = scheduleUndo(run.work.plan, run.state, testsPasswords);
+        run.schedule = scheduleUndo(run.work.plan, run.state, areDatabasePasswordsTested);
         return {};
     }
     const Result<DeploymentInput> sources = findCurrentSources(run);
@@ -149,7 +149,7 @@ Result<> scheduleChanges(DeploymentRun &run)
             for (const PendingChanges &pending : allPending)
                 run.pending.insert(pending.bundle.nodeId, pending);
             return schedule(run.work.plan, run.state,
-                            {allPending, run.formerNodes, testsPasswords});
+                            {allPending, run.formerNodes, areDatabasePasswordsTested});
         })
         .map([&run](const Schedule &scheduled) { run.schedule = scheduled; });
 }
@@ -348,7 +348,7 @@ QString describeRisks(const DeploymentRun &run)
 Result<> reviewChanges(DeploymentRun &run)
 {
     applyAnnouncements(run.result.nodes, run.schedule.announcements);
-    run.reviewedState = run.state;
+    run.clusterStateAtReview = run.state;
     run.showActivity({}, {});
     if (run.work.isPreview && !run.isUndo()) {
         run.result.warning = describeRisks(run);

@@ -24,8 +24,8 @@ struct DeploymentRun {
     AnsibleRunner ansible{ssh};
     RunIdentity identity;
 
-    ClusterState reviewedState; ///< The state from which the schedule was made.
-    ClusterState state;         ///< The latest state of each node.
+    ClusterState clusterStateAtReview; ///< The state from which the schedule was made.
+    ClusterState state;                ///< The latest state of each node.
     QList<KnownNode> formerNodes;
     QHash<QString, PendingChanges> pending; ///< The pending changes, by node ID.
     Schedule schedule;

@@ -99,7 +99,7 @@ QString IndexOwners::findOtherNodeWithId(const QString &id, const QString &node)
         const NodeState *state = m_state.find(other.id);
         const QString otherIndexNodeId =
             state == nullptr ? recordedIndexNodeId(other.id) : state->indexId;
-        if (other.id != node && (otherIndexNodeId == id || inheritedId(other.id) == id))
+        if (other.id != node && (otherIndexNodeId == id || inheritedIndexNodeId(other.id) == id))
             return other.id;
     }
     return {};

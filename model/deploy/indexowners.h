@@ -20,7 +20,10 @@ public:
     Result<> assignIndexNodeIds(const QStringList &starting, const QList<KnownNode> &leaving);
 
     /// Returns the ID that assignIndexNodeIds() has chosen for `node`, or an empty string.
-    QString inheritedId(const QString &node) const { return m_inheritedIndexIdByNode.value(node); }
+    QString inheritedIndexNodeId(const QString &node) const
+    {
+        return m_inheritedIndexIdByNode.value(node);
+    }
     /// Returns true if `node` owns search index shards that no new node takes over. It must then
     /// hand them to the other indexers before it is removed.
     bool mustReleaseShards(const QString &node) const;

@@ -83,7 +83,7 @@ public:
     void start(const QStringList &nodes)
     {
         const auto startServer = [this](const QString &node) {
-            return StartServer{.indexId = m_indexOwners.inheritedId(node)};
+            return StartServer{.indexId = m_indexOwners.inheritedIndexNodeId(node)};
         };
         for (const QList<NodePlan> &group : std::as_const(m_startGroups)) {
             QStringList nodesToStart;
@@ -93,8 +93,8 @@ public:
             }
             if (!nodesToStart.isEmpty() && m_runningNodes.isEmpty() && nodes.size() > 1)
                 m_schedule.waves.append(
-                    {{nodesToStart.first(),
-                      StartServer{true, m_indexOwners.inheritedId(nodesToStart.first())}}});
+                    {{nodesToStart.first(), StartServer{true, m_indexOwners.inheritedIndexNodeId(
+                                                                  nodesToStart.first())}}});
             for (qsizetype i = 0; i < nodesToStart.size(); i += kMaxParallelStarts)
                 addWave(nodesToStart.mid(i, kMaxParallelStarts), startServer);
             m_runningNodes += nodesToStart;
@@ -189,7 +189,7 @@ QString lastAppliedDeployment(const ClusterState &state)
     QString last;
     for (const NodeState &node : state.nodes) {
         for (const AppliedBackup &backup : node.history.backups) {
-            if (!backup.isForeign)
+            if (!backup.belongsToOtherCluster)
                 last = std::max(last, backup.deployment);
         }
     }
@@ -200,14 +200,16 @@ QString lastAppliedDeployment(const ClusterState &state)
 /// covers all of it. A new ID sorts after all earlier ones, even if the clock was set back.
 void assignDeploymentId(Schedule &schedule, const ClusterState &state)
 {
-    QString lastFinished;
+    QString lastFinishedDeploymentId;
     for (const NodeState &node : state.nodes)
-        lastFinished = std::max(lastFinished, node.history.lastFinished);
+        lastFinishedDeploymentId =
+            std::max(lastFinishedDeploymentId, node.history.lastFinishedDeploymentId);
     const QString lastAppliedDeploymentId = lastAppliedDeployment(state);
     const QString now = QDateTime::currentDateTimeUtc().toString(u"yyyyMMdd'T'HHmmsszzz'Z'"_s);
-    schedule.resumesDeployment = lastAppliedDeploymentId > lastFinished;
-    schedule.deployment =
-        schedule.resumesDeployment ? lastAppliedDeploymentId : std::max(now, lastFinished + u'+');
+    schedule.resumesDeployment = lastAppliedDeploymentId > lastFinishedDeploymentId;
+    schedule.deployment = schedule.resumesDeployment
+                              ? lastAppliedDeploymentId
+                              : std::max(now, lastFinishedDeploymentId + u'+');
 }
 
 /// Returns true if an earlier deployment changed files that require a restart, but the server has
@@ -215,7 +217,7 @@ void assignDeploymentId(Schedule &schedule, const ClusterState &state)
 bool isRestartOverdue(const NodeState &state)
 {
     return std::ranges::any_of(state.history.backups, [&state](const AppliedBackup &backup) {
-        return backup.needsRestart && backup.previousServer == state.server;
+        return backup.needsRestart && backup.previousServerProcessId == state.server;
     });
 }
 
@@ -323,7 +325,7 @@ void scheduleRollingChange(ScheduleBuilder &builder, const NodesByAction &nodes,
     const bool stopsAnyNode = !nodesToRemove.isEmpty() || !nodes.nodesToRestart.isEmpty();
     QStringList nodesToStartLast;
     for (const QString &node : nodes.nodesToStart) {
-        const QString indexId = builder.indexOwners().inheritedId(node);
+        const QString indexId = builder.indexOwners().inheritedIndexNodeId(node);
         for (const KnownNode &former : QList(nodesToRemove)) {
             if (former.id != node &&
                 (indexId.isEmpty() || builder.stateOf(former.displayName()).indexId != indexId))
@@ -442,7 +444,7 @@ QHash<QString, QList<AppliedBackup>> backupsToRestore(const ClusterState &state)
     QHash<QString, QList<AppliedBackup>> manualBackupsByNode;
     for (const NodeState &node : state.nodes) {
         const QList<AppliedBackup> &backups = node.history.backups;
-        if (backups.isEmpty() || backups.last().isForeign)
+        if (backups.isEmpty() || backups.last().belongsToOtherCluster)
             continue;
         const auto first = std::ranges::find(backups, deployment, &AppliedBackup::deployment);
         const bool hasBackupOfLastDeployment = !deployment.isEmpty() && first != backups.end();
@@ -503,7 +505,7 @@ NodesByUndoAction groupNodesForUndo(ScheduleBuilder &builder, const ClusterState
                 std::ranges::find_if_not(backups, &QString::isEmpty, &AppliedBackup::previousHome);
             moved != backups.end())
             nodes.previousHomes[node] = moved->previousHome;
-        if (backups.first().previousServer.isEmpty()) {
+        if (backups.first().previousServerProcessId.isEmpty()) {
             nodes.nodesToStop.append(node);
             if (nodes.restoreTo[node] == "-"_L1 && !nodes.previousHomes.contains(node) &&
                 builder.indexOwners().mustReleaseShards(node))
@@ -550,14 +552,14 @@ Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
             builder.indexOwners().assignIndexNodeIds(nodes->nodesToStart, nodesToRemove);
         !assigned)
         return tl::unexpected(assigned.error());
-    if (input.testsPasswords && nodes->replacesPassword) {
+    if (input.areDatabasePasswordsTested && nodes->replacesPassword) {
         scheduleFullRestart(builder, *nodes, nodesToRemove);
     } else {
         announceRunningNodes(builder, *nodes);
         scheduleRollingChange(builder, *nodes, nodesToRemove, plan);
     }
-    if (const Result<> announced =
-            announceMoves(builder, *nodes, input.testsPasswords && nodes->replacesPassword);
+    if (const Result<> announced = announceMoves(
+            builder, *nodes, input.areDatabasePasswordsTested && nodes->replacesPassword);
         !announced)
         return tl::unexpected(announced.error());
     Schedule scheduleWithDeploymentId;

@@ -95,7 +95,7 @@ struct ScheduleInput {
     QList<KnownNode> formerNodes = {};
     /// True if the deployment tests the database passwords before it changes anything. Only then is
     /// it safe to stop all servers at once in order to switch to a new password.
-    bool testsPasswords = false;
+    bool areDatabasePasswordsTested = false;
 };
 
 /// Returns the steps that make the cluster match the plan. Nodes that `state` lacks are skipped.

@@ -109,7 +109,7 @@ QStringList lockArguments(DeploymentRun &run, const QString &node)
 {
     if (run.work.plan.node(node) == nullptr)
         return {};
-    const NodeState &stateAtReview = *run.reviewedState.find(node);
+    const NodeState &stateAtReview = *run.clusterStateAtReview.find(node);
     QStringList arguments{u"--run"_s, run.identity.id(), u"--seen-backup"_s,
                           stateAtReview.newestBackup};
     // Acquire the lock with the first step on a node. Also acquire it while the installation folder
@@ -139,7 +139,7 @@ QString previousStartCommand(const NodeState &state, const QStringList &argument
 
 AnsibleStep createAnsibleStep(DeploymentRun &run, const QString &node, const ActionDetails &details)
 {
-    const NodeState &stateAtReview = *run.reviewedState.find(node);
+    const NodeState &stateAtReview = *run.clusterStateAtReview.find(node);
     AnsibleStep step{run.inspector.node(node).ip, {}, details.arguments};
     step.arguments += lockArguments(run, node);
     step.arguments += {u"--job"_s,
@@ -218,7 +218,7 @@ void explainServerState(DeploymentRun &run, const QString &node, const NodeOutpu
         return;
     }
     const NodeState now = run.inspector.inspect({node}).first();
-    const NodeState &before = *run.reviewedState.find(node);
+    const NodeState &before = *run.clusterStateAtReview.find(node);
     if (now.failure)
         return;
     run.state.update(now);
@@ -282,7 +282,7 @@ Result<> revertInstallation(DeploymentRun &run, const Wave &wave, const QList<No
     Wave rollbackSteps;
     for (qsizetype i = 0; i < wave.size(); ++i) {
         const QString &node = wave[i].node;
-        const NodeState &before = *run.reviewedState.find(node);
+        const NodeState &before = *run.clusterStateAtReview.find(node);
         const QString restoreTo = before.history.lastBackupName();
         if (!porcelainValues(parsePorcelain(outputs[i].output), "changed"_L1).isEmpty())
             rollbackSteps.append({node, before.isRunning() ? NodeAction(RestoreFiles{restoreTo})
@@ -381,7 +381,7 @@ Result<> checkJoined(DeploymentRun &run, const Wave &wave)
         return {};
     const QString &node = wave.first().node;
     const RestartServer restore{.restoreTo =
-                                    run.reviewedState.find(node)->history.lastBackupName()};
+                                    run.clusterStateAtReview.find(node)->history.lastBackupName()};
     return runStepsInParallel(run, {{node, restore}}).map([&](const QList<NodeOutput> &outputs) {
         run.progressOf(node).hasChangedFiles = outputs.first().failure.has_value();
         explainServerState(run, node, outputs.first());

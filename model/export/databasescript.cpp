@@ -26,7 +26,7 @@ QString tableCreationCommands(const ProductProfile &profile, const ClusterPlan &
         return strictModeCommands + u'\n';
     const DatabaseConnection &connection = plan.connection();
     const DatabaseHost host = hostsOf(connection).first();
-    return QString(connection.type->strictModeWorkaround->versionCaseStatementTemplate)
+    return QString(connection.type->strictModeWorkaround->shellTemplateForChoosingScript)
         .arg(shellQuoted(host.name), QString::number(host.port), shellQuoted(connection.user),
              lenientModeCommands, strictModeCommands);
 }

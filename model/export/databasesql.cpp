@@ -38,8 +38,8 @@ QString sqlCommentOnTableCreation(const DatabaseType &type, const ProductProfile
     if (tables == TableCreationMethod::MetricsScript || type.strictModeWorkaround == nullptr)
         return u"tables: "_s + defaultScriptPath;
     return QString(defaultScriptPath == strictModeScriptPath
-                       ? type.strictModeWorkaround->strictModeOffComment
-                       : type.strictModeWorkaround->scriptPerVersionComment)
+                       ? type.strictModeWorkaround->sqlCommentOnDisablingStrictMode
+                       : type.strictModeWorkaround->sqlCommentOnScriptChoice)
         .replace(u"{older}"_s, defaultScriptPath)
         .replace(u"{newer}"_s, strictModeScriptPath);
 }

@@ -144,7 +144,7 @@ QString reportBody(const ProductProfile *profile, const ClusterPlan &plan,
     return u"<h1>%1</h1>\n<p>%2</p>\n"_s.arg(escapedHtmlLine(name),
                                              escapedHtmlLine(subtitleParts.join(u" · "_s))) +
            drawing + nodesHtml(profile, plan) + databasesHtml(plan) +
-           servicesTable(profile, plan, notes.state) + notes.writes;
+           servicesTable(profile, plan, notes.state) + notes.pastDeploymentsHtml;
 }
 
 } // namespace

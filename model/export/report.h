@@ -15,10 +15,10 @@ namespace das {
 
 /// The contents of a report that do not come from the plan.
 struct ReportDetails {
-    QString name;          ///< The title. If it is empty, the cluster domain is used.
-    QString date;          ///< The date to show. Leave it empty for reproducible output.
-    QString writes;        ///< The HTML table of past deployments. It may be empty.
-    TopologyState state{}; ///< The test results, including the versions of the services.
+    QString name;                ///< The title. If it is empty, the cluster domain is used.
+    QString date;                ///< The date to show. Leave it empty for reproducible output.
+    QString pastDeploymentsHtml; ///< The HTML table of past deployments. It may be empty.
+    TopologyState state{};       ///< The test results, including the versions of the services.
 };
 
 /// Returns an HTML table of past deployments. It covers only nodes whose installation folder is on

@@ -98,7 +98,7 @@ void inferImplicitPlanSettings(ImportState &state)
     const NodeValues mountKinds = state.collectNodeValues(u"registry.mount.governance.kind"_s) +
                                   state.collectNodeValues(u"registry.mount.config.kind"_s);
     if (isUnanimous(mountKinds) && mountKinds.first().value.text == "virtual"_L1)
-        state.plan.registry.mount = MountKind::HideExisting;
+        state.plan.registry.mount = RegistryMountMode::HideExisting;
     NodeValues sparkMasterValues = state.collectNodeValues(u"spark.master"_s);
     for (NodeValue &nodeValue : sparkMasterValues)
         nodeValue.value.text =

@@ -34,8 +34,8 @@ SecretMasking secretMaskingOf(const HomeReading &home)
 {
     if (home.snapshot == nullptr || home.snapshot->hasSecrets)
         return SecretMasking::Unmasked;
-    return home.snapshot->comparableFiles.isEmpty() ? SecretMasking::NumberedPlaceholders
-                                                    : SecretMasking::ChecksumPlaceholders;
+    return home.snapshot->filesForNodeComparison.isEmpty() ? SecretMasking::NumberedPlaceholders
+                                                           : SecretMasking::ChecksumPlaceholders;
 }
 
 using PeerNodes = QList<const HomeReading *>;
@@ -74,7 +74,7 @@ bool dependsOnRoles(const QString &path)
 QStringList comparedFilePaths(const HomeReading &home, const ProductProfile &profile)
 {
     if (secretMaskingOf(home) == SecretMasking::ChecksumPlaceholders)
-        return home.snapshot->comparableFiles.keys();
+        return home.snapshot->filesForNodeComparison.keys();
     QStringList paths;
     for (const QString &pattern : comparedFilePatterns(profile)) {
         const QString folder = pattern.section(u'/', 0, -2);
@@ -92,7 +92,7 @@ QStringList comparedFilePaths(const HomeReading &home, const ProductProfile &pro
 std::optional<QByteArray> readComparedFile(const HomeReading &home, const QString &path)
 {
     if (secretMaskingOf(home) == SecretMasking::ChecksumPlaceholders)
-        return home.snapshot->comparableFiles.value(path);
+        return home.snapshot->filesForNodeComparison.value(path);
     const Result<std::optional<PackFile>> file = home.pack->read(path);
     return file && *file ? std::optional((*file)->bytes) : std::nullopt;
 }

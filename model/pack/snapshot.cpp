@@ -47,7 +47,7 @@ void parseDeployedArtifactLine(const QString &key, const QString &value, Snapsho
 
 /// Parses the "comparable" entries that may follow a snapshot. They are extra copies of a node's
 /// configuration files, used to find differences between nodes. Stores them in
-/// Snapshot::comparableFiles and advances `offset` past them. Returns false if an entry is
+/// Snapshot::filesForNodeComparison and advances `offset` past them. Returns false if an entry is
 /// truncated.
 bool parseFilesForNodeComparison(const QByteArray &bytes, qsizetype &offset, Snapshot &snapshot)
 {
@@ -57,7 +57,7 @@ bool parseFilesForNodeComparison(const QByteArray &bytes, qsizetype &offset, Sna
             return false;
         const QString line = QString::fromUtf8(bytes.sliced(offset, end - offset));
         offset = end + 1;
-        if (!parseFileEntry(bytes, line.section(u' ', 1), offset, snapshot.comparableFiles))
+        if (!parseFileEntry(bytes, line.section(u' ', 1), offset, snapshot.filesForNodeComparison))
             return false;
     }
     return true;

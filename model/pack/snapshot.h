@@ -41,7 +41,7 @@ struct Snapshot final : PackSource {
     ///
     /// These copies are never saved to disk. The map is empty unless snapshot.sh ran with the
     /// variable `wants_comparison`.
-    QMap<QString, QByteArray> comparableFiles;
+    QMap<QString, QByteArray> filesForNodeComparison;
     /// The unparsed text of the snapshot.
     QByteArray bytes;
 

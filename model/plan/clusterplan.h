@@ -46,7 +46,7 @@ enum class EventStoreKind : quint8 { HBase, Database };
 /// path where the cluster's shared registry is mounted: the data is either discarded or only
 /// hidden. The plan file calls these choices "replace" and "virtual"
 /// (facts: registry, shared registry).
-enum class MountKind : quint8 { DiscardExisting, HideExisting };
+enum class RegistryMountMode : quint8 { DiscardExisting, HideExisting };
 /// Selects how nodes discover each other. WellKnownAddresses writes a fixed list of members to
 /// contact into axis2.xml (WSO2's "wka" scheme). KeepExisting leaves the membership scheme of each
 /// installation folder unchanged.
@@ -77,8 +77,8 @@ inline constexpr std::array kSyncKindKeywords{Keyword{SyncKind::Svn, "svn"_L1},
                                               Keyword{SyncKind::None, "none"_L1}};
 
 inline constexpr std::array kRegistryMountModeKeywords{
-    Keyword{MountKind::DiscardExisting, "replace"_L1},
-    Keyword{MountKind::HideExisting, "virtual"_L1}};
+    Keyword{RegistryMountMode::DiscardExisting, "replace"_L1},
+    Keyword{RegistryMountMode::HideExisting, "virtual"_L1}};
 inline constexpr std::array kMembershipKeywords{Keyword{Membership::WellKnownAddresses, "wka"_L1},
                                                 Keyword{Membership::KeepExisting, "keep"_L1}};
 
@@ -165,7 +165,7 @@ struct RegistryMountPlan {
     /// The registry is a tree of resources that is stored in a database. This is the path in the
     /// shared tree under which the nodes store their configuration (/_system/config).
     QString configPath;
-    std::optional<MountKind> mount;
+    std::optional<RegistryMountMode> mount;
     QJsonObject unknownKeys;
 
     bool operator==(const RegistryMountPlan &) const = default;

@@ -130,7 +130,7 @@ bool SharedDatabase::isNeededBy(const ClusterPlan &plan) const
     return !database.isEmbedded && (isNeededByDefault || database != Database());
 }
 
-QString SharedDatabase::namePlanKey() const
+QString SharedDatabase::planKeyOfDatabaseName() const
 {
     return u"databases/%1/name"_s.arg(key);
 }

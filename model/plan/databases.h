@@ -83,7 +83,7 @@ struct SharedDatabase {
     /// Returns true if `plan` needs this database on a database server.
     bool isNeededBy(const ClusterPlan &plan) const;
     /// Returns the path of the database's name in the plan file, such as "databases/registry/name".
-    QString namePlanKey() const;
+    QString planKeyOfDatabaseName() const;
 };
 /// Returns the descriptions of all shared databases, in the order of the plan file.
 std::span<const SharedDatabase> sharedDatabases();

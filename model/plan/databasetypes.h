@@ -67,15 +67,15 @@ struct StrictModeWorkaround {
     const char *versionsAcceptingZeroDates;
     /// The text of an SQL comment that tells the administrator which script to run on which MySQL
     /// version. The placeholders {newer} and {older} are replaced with the script paths.
-    QLatin1StringView scriptPerVersionComment;
+    QLatin1StringView sqlCommentOnScriptChoice;
     /// The text of an SQL comment that tells the administrator to turn off MySQL's strict mode. It
     /// is used if the product pack has no script that works in strict mode. {older} is replaced
     /// with the script path.
-    QLatin1StringView strictModeOffComment;
+    QLatin1StringView sqlCommentOnDisablingStrictMode;
     /// A shell `case` statement that queries the server's version and runs one of two commands.
     /// Fill it in with QString::arg(): %1 host, %2 port, %3 user, %4 the command for MySQL up to
     /// 5.6 and MariaDB, and %5 the command for newer MySQL servers.
-    QLatin1StringView versionCaseStatementTemplate;
+    QLatin1StringView shellTemplateForChoosingScript;
 };
 
 /// Describes where to download a jar that the product packs do not include.

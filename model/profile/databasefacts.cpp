@@ -223,7 +223,7 @@ void addDatabaseVariables(TemplateVariables &variables, const ClusterPlan &plan,
                                                      : installedSettings.configMountInstanceId;
     variables.texts[u"configMount.target"_s] = path.isEmpty() ? kConfigMountPath : path;
     variables.texts[u"mount.overwrite"_s] =
-        plan.registry.mount == MountKind::HideExisting ? u"virtual"_s : u"true"_s;
+        plan.registry.mount == RegistryMountMode::HideExisting ? u"virtual"_s : u"true"_s;
     variables.flags[u"registry.hasConfigPath"_s] = !path.isEmpty();
     variables.flags[u"registry.hasMountKind"_s] = plan.registry.mount.has_value();
 }

@@ -27,7 +27,7 @@ void checkMissingDatabaseNames(const RuleInput &input, Issues &issues)
     for (const SharedDatabase &database : sharedDatabases())
         if (!database.isEventStoreDatabase && database.isNeededBy(input.plan) &&
             !(input.plan.databases.*database.member).isPlanned())
-            issues.add(database.namePlanKey(),
+            issues.add(database.planKeyOfDatabaseName(),
                        Text::tr("The name of the database \"%1\" is missing").arg(database.key),
                        (database.tables == TableCreationMethod::ScheduledSparkScripts
                             ? Text::tr("API Manager and all nodes share it, so it must be on %1.")
@@ -42,7 +42,8 @@ void checkMissingEventStoreDatabase(const RuleInput &input, Issues &issues)
         if (database.isEventStoreDatabase && database.isNeededBy(input.plan) &&
             !(input.plan.databases.*database.member).isPlanned())
             issues.add(
-                database.namePlanKey(), Text::tr("The database of the event store is missing"),
+                database.planKeyOfDatabaseName(),
+                Text::tr("The database of the event store is missing"),
                 Text::tr("By default, it is a file on each node that other nodes cannot read."),
                 defaultDatabaseNameFix(database));
 }
@@ -54,7 +55,7 @@ void checkInvalidDatabaseNames(const RuleInput &input, Issues &issues)
         if (!database.isNeededBy(input.plan) || name.isEmpty() ||
             isValidDatabaseName(name.trimmed()))
             continue;
-        issues.add(database.namePlanKey(),
+        issues.add(database.planKeyOfDatabaseName(),
                    Text::tr("\"%1\" is not a valid database name").arg(name),
                    Text::tr("Use at most 64 letters, digits, underscores, hyphens and $."),
                    defaultDatabaseNameFix(database));
@@ -67,7 +68,7 @@ void checkSharedDatabasesNotEmbedded(const RuleInput &input, Issues &issues)
         if ((input.plan.databases.*database.member).isEmbedded &&
             database.existsInProduct(input.plan.product) && !database.mayBeEmbedded)
             issues.add(
-                database.namePlanKey(),
+                database.planKeyOfDatabaseName(),
                 Text::tr("The database \"%1\" is a separate file on each node").arg(database.key),
                 Text::tr("Other nodes cannot read it."),
                 {Text::tr("Move it to the database server"), [&database](ClusterPlan &plan) {
@@ -91,7 +92,7 @@ void checkDuplicateDatabaseNames(const RuleInput &input, Issues &issues)
             &input.plan.connectionOf(input.plan.databases.*sharedDatabaseAt(i).member) !=
                 &input.plan.connectionOf(input.plan.databases.*sharedDatabaseAt(j).member))
             continue;
-        issues.add(sharedDatabaseAt(j).namePlanKey(),
+        issues.add(sharedDatabaseAt(j).planKeyOfDatabaseName(),
                    Text::tr("%1 and %2 use the same database, %3")
                        .arg(sharedDatabaseAt(i).key, sharedDatabaseAt(j).key, names[j]),
                    Text::tr("You cannot back up or move them separately."),

@@ -38,7 +38,7 @@ ClusterState healthyState(const ClusterPlan &plan)
                             .server = u"12:34"_s,
                             .log = logs[state.nodes.size()],
                             .logAge = kDaySeconds - 300,
-                            .serverAge = kDaySeconds,
+                            .serverUptimeSeconds = kDaySeconds,
                             .openPorts = ports,
                             .freeMegabytes = 50000,
                             .certificate = ServerCertificate{kNow.addYears(2)}});
@@ -125,12 +125,12 @@ private slots:
         addRow("not installed", "stopped", "error node.not-installed",
                [](NodeState &node) { node = {.node = node.node, .observedAt = kNow}; });
         addRow("new process, old log", "starting", "warning start.unfinished", [](NodeState &node) {
-            node.serverAge = 20;
+            node.serverUptimeSeconds = 20;
             node.openPorts->clear();
         });
         addRow("new process with a first line", "starting", "warning start.unfinished",
                [](NodeState &node) {
-                   node.serverAge = 2;
+                   node.serverUptimeSeconds = 2;
                    node.logAge = 1;
                    node.openPorts->clear();
                });

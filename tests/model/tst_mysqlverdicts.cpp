@@ -33,7 +33,7 @@ MySqlServer makeServer(const ProbeInput &input, const QString &version, const Va
     server.version = mySqlVersion(version);
     server.account = u"das@%"_s;
     server.variables = variables;
-    server.characterBytesByCharset = {{u"latin1"_s, 1}, {u"utf8"_s, 3}, {u"utf8mb4"_s, 4}};
+    server.maxBytesPerCharacterByCharset = {{u"latin1"_s, 1}, {u"utf8"_s, 3}, {u"utf8mb4"_s, 4}};
     for (const PlannedDatabase &database : plannedDatabases(input.plan))
         server.schemas.insert(database.name, {characterSet, characterSet + u"_bin"_s});
     return server;

@@ -36,12 +36,12 @@ private slots:
         QCOMPARE(history.backups.size(), 2);
         QCOMPARE(history.backups[0].deployment, u"20260101T100000000Z"_s);
         QCOMPARE(history.backups[0].startCommand, u"sh bin/wso2server.sh start"_s);
-        QVERIFY(history.backups[0].previousServer.isEmpty());
+        QVERIFY(history.backups[0].previousServerProcessId.isEmpty());
         QCOMPARE(history.backups[0].files,
                  (QList<BackupFileRecord>{{{}, u"11"_s, u"lib/a b.jar"_s}}));
         QCOMPARE(history.backups[1].startCommand, u"sh bin/wso2server.sh -indexerNode start"_s);
-        QVERIFY(!history.backups[1].previousServer.isEmpty());
-        QCOMPARE(history.lastFinished, u"20260202T100000000Z"_s);
+        QVERIFY(!history.backups[1].previousServerProcessId.isEmpty());
+        QCOMPARE(history.lastFinishedDeploymentId, u"20260202T100000000Z"_s);
         QCOMPARE(history.indexIds.value(u"n1"_s), u"abc"_s);
         QVERIFY(!history.isDamaged);
     }
@@ -58,7 +58,7 @@ private slots:
         const NodeHistory history = parseHistory(
             kTwoBackups + kLegacyHistory, {u"copy.domain"_s, u"192.0.2.40"_s, u"/opt/das"_s});
         QVERIFY(history.nodes.isEmpty());
-        QVERIFY(history.backups.last().isForeign);
+        QVERIFY(history.backups.last().belongsToOtherCluster);
     }
 
     void node_is_recognized_after_changing_its_domain_and_then_its_address()
@@ -76,7 +76,7 @@ private slots:
                                           "history=removed=n1\t192.0.2.11\t/opt/das\n"
                                           "history=finished=20260303T100000000Z\n");
         QVERIFY(history.nodes.isEmpty());
-        QCOMPARE(history.removedNodes.value(history.lastFinished).size(), 1);
+        QCOMPARE(history.removedNodes.value(history.lastFinishedDeploymentId).size(), 1);
     }
 
     void truncated_status_is_a_failure()

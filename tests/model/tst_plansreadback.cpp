@@ -152,7 +152,7 @@ const QList<PlanVariant> &planVariants()
          [](ClusterPlan &plan) { plan.databases.configRegistry.name = u"configdb"_s; }},
         {"virtual mounts at a path of their own",
          [](ClusterPlan &plan) {
-             plan.registry.mount = MountKind::HideExisting;
+             plan.registry.mount = RegistryMountMode::HideExisting;
              plan.registry.configPath = u"/_system/das"_s;
          }},
         {"the heap size of one node", [](ClusterPlan &plan) { plan.nodes[1].heapSize = u"6g"_s; }},

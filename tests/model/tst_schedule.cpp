@@ -52,11 +52,12 @@ class TestSchedule : public QObject {
             pending.files = {file};
     }
 
-    void addSecondBackup(qsizetype node, const QString &previousServer = u"earlier"_s)
+    void addSecondBackup(qsizetype node, const QString &previousServerProcessId = u"earlier"_s)
     {
-        m_state.nodes[node].history.backups.append({.name = u"20260202T100005Z-101"_s,
-                                                    .deployment = kSecondDeployment,
-                                                    .previousServer = previousServer});
+        m_state.nodes[node].history.backups.append(
+            {.name = u"20260202T100005Z-101"_s,
+             .deployment = kSecondDeployment,
+             .previousServerProcessId = previousServerProcessId});
     }
 
     KnownNode addFormerNode(const QString &id)
@@ -76,7 +77,7 @@ class TestSchedule : public QObject {
         m_state.nodes[0].log->shards.append(QList<ShardOwner>{{id, address}});
     }
 
-    QString inheritedId() const
+    QString inheritedIndexNodeId() const
     {
         return std::get<StartServer>(currentSchedule().waves.last()[0].action).indexId;
     }
@@ -98,7 +99,7 @@ private slots:
             state.history = {
                 .backups = {{.name = u"20260101T100005Z-101"_s, .deployment = kFirstDeployment}},
                 .nodes = {{state.node, m_plan.node(state.node)->ip, u"/opt/das"_s}},
-                .lastFinished = kFirstDeployment};
+                .lastFinishedDeploymentId = kFirstDeployment};
         }
     }
 
@@ -157,7 +158,7 @@ private slots:
         QCOMPARE(describeWaves(currentSchedule()),
                  u"lock r1 r2 i1 i2, remove old (192.0.2.99), install i2, start i2"_s);
         QVERIFY(!std::get<RemoveNode>(currentSchedule().waves[1][0].action).releasesShards);
-        QCOMPARE(inheritedId(), u"abc"_s);
+        QCOMPARE(inheritedIndexNodeId(), u"abc"_s);
     }
 
     void added_indexer_inherits_only_an_id_that_no_server_uses()
@@ -165,13 +166,13 @@ private slots:
         addNode(u"i2"_s, Role::Indexer, u"192.0.2.14"_s);
         addShardOwner(2, u"dropped-out"_s, {});
         addShardOwner(-1, u"unknown-member"_s);
-        QCOMPARE(inheritedId(), QString());
+        QCOMPARE(inheritedIndexNodeId(), QString());
         addShardOwner(-1, u"lost"_s, {});
-        QCOMPARE(inheritedId(), u"lost"_s);
+        QCOMPARE(inheritedIndexNodeId(), u"lost"_s);
         // A new indexer may take over an index node ID only if no server uses it. If the state of
         // one node is unknown, that node might use the ID, so the indexer must not get it.
         m_state.nodes.removeAt(2);
-        QCOMPARE(inheritedId(), QString());
+        QCOMPARE(inheritedIndexNodeId(), QString());
     }
 
     void removed_node_releases_its_shards_if_it_has_any()
@@ -190,7 +191,7 @@ private slots:
         m_state.nodes[0].history.indexIds = {{u"old"_s, u"abc"_s}};
         m_state.nodes[0].history.removedNodes[kFirstDeployment] = {
             {u"old"_s, u"192.0.2.99"_s, u"/opt/das"_s}};
-        QCOMPARE(inheritedId(), QString());
+        QCOMPARE(inheritedIndexNodeId(), QString());
         m_state.nodes[3].indexId = u"abc"_s;
         QVERIFY(!schedule(m_plan, m_state, m_input));
     }
@@ -219,7 +220,7 @@ private slots:
     {
         changeFileOnAllNodes({u"master-datasources.xml"_s, EditEffect::NeedsRestart, true});
         QVERIFY(describeWaves(currentSchedule()).contains("restart i1"_L1));
-        m_input.testsPasswords = true;
+        m_input.areDatabasePasswordsTested = true;
         QCOMPARE(describeWaves(currentSchedule()),
                  u"install r1 r2 i1, stop r1 r2 i1, start r1, start r1 r2, start i1"_s);
     }
@@ -239,8 +240,8 @@ private slots:
 
     void new_deployment_sorts_last_even_if_the_clock_is_behind()
     {
-        m_state.nodes[0].history.lastFinished = u"29990101T100000000Z"_s;
-        QVERIFY(currentSchedule().deployment > m_state.nodes[0].history.lastFinished);
+        m_state.nodes[0].history.lastFinishedDeploymentId = u"29990101T100000000Z"_s;
+        QVERIFY(currentSchedule().deployment > m_state.nodes[0].history.lastFinishedDeploymentId);
     }
 
     void undo_restores_only_the_nodes_of_the_last_deployment()
@@ -270,7 +271,7 @@ private slots:
     void manual_installation_is_undone_before_the_earlier_deployment()
     {
         m_state.nodes[2].history.backups.append(
-            {.name = u"20260303T100005Z-101"_s, .previousServer = u"earlier"_s});
+            {.name = u"20260303T100005Z-101"_s, .previousServerProcessId = u"earlier"_s});
         QCOMPARE(describeWaves(scheduleUndo(m_plan, m_state, true)),
                  u"lock r1 r2 i1, restart i1"_s);
     }

@@ -501,7 +501,7 @@ private slots:
     void value_missing_in_one_home_is_taken_from_the_other()
     {
         ClusterPlan plan = test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
-        plan.registry = {u"/_system/nodes"_s, MountKind::HideExisting, {}};
+        plan.registry = {u"/_system/nodes"_s, RegistryMountMode::HideExisting, {}};
         InMemoryHomes homes(plan, u"virtual"_s);
         homes.edit(
             0, u"repository/conf/registry.xml"_s,

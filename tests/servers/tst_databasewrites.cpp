@@ -74,8 +74,8 @@ class TestDatabaseWrites : public QObject {
 
     void applyOfferedFix()
     {
-        const Fix fix =
-            planFixForDatabaseTest(m_report.facts.value(kFixReportKey).toString(), m_report.target);
+        const Fix fix = planFixForDatabaseTest(
+            m_report.facts.value(kSuggestedFixJsonKey).toString(), m_report.target);
         QVERIFY(fix.apply);
         fix.apply(m_plan);
     }
@@ -215,7 +215,7 @@ private slots:
         m_plan.connection().user = u"least"_s;
         QVERIFY(m_mariaDb.execute({u"SET GLOBAL innodb_force_primary_key = ON"_s}));
         VERIFY_SETTINGS(Failed, u"--create --tables"_s);
-        QCOMPARE(m_report.facts.value(kFixReportKey).toString(), kCreateTablesFixId);
+        QCOMPARE(m_report.facts.value(kSuggestedFixJsonKey).toString(), kCreateTablesFixId);
         QVERIFY_OK(createMissingTables(probeInput(), kTableScriptsByPath));
         VERIFY_SETTINGS(Passed, u"a test write succeeded"_s);
         QVERIFY(m_mariaDb.execute({u"INSERT INTO regdb.REG_RESOURCE_TAG VALUES (7), (7)"_s}));

@@ -245,7 +245,7 @@ void randomizeClusterSettings(ClusterPlan &plan, const ProductProfile &profile,
     if (chooser.isTrueOneTimeIn(3))
         plan.registry.configPath = u"/_system/das"_s;
     if (chooser.isTrueOneTimeIn(4))
-        plan.registry.mount = MountKind::HideExisting;
+        plan.registry.mount = RegistryMountMode::HideExisting;
     const auto analyzerCount = plan.nodesWith(Role::Analyzer).size();
     plan.spark = SparkPlan();
     if (analyzerCount > 0) {

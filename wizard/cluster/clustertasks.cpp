@@ -77,7 +77,7 @@ bool ClusterTasks::areNodesLocal() const
     // If a node's address belongs to another host, its folder on this computer is only a copy. The
     // copy does not show the node's real state, and no server may be started from it.
     const ClusterPlan &plan = m_session.plan();
-    return haveNodesLocalAddresses(plan) &&
+    return areAllNodeAddressesLocal(plan) &&
            areNodesOnThisComputer(plan, DeploymentState::of(m_session).access());
 }
 

@@ -68,8 +68,8 @@ void setFixButtonFromReport(ConnectionRow &row, const ProbeReport &report)
     } else if (advisedMaxConnections > 0) {
         row.fixLabel = Text::tr("Copy setting");
         row.settingToCopy = u"max_connections = %1"_s.arg(advisedMaxConnections);
-    } else if (report.facts.contains(kFixReportKey)) {
-        row.fixId = report.facts.value(kFixReportKey).toString();
+    } else if (report.facts.contains(kSuggestedFixJsonKey)) {
+        row.fixId = report.facts.value(kSuggestedFixJsonKey).toString();
         row.target = report.target;
         row.fixLabel = row.fixId == kCreateTablesFixId
                            ? Text::tr("Create tables...")

@@ -194,8 +194,8 @@ void ConnectionTests::publishIssues()
     for (const ProbeReport &report : reports()) {
         if (report.status != ProbeStatus::Failed && report.status != ProbeStatus::Warned)
             continue;
-        const Fix planFix =
-            planFixForDatabaseTest(report.facts.value(kFixReportKey).toString(), report.target);
+        const Fix planFix = planFixForDatabaseTest(
+            report.facts.value(kSuggestedFixJsonKey).toString(), report.target);
         issues.append(
             {.id = u"test."_s + report.probe,
              .severity = report.status == ProbeStatus::Failed ? Severity::Error : Severity::Warning,

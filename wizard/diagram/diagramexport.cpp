@@ -85,7 +85,7 @@ QByteArray renderExport(ExportFormat format, const DiagramExportData &sheet)
         break;
     }
     ReportDetails notes = sheet.notes;
-    notes.writes = deploymentHistoryHtml(sheet.plan);
+    notes.pastDeploymentsHtml = deploymentHistoryHtml(sheet.plan);
     return clusterReport(sheet.profile, sheet.plan, notes);
 }
 

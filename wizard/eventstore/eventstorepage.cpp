@@ -184,7 +184,7 @@ void EventStorePage::addDatabaseRow()
 {
     m_databaseRow = m_form->addRow();
     m_databaseRow->addLineEdit(
-        {eventDatabase().namePlanKey(), u"eventStoreDatabaseEdit"_s, kHostFieldChars});
+        {eventDatabase().planKeyOfDatabaseName(), u"eventStoreDatabaseEdit"_s, kHostFieldChars});
     m_databaseRow->setExplanation(
         tr("All nodes share it. The servers create its tables at the first start."));
 }

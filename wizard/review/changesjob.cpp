@@ -42,7 +42,7 @@ Result<ClusterPreview> computeClusterPreview(DeploymentInput work,
     const auto createChangeReview = [&] {
         ChangeReview review(work, replacedPasswords);
         if (!productPackExists)
-            review.selectNodesWithOwnFiles();
+            review.selectNodesWithLocalFiles();
         return review;
     };
     ClusterPreview preview;

@@ -94,8 +94,10 @@ CheckResult combineIssues(const QList<CheckResult> &issues, const QString &succe
         summaries.append(issue.summary);
         if (!hints.contains(issue.hint))
             hints.append(issue.hint);
-        if (issue.facts.contains(kFixReportKey) && !combinedResult.facts.contains(kFixReportKey))
-            combinedResult.facts.insert(kFixReportKey, issue.facts.value(kFixReportKey));
+        if (issue.facts.contains(kSuggestedFixJsonKey) &&
+            !combinedResult.facts.contains(kSuggestedFixJsonKey))
+            combinedResult.facts.insert(kSuggestedFixJsonKey,
+                                        issue.facts.value(kSuggestedFixJsonKey));
     }
     combinedResult.summary = summaries.join(u"; "_s);
     combinedResult.hint = hints.join(u". "_s);

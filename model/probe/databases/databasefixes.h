@@ -10,7 +10,7 @@ namespace das {
 
 /// The JSON key under which the report of a database test suggests an automatic fix. Its value in
 /// ProbeReport::facts is the ID of the fix, such as "use-innodb".
-inline constexpr QLatin1StringView kFixReportKey{"fix"};
+inline constexpr QLatin1StringView kSuggestedFixJsonKey{"fix"};
 /// The ID of the automatic fix that changes the plan so that events are stored in MySQL's InnoDB
 /// tables instead of MyISAM tables.
 inline constexpr QLatin1StringView kUseInnoDbFixId{"use-innodb"};

@@ -60,7 +60,7 @@ bool readCharacterSets(MySqlSession &session, MySqlServer &server)
         return false;
     const QMap<QString, QString> characterSizeByCharset = toNameValueMap(*rows);
     for (auto it = characterSizeByCharset.cbegin(); it != characterSizeByCharset.cend(); ++it)
-        server.characterBytesByCharset.insert(it.key(), it->toInt());
+        server.maxBytesPerCharacterByCharset.insert(it.key(), it->toInt());
     return true;
 }
 
@@ -123,7 +123,7 @@ bool readPrimaryKeys(MySqlSession &session, const ProbeInput &input, MySqlServer
         "WHERE TABLE_SCHEMA IN (%1) AND UPPER(TABLE_NAME) REGEXP '^(REG|UM)_' "
         "GROUP BY TABLE_SCHEMA, TABLE_NAME ORDER BY 1, 2"_s.arg(names.join(u',')));
     for (const QStringList &row : rows.value_or(ResultRows()))
-        (row.value(2) == "1"_L1 ? server.tablesWithKey : server.tablesWithoutKey)
+        (row.value(2) == "1"_L1 ? server.tablesWithPrimaryKey : server.tablesWithoutPrimaryKey)
             .append(qualifiedTableName(row));
     return rows.has_value();
 }

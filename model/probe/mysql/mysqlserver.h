@@ -27,7 +27,7 @@ inline constexpr QLatin1StringView kInvisibleKeyColumn{
 
 /// The result of a trial write, which is rolled back, that finds out whether the MySQL server
 /// accepts writes from the nodes. A default-constructed value means that no write was attempted.
-struct MySqlTestWrite {
+struct MySqlTestWriteResult {
     bool wasAccepted = false;
     unsigned errorCode = 0;
     ProbeFault fault = {};
@@ -54,16 +54,16 @@ struct MySqlServer {
     /// The WSO2 registry and user management tables (REG_* and UM_*) that have no primary key, each
     /// as a quoted "database.table". Only one database is examined, unless the server uses MySQL
     /// group replication.
-    QStringList tablesWithoutKey;
+    QStringList tablesWithoutPrimaryKey;
     /// The WSO2 registry and user management tables (REG_* and UM_*) that were found to have a
     /// primary key, each as a quoted "database.table".
-    QStringList tablesWithKey;
+    QStringList tablesWithPrimaryKey;
     /// The quoted, qualified names of the MyISAM tables in the planned databases. They are read
     /// only if the server uses group replication.
     QStringList myIsamTables;
-    MySqlTestWrite testWrite;
+    MySqlTestWriteResult testWrite;
     /// The maximum size of one character in bytes, keyed by character set name.
-    QMap<QString, int> characterBytesByCharset;
+    QMap<QString, int> maxBytesPerCharacterByCharset;
     QList<MySqlGrant> grants;
     /// The number of seconds that the server's clock is ahead of this computer's. Negative if it is
     /// behind.

@@ -78,7 +78,7 @@ std::optional<CheckResult> findEncodingIssue(const ProbeInput &input, const MySq
 {
     const QString name = server.findSchemaName(database.name);
     const QString characterSet = server.schemas.value(name).characterSet;
-    const int bytesPerCharacter = server.characterBytesByCharset.value(characterSet, 1);
+    const int bytesPerCharacter = server.maxBytesPerCharacterByCharset.value(characterSet, 1);
     if (bytesPerCharacter <= 1 || hasTablesFromSqlScript(server, database))
         return {};
     const QString hint = Text::tr("Before it has tables: ALTER DATABASE %1 CHARACTER SET latin1")

@@ -44,7 +44,7 @@ bool isGaleraMember(const MySqlServer &server)
 /// Returns the statements of the test write, or an empty list if no safe write is possible.
 QStringList testWriteStatements(const ProbeInput &input, const MySqlServer &server)
 {
-    const QString table = (server.tablesWithoutKey + server.tablesWithKey).value(0);
+    const QString table = (server.tablesWithoutPrimaryKey + server.tablesWithPrimaryKey).value(0);
     if (!table.isEmpty())
         return {u"START TRANSACTION"_s, u"DELETE FROM %1 WHERE 1 = 0"_s.arg(table)};
     // Skip the test write with binlog_format=STATEMENT. The write is known to fail there, and the
@@ -100,7 +100,7 @@ QList<CheckResult> findNewMyIsamTableIssues(const ProbeInput &input, const MySql
                                    summary,
                                    Text::tr("Let the stores use InnoDB: set eventStore/innoDb to "
                                             "true in the plan"),
-                                   {{kFixReportKey, kUseInnoDbFixId}}}};
+                                   {{kSuggestedFixJsonKey, kUseInnoDbFixId}}}};
     };
     if (isMyIsamDisabled(server))
         return issue(ProbeStatus::Failed,
@@ -127,14 +127,15 @@ QList<CheckResult> findExistingTableIssues(const MySqlServer &server)
                  .arg(abbreviatedList(server.myIsamTables)),
              Text::tr("Run this for each of these tables: %1")
                  .arg(u"ALTER TABLE %1 ENGINE=InnoDB"_s.arg(server.myIsamTables.first()))});
-    if (server.testWrite.errorCode == kGroupReplicationError && !server.tablesWithoutKey.isEmpty())
+    if (server.testWrite.errorCode == kGroupReplicationError &&
+        !server.tablesWithoutPrimaryKey.isEmpty())
         issues.append(
             {ProbeStatus::Failed,
              Text::tr("Group replication refuses writes to these tables without a primary key: %1")
-                 .arg(abbreviatedList(server.tablesWithoutKey)),
+                 .arg(abbreviatedList(server.tablesWithoutPrimaryKey)),
              server.supportsInvisibleColumns()
                  ? Text::tr("Run this for each of these tables: %1")
-                       .arg(u"ALTER TABLE %1 ADD %2"_s.arg(server.tablesWithoutKey.first(),
+                       .arg(u"ALTER TABLE %1 ADD %2"_s.arg(server.tablesWithoutPrimaryKey.first(),
                                                            kInvisibleKeyColumn))
                  : Text::tr("Use a server that accepts such tables, or MySQL 8.0.23 or newer")});
     return issues;
@@ -165,14 +166,14 @@ QList<CheckResult> findNewKeylessTableIssues(const ProbeInput &input, const MySq
     if (server.supportsInvisibleColumns()) {
         issue.hint = Text::tr("Let DAS Setup create the tables with invisible keys: "
                               "das-setup databases PLAN --create --tables");
-        issue.facts.insert(kFixReportKey, kCreateTablesFixId);
+        issue.facts.insert(kSuggestedFixJsonKey, kCreateTablesFixId);
     }
     return {issue};
 }
 
 QList<CheckResult> findTestWriteIssues(const MySqlServer &server)
 {
-    const MySqlTestWrite &write = server.testWrite;
+    const MySqlTestWriteResult &write = server.testWrite;
     if (write.errorCode == kStatementLogError || usesStatementBasedBinlog(server))
         return {
             {ProbeStatus::Failed,
@@ -181,7 +182,7 @@ QList<CheckResult> findTestWriteIssues(const MySqlServer &server)
              Text::tr("Set binlog_format to ROW or MIXED in my.cnf, and restart the server")}};
     const bool isCausedByMissingPrimaryKey =
         isMissingKeyError(write.errorCode) ||
-        (write.errorCode == kGroupReplicationError && !server.tablesWithoutKey.isEmpty());
+        (write.errorCode == kGroupReplicationError && !server.tablesWithoutPrimaryKey.isEmpty());
     if (write.fault.summary.isEmpty() || isCausedByMissingPrimaryKey ||
         isInconclusiveError(write.errorCode))
         return {};
@@ -191,8 +192,8 @@ QList<CheckResult> findTestWriteIssues(const MySqlServer &server)
 
 } // namespace
 
-MySqlTestWrite performTestWrite(MySqlSession &session, const ProbeInput &input, const ProbeRun &run,
-                                const MySqlServer &server)
+MySqlTestWriteResult performTestWrite(MySqlSession &session, const ProbeInput &input,
+                                      const ProbeRun &run, const MySqlServer &server)
 {
     const QStringList statements = testWriteStatements(input, server);
     // Do not attempt the test write on a read-only server. It is probably a replica, and a local

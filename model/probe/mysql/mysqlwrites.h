@@ -15,8 +15,8 @@ class MySqlSession;
 /// If the product's tables exist, the write is a DELETE that matches no row, preferably in a table
 /// without a primary key. Otherwise it inserts a row into a temporary table without a primary key.
 /// Neither leaves anything behind if the connection ends early.
-MySqlTestWrite performTestWrite(MySqlSession &session, const ProbeInput &input, const ProbeRun &run,
-                                const MySqlServer &server);
+MySqlTestWriteResult performTestWrite(MySqlSession &session, const ProbeInput &input,
+                                      const ProbeRun &run, const MySqlServer &server);
 
 /// Returns the reasons why the server refuses or loses writes of the nodes, each with its remedy.
 QList<CheckResult> findWriteIssues(const ProbeInput &input, const MySqlServer &server);

@@ -71,7 +71,7 @@ CheckResult lostPreparedStatementIssue()
             Text::tr("A pooler such as PgBouncer shares each server connection and its prepared "
                      "statements among clients, so the nodes would lose events"),
             Text::tr("Add prepareThreshold=0 to the URL parameters, or set pool_mode to session"),
-            {{kFixReportKey, kPrepareThresholdFixId}}};
+            {{kSuggestedFixJsonKey, kPrepareThresholdFixId}}};
 }
 
 } // namespace
